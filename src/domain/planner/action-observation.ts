@@ -12,9 +12,9 @@ export function observeForAction(
   context: PlannerContext,
   kind: ActionKind,
 ): { readonly current: CurrentLocations; readonly memory: MigrationMemory } {
-  const { request, migration, timeouts } = context;
+  const { request, migration } = context;
   const { operation, history } = migration;
-  const { observation, memory } = observeMigration(context, timeouts.ocpResponseMs);
+  const { observation, memory } = observeMigration({ ...context, isForAction: true });
   const { locations, reports, inconclusiveOcps = [], isUnconfirmed = false } = observation;
   // If no OCP lists them, only a `primary-first` rejection shows that the roles have changed.
   // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.

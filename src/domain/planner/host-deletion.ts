@@ -17,7 +17,7 @@ import { trackCondition } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { sendOnce } from './plan.ts';
-import { getProbeTimeoutMs } from './reports.ts';
+import { toReadSource } from './reports.ts';
 
 /** Returns the hosts that may still delay the migration, if a cluster is waiting for them, and the timer of that wait. */
 export function observeHosts(
@@ -43,7 +43,7 @@ export function observeHosts(
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
   const others = context.ocps
     .filter((ocp) => needsOtherOcps && ocp !== source)
-    .map((ocp) => ({ ocp, timeoutMs: getProbeTimeoutMs(context, ocp) }));
+    .map((ocp) => toReadSource(context, ocp, false));
   const remaining = classify(omitUnreadableThirdOcps(readListingsWithHosts(snapshot, others), target));
 
   const condition = JSON.stringify([clusters, migration.hostDeletion.requests.length]);

@@ -49,28 +49,26 @@ interface ObservationResult {
 /**
  * Observes a migration. A failed read yields unknown locations, and an unexpected observation counts only once a
  * later one has confirmed it.
- *
- * @param timeoutMs Set for a user's action, which asks every OCP and waits this long for each.
  */
-export function observeMigration(context: PlannerContext, timeoutMs?: number): ObservationResult {
-  const { migration, request } = context;
+export function observeMigration(context: PlannerContext): ObservationResult {
+  const { migration, request, isForAction } = context;
   const { operation, stallReason } = migration;
-  if (operation.kind !== 'task') return debounce(context, locateClusters(context, timeoutMs));
+  if (operation.kind !== 'task') return debounce(context, locateClusters(context));
 
-  const result = attempt(() => readOperationTask(context, operation, timeoutMs));
+  const ocp = getOcpName(request.spec, operation.intent.ocp);
+  const result = attempt(() => readOperationTask(context, operation));
   const current = 'value' in result ? result.value : undefined;
   const task = current && toObservedTask(context, operation, current);
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
   const nothing = { locations: {}, reports: [], news: [] };
-  if (timeoutMs === undefined && 'failure' in result) {
-    const ocp = getOcpName(request.spec, operation.intent.ocp);
+  if (!isForAction && 'failure' in result) {
     const explanation = { ...getFailureDescription(result.failure), ocp };
     const memory = { locations: {}, inconclusiveOcps: [ocp] };
     return { observation: { ...nothing, ...memory, explanation }, memory };
   }
   // Unless the task is progressing, someone may have taken the cluster over elsewhere, so all OCPs are asked.
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  if (timeoutMs === undefined && isProgressing && stallReason === undefined)
+  if (!isForAction && isProgressing && stallReason === undefined)
     return {
       observation: { ...nothing, task },
       memory: {
@@ -82,7 +80,7 @@ export function observeMigration(context: PlannerContext, timeoutMs?: number): O
       },
     };
   // If OCP does not show the task, the cluster lists stand in for it.
-  const located = locateClusters(context, timeoutMs);
+  const located = locateClusters(context);
   const standIn =
     located.observation.task ?? inferTask(operation.id, operation.intent, located.observation.isListed);
   return debounce(context, {
@@ -125,12 +123,12 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
 }
 
 /** Combines what the OCPs report. */
-function locateClusters(context: PlannerContext, timeoutMs: number | undefined): ObservationResult {
+function locateClusters(context: PlannerContext): ObservationResult {
   const { migration, memory } = context;
   const { operation } = migration;
-  const inRequest = askSourceAndTarget(context, timeoutMs);
+  const inRequest = askSourceAndTarget(context);
   const needsThirdOcps = (clusterSpec: ClusterSpec) =>
-    timeoutMs !== undefined || resolveReports(migration, inRequest, getClusterKey(clusterSpec)) === 'none';
+    context.isForAction || resolveReports(migration, inRequest, getClusterKey(clusterSpec)) === 'none';
   const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
   const { sightings, contested, events } = trackSightings(context, reports);
   const locate = (key: string) => {

@@ -16,35 +16,18 @@ import type { Operation } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import { isWholeInventory } from './host-deletion.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
-import { record, sendOnce } from './plan.ts';
+import { isOutdated, REFRESH, record, sendOnce } from './plan.ts';
 import { planPreparation, readPrecheck } from './preparation.ts';
-import { getProbeTimeoutMs } from './reports.ts';
+import { toReadSource } from './reports.ts';
 
 const DEFERRAL = { type: 'operation-deferred' } as const;
 
 /** Plans the move-out of one cluster. A migration's first move-out is prepared first, which may block it. */
 export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
   const { request, migration, snapshot } = context;
-  const preparation = needsPreparation(migration) ? planPreparation(context) : undefined;
-  if (preparation !== undefined) return preparation;
-
   const { source: ocp, target } = request.spec;
-  const clusterSpec = getClusterSpec(migration, operation.cluster);
-  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
-  const listed = requireRecord(snapshot, ocp, clusterSpec);
-  const sources = context.ocps.map((name) => ({
-    ocp: name,
-    timeoutMs: [ocp, target].includes(name) ? undefined : getProbeTimeoutMs(context, name),
-  }));
-  const facts = readClusterFacts(snapshot, { ...context, ocps: sources }, listed);
-  if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
-  const { cluster } = facts;
-  const listings = omitUnreadableThirdOcps(facts.listings, target);
-  const hosts = listRemainingHosts(migration, clusterSpec, cluster.hosts, { cluster, listings });
-  const retention = retainHostsInUse(hosts);
-  if (retention !== undefined) return record(retention);
-
-  // All strategies are saved now, because an operator may move the remaining clusters manually.
+  // All strategies are saved now, because an operator may move the remaining clusters manually. They are read first,
+  // because that can be slow, and the hosts must be current.
   const saves = listSpecsInSource(migration).map((member): Command => {
     const { id } = requireRecord(snapshot, ocp, member);
     return {
@@ -53,6 +36,21 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
       backups: read(snapshot, { kind: 'backups', ocp, id }),
     };
   });
+  const preparation = needsPreparation(migration) ? planPreparation(context) : undefined;
+  if (preparation !== undefined) return preparation;
+
+  const clusterSpec = getClusterSpec(migration, operation.cluster);
+  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
+  const listed = requireRecord(snapshot, ocp, clusterSpec);
+  const sources = context.ocps.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
+  const facts = readClusterFacts(snapshot, { ...context, ocps: sources }, listed);
+  if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
+  const { cluster } = facts;
+  const listings = omitUnreadableThirdOcps(facts.listings, target);
+  const hosts = listRemainingHosts(migration, clusterSpec, cluster.hosts, { cluster, listings });
+  const retention = retainHostsInUse(hosts);
+  if (retention !== undefined) return record(retention);
+
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const intent = {
     ...describeIntent(snapshot, operation, cluster),
@@ -82,8 +80,7 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
     kind: 'before-takeover',
   });
   // During a slow precheck, someone may have taken the cluster over in a console.
-  if (!context.isPrepared && context.now - snapshot.startedAt > context.timeouts.retryDelayMs)
-    return { commands: [{ kind: 'refresh', isPrepared: true }] };
+  if (isOutdated(context)) return REFRESH;
   if ('failure' in params) return record({ type: 'stalled', reason: 'rejected', failure: params.failure });
   // An earlier takeover may have left a record of the cluster behind.
   const leftover = read(snapshot, { kind: 'clusters', ocp }).find(

@@ -73,8 +73,8 @@ export type WriteResult = SendCommand &
 /** Something for the executor to do. */
 export type Command =
   | { readonly kind: 'observe'; readonly queries: readonly Query[] }
-  /** Begins a new snapshot. With `isPrepared`, it keeps the results of the prechecks. */
-  | { readonly kind: 'refresh'; readonly isPrepared?: true }
+  /** Begins a new snapshot. */
+  | { readonly kind: 'refresh'; readonly keepsPrechecks?: true }
   /** If a concurrent change keeps the events from being stored, the commands that follow are dropped. */
   | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
   | SendCommand
@@ -95,7 +95,7 @@ export interface Pass {
   /** The result of the last write, until an event is stored. */
   readonly result?: WriteResult | undefined;
   /** Whether the snapshot is newer than the prechecks and the delivery of this attempt. */
-  readonly isPrepared?: boolean | undefined;
+  readonly isRefreshed?: boolean | undefined;
 }
 
 /** Everything that the planner knows about a migration. */
@@ -113,6 +113,8 @@ export interface PlannerContext extends Pass {
   readonly now: number;
   /** For timestamps and schedules. */
   readonly wallClock: Date;
+  /** Set if a user's action waits for the observation. It then asks every OCP, and waits only briefly for each. */
+  readonly isForAction?: boolean;
 }
 
 /** What to do next for a migration. */
@@ -130,8 +132,16 @@ export function record(...events: readonly MigrationEvent[]): Plan {
   return { commands: [{ kind: 'record', events }] };
 }
 
+/** Plans a new snapshot that keeps the results of the prechecks. */
+export const REFRESH: Plan = { commands: [{ kind: 'refresh', keepsPrechecks: true }] };
+
+/** Whether a slow precheck has left the other reads too old to act on. One refresh is enough, however long it takes. */
+export function isOutdated({ isRefreshed, snapshot, timeouts, now }: PlannerContext): boolean {
+  return !isRefreshed && now - snapshot.startedAt > timeouts.snapshotAgeMs;
+}
+
 /** Plans to end a stall. That begins a new attempt, which repeats the checks. */
-export function resume(): Plan {
+export function planNewAttempt(): Plan {
   return { commands: [{ kind: 'record', events: [{ type: 'stall-cleared' }] }, { kind: 'refresh' }] };
 }
 

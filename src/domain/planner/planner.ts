@@ -17,7 +17,7 @@ import type { DetailedObservation } from './observation.ts';
 import { observeMigration } from './observation.ts';
 import { planMoveOut, planTakeover } from './operations.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record, remember, resume } from './plan.ts';
+import { planNewAttempt, record, remember } from './plan.ts';
 import { planRecheck } from './preparation.ts';
 import { planReaction } from './reactions.ts';
 import { describeFailedTask, planTaskRecovery } from './task-recovery.ts';
@@ -95,7 +95,7 @@ function planStep(context: PlannerContext, step: NextStep, observation: Detailed
     case 'recreate-backups':
       return planBackups(context, observation);
     case 'wait':
-      return planWait(context, observation);
+      return planPoll(context, observation);
   }
 }
 
@@ -114,16 +114,16 @@ function planResumption(context: PlannerContext, observation: DetailedObservatio
   const backoff = planBackoff(context);
   if (backoff !== undefined) return backoff;
   const { stallReason: _, ...migration } = context.migration;
-  const resumed = { ...context, migration, isPrepared: true };
+  const resumed = { ...context, migration, isRefreshed: true };
   const step = decideNextStep(migration, { ...observation, hosts: observeHosts(resumed, observation).hosts });
   const trial = step.kind === 'send' ? planOperation(resumed, step.intent) : {};
   // Only a delivery shows whether Slack accepts the file again.
   const [command] = trial.commands ?? [];
   if (command?.kind === 'send' && command.write.kind === 'deliver-credentials') return trial;
-  return resume();
+  return planNewAttempt();
 }
 
-function planWait(context: PlannerContext, { hosts }: DetailedObservation): Plan {
+function planPoll(context: PlannerContext, { hosts }: DetailedObservation): Plan {
   const { migration, timeouts } = context;
   const noDelay = { delay: undefined };
   if (migration.stallReason !== undefined)

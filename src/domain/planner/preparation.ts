@@ -19,7 +19,7 @@ import { attempt, read, UnknownFactError } from '../observation/snapshot.ts';
 import type { OcpRole } from '../request/events.ts';
 import { getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record, resume } from './plan.ts';
+import { planNewAttempt, REFRESH, record } from './plan.ts';
 
 /**
  * Advances the preparation: preflight checks, precheck, host retention and credential delivery.
@@ -27,7 +27,7 @@ import { record, resume } from './plan.ts';
  * @returns `undefined` once everything is ready, in a snapshot that is newer than the precheck and the delivery.
  */
 export function planPreparation(context: PlannerContext): Plan | undefined {
-  const { request, migration, isPrepared } = context;
+  const { request, migration, isRefreshed } = context;
   const checked = checkClusters(context);
   if ('failure' in checked) return record({ type: 'stalled', reason: 'blocked', failure: checked.failure });
   if (migration.history.startedAt === undefined)
@@ -53,7 +53,7 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
     } as const;
     return { commands: [{ kind: 'send', write }] };
   }
-  return isPrepared ? undefined : { commands: [{ kind: 'refresh', isPrepared: true }] };
+  return isRefreshed ? undefined : REFRESH;
 }
 
 /**
@@ -78,7 +78,7 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   const result = attempt(() => checkClusters(context));
   // After a failed read the migration stays blocked, for the reason that is already on its card.
   if ('failure' in result) return waitFrom(now);
-  if (!('failure' in result.value)) return resume();
+  if (!('failure' in result.value)) return planNewAttempt();
   const { failure } = result.value;
   // An SSH credential that was rejected and deleted is now reported as missing, with the same kind.
   const isSame =

@@ -10,33 +10,31 @@ import type { Migration } from '../migration/migration.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
 import type { Expectation } from '../observation/presence.ts';
 import { classifyPresence, isManaging, isUnresponsive, mayHaveCluster } from '../observation/presence.ts';
+import type { ReadSource } from '../observation/snapshot.ts';
 import { readEach } from '../observation/snapshot.ts';
 import type { ClusterLocation, MigrationEvent, OcpRole } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { PlannerContext } from './plan.ts';
 
-/** Returns how long to wait for an OCP that need not respond. After an inconclusive read, it may be decommissioned. */
-export function getProbeTimeoutMs({ memory, timeouts }: PlannerContext, ocp: string): number {
-  return memory.inconclusiveOcps?.includes(ocp) ? timeouts.retryDelayMs : timeouts.ocpResponseMs;
+/** Limits the wait for an OCP that need not respond, because it may be decommissioned, and for any while a user waits. */
+export function toReadSource(
+  { isForAction, timeouts }: PlannerContext,
+  ocp: string,
+  isRequired: boolean,
+): ReadSource {
+  return { ocp, timeoutMs: isRequired && !isForAction ? undefined : timeouts.ocpResponseMs };
 }
 
-export function askSourceAndTarget(
-  context: PlannerContext,
-  requiredTimeoutMs: number | undefined,
-): PresenceReport[] {
+/** Returns the reports of the source and the target about each cluster. */
+export function askSourceAndTarget(context: PlannerContext): PresenceReport[] {
   const { request, migration, snapshot } = context;
   const roles = request.spec.target === undefined ? (['source'] as const) : (['source', 'target'] as const);
   return readEach(roles, (role) => {
     const ocp = getOcpName(request.spec, role);
-    const timeoutMs = isOcpRequired(migration, role) ? requiredTimeoutMs : getProbeTimeoutMs(context, ocp);
+    const source = toReadSource(context, ocp, isOcpRequired(migration, role));
     return readEach(migration.clusterSpecs, (clusterSpec) => {
       const key = getClusterKey(clusterSpec);
-      const presence = classifyPresence(
-        snapshot,
-        { ocp, timeoutMs },
-        clusterSpec,
-        getExpectation(migration, key, role),
-      );
+      const presence = classifyPresence(snapshot, source, clusterSpec, getExpectation(migration, key, role));
       return { ocp, role, key, presence };
     });
   }).flat();
@@ -67,13 +65,14 @@ export function askThirdOcps(
   const thirdOcps = [...names].filter((ocp) => ocp !== request.spec.source && ocp !== request.spec.target);
   return readEach(thirdOcps, (ocp) =>
     readEach(clusterSpecs, (clusterSpec) => {
-      const source = { ocp, timeoutMs: getProbeTimeoutMs(context, ocp) };
+      const source = toReadSource(context, ocp, false);
       const presence = classifyPresence(snapshot, source, clusterSpec, { location: 'elsewhere' });
       return { ocp, key: getClusterKey(clusterSpec), presence };
     }),
   ).flat();
 }
 
+/** Returns where the cluster with this key is, going by the reports. */
 export function resolveReports(
   migration: Migration,
   reports: readonly PresenceReport[],

@@ -9,7 +9,7 @@ import { attempt, read } from '../observation/snapshot.ts';
 import type { MigrationEvent, Operation } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record, sendOnce } from './plan.ts';
+import { isOutdated, REFRESH, record, sendOnce } from './plan.ts';
 import { readPrecheck } from './preparation.ts';
 import { readOperationTask } from './tasks.ts';
 
@@ -76,6 +76,7 @@ export function planTaskRecovery(context: PlannerContext): Plan {
   const sent = { type: 'task-recovery-sent' } as const;
   const failure =
     action === 'abort' && destination === 'source' ? findReturnBlocker(context, intent) : undefined;
+  if (isOutdated(context)) return REFRESH;
   if (failure !== undefined)
     return record(sent, {
       type: 'stalled',

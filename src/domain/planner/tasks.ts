@@ -15,18 +15,17 @@ import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { Timer } from './memory.ts';
 import { trackCondition } from './memory.ts';
 import type { PlannerContext } from './plan.ts';
+import { toReadSource } from './reports.ts';
 
 /**
  * Returns an operation's task, with host names in place of its subtasks' addresses; `undefined` if OCP does not show it.
  *
  * @throws {UnknownFactError} If OCP has not responded.
  */
-export function readOperationTask(
-  { request, migration, snapshot }: Pick<PlannerContext, 'request' | 'migration' | 'snapshot'>,
-  { intent, id }: Pick<TaskOperation, 'intent' | 'id'>,
-  timeoutMs?: number,
-): Task | undefined {
-  const task = read(snapshot, { kind: 'task', ocp: getOcpName(request.spec, intent.ocp), id, timeoutMs });
+export function readOperationTask(context: PlannerContext, { intent, id }: TaskOperation): Task | undefined {
+  const { request, migration, snapshot } = context;
+  const source = toReadSource(context, getOcpName(request.spec, intent.ocp), true);
+  const task = read(snapshot, { kind: 'task', ...source, id });
   return task && toOperationTask(migration, intent, task);
 }
 
@@ -46,6 +45,7 @@ export function toOperationTask(
   return { ...task, subtasks };
 }
 
+/** Converts the task of an open operation for the table; `undefined` if OCP reports an unknown state. */
 export function toObservedTask(
   { memory, timeouts, snapshot }: PlannerContext,
   { id, intent, pendingAction }: TaskOperation,
@@ -61,12 +61,14 @@ export function toObservedTask(
   return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
 }
 
+/** Times the current subtask. A retry or a rollback starts the timer again. */
 export function trackSubtask({ memory, now }: PlannerContext, task: Task): Timer | undefined {
   if (task.state === 'failed') return undefined;
   const subtask = findCurrentSubtask(task);
   return trackCondition(`${task.isRollback} ${subtask?.id} ${subtask?.runTime}`, now, memory.runningSubtask);
 }
 
+/** Returns the task with which a cluster is leaving or arriving in the source or the target. */
 export function toListedTask({ key, role, presence }: PresenceReport): ObservedTask | undefined {
   if (role === undefined || !('task' in presence)) return undefined;
   const { task, record } = presence;

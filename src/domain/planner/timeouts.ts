@@ -11,6 +11,8 @@ export const DEFAULT_TIMEOUTS = {
   waitingPollMs: 60_000,
   /** The delay before a failed step is retried. */
   retryDelayMs: 2_000,
+  /** How old the other reads may be when a precheck has finished, before they are repeated. */
+  snapshotAgeMs: 2_000,
   /** How long an OCP may take to report whether it manages a cluster. */
   ocpResponseMs: 10_000,
   /** How long an unexpected observation must persist before Moveout acts on it. */

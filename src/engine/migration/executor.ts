@@ -64,9 +64,9 @@ async function execute(
     case 'observe':
       return { ...pass, snapshot: await observe(engine, snapshot, command.queries, report) };
     case 'refresh': {
-      const { isPrepared } = command;
-      const kept = isPrepared && { reads: getPrechecks(snapshot) };
-      return { request, snapshot: { ...startSnapshot(engine), ...kept }, isPrepared };
+      const { keepsPrechecks } = command;
+      const kept = keepsPrechecks && { reads: getPrechecks(snapshot) };
+      return { request, snapshot: { ...startSnapshot(engine), ...kept }, isRefreshed: keepsPrechecks };
     }
     case 'send': {
       const result = await send(engine, request, command, report);
