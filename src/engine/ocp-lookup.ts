@@ -1,5 +1,3 @@
-import type { OcpRole } from '../domain/request/events.ts';
-import type { MigrationRequest } from '../domain/request/request.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 
 export interface OcpClients {
@@ -9,15 +7,6 @@ export interface OcpClients {
 /** Returns the client of the OCP with this name. An OCP that has been removed from the settings never responds. */
 export function getOcpByName({ ocps }: OcpClients, name: string): OcpClient {
   return ocps.find((candidate) => candidate.name === name) ?? createRemovedOcp(name);
-}
-
-/** Returns the client of a request's source or target OCP; see {@link getOcpByName}. */
-export function getOcpByRole(
-  clients: OcpClients,
-  { spec }: Pick<MigrationRequest, 'spec'>,
-  role: OcpRole,
-): OcpClient {
-  return getOcpByName(clients, role === 'source' ? spec.source : (spec.target ?? ''));
 }
 
 function createRemovedOcp(name: string): OcpClient {

@@ -24,10 +24,10 @@ import {
   choosesDestination,
   createMigrationState,
   findCompetingOcp,
+  isUnfinished,
   listClustersForHostCheck,
   type MigrationState,
   mayHaveLeftSource,
-  needsPasswords,
 } from '../../src/domain/migration/migration.ts';
 import { foldMigration } from '../../src/domain/migration/migration-fold.ts';
 import { decideNextStep, TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
@@ -863,7 +863,7 @@ export function normalizeState(state: ModelState): ModelState {
     confirmedObservation: isStillConfirmed ? state.confirmedObservation : undefined,
     tasks: numbered,
     acceptedCalls: state.acceptedCalls.toSorted(),
-    passwords: needsPasswords(state.migration) ? state.passwords : [],
+    passwords: isUnfinished(state.migration) ? state.passwords : [],
     migration: isRenumbered ? { ...state.migration, operation: { ...operation, id } } : state.migration,
   };
 }

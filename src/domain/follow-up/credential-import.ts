@@ -66,7 +66,7 @@ export function openImportAtEnd(
     requestId: id,
     requester: spec.requester,
     source: spec.source,
-    file: history.files[history.delivered.indexOf(key)],
+    file: history.credentialFiles[key],
     isExportedInConsole: spec.exportedInConsole === true,
   };
   // Someone may move a cluster that stayed in its source in the consoles instead.

@@ -116,7 +116,7 @@ function foldEventDetails(
     case 'hosts-retained':
       return { remainingHosts: [...new Set([...history.remainingHosts, ...event.hosts])] };
     case 'credentials-delivered':
-      return { delivered: [...history.delivered, event.cluster], files: [...history.files, event.file] };
+      return { credentialFiles: { ...history.credentialFiles, [event.cluster]: event.file } };
     case 'operation-intended': {
       const {
         intent,

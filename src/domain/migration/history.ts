@@ -47,10 +47,8 @@ export interface MigrationHistory {
   readonly firstFailureAt?: string | undefined;
   /** When an operator last repeated a step, unless they have chosen another recovery action since. */
   readonly retriedAt?: string | undefined;
-  /** The clusters whose credential files were delivered to the requester. */
-  readonly delivered: readonly string[];
-  /** The names of those credential files, in the same order. */
-  readonly files: readonly string[];
+  /** The names of the credential files that were delivered to the requester, by cluster key. */
+  readonly credentialFiles: Readonly<Record<string, string>>;
   /** The names of hosts that were approved for deletion but remain in the source. */
   readonly remainingHosts: readonly string[];
   /** The clusters whose hosts the source has deleted, apart from `remainingHosts`. */
@@ -78,8 +76,7 @@ export interface MigrationHistory {
 }
 
 export const EMPTY_HISTORY: MigrationHistory = {
-  delivered: [],
-  files: [],
+  credentialFiles: {},
   departed: [],
   remainingHosts: [],
   clustersWithDeletedHosts: [],

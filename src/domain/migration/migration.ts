@@ -207,11 +207,6 @@ export function findCompetingOcp(migration: MigrationState, action: ActionKind):
   return destination === 'source' ? 'target' : 'source';
 }
 
-/** Whether the clusters' passwords must be kept. Until the migration ends, a takeover may still need them. */
-export function needsPasswords({ outcome }: MigrationState): boolean {
-  return outcome === undefined;
-}
-
 /** Whether an operation brings its cluster closer to the destination. */
 export function leadsToDestination(
   destination: MigrationState['destination'],

@@ -41,7 +41,7 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
   if (retention !== undefined) return record(retention);
 
   const undelivered = checked.find(
-    ({ clusterSpec }) => !migration.history.delivered.includes(getClusterKey(clusterSpec)),
+    ({ clusterSpec }) => !(getClusterKey(clusterSpec) in migration.history.credentialFiles),
   );
   if (undelivered !== undefined && !request.spec.exportedInConsole) {
     const { clusterSpec, facts } = undelivered;

@@ -79,12 +79,13 @@ function listPreparationResults(
   { exportedInConsole }: RequestSpec,
   migration: Migration,
 ): ProgressStepState[] {
-  const { startedAt, delivered } = migration.history;
+  const { startedAt, credentialFiles } = migration.history;
   const isPreparing = migration.outcome === undefined && needsPreparation(migration);
   const lacksFile =
-    isPreparing && listSpecsInSource(migration).some((spec) => !delivered.includes(getClusterKey(spec)));
+    isPreparing && listSpecsInSource(migration).some((spec) => !(getClusterKey(spec) in credentialFiles));
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
-  if (!exportedInConsole) results.push({ kind: 'credentials', isDone: delivered.length > 0 && !lacksFile });
+  if (!exportedInConsole)
+    results.push({ kind: 'credentials', isDone: Object.keys(credentialFiles).length > 0 && !lacksFile });
   return results.filter(({ isDone }) => isDone || isPreparing);
 }
 

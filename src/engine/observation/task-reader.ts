@@ -1,9 +1,9 @@
 import { toOperationTask } from '../../domain/planner/tasks.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { findActiveMigrationIndex } from '../../domain/request/request.ts';
+import { findActiveMigrationIndex, getOcpName } from '../../domain/request/request.ts';
 import type { EngineContext } from '../context.ts';
 import { getMemory } from '../context.ts';
-import { getOcpByRole } from '../ocp-lookup.ts';
+import { getOcpByName } from '../ocp-lookup.ts';
 
 /** Fetches the OCP task of the active or latest migration. If OCP cannot be read, reports its last observed state. */
 export async function fetchTaskReport(engine: EngineContext, request: MigrationRequest) {
@@ -15,7 +15,9 @@ export async function fetchTaskReport(engine: EngineContext, request: MigrationR
   if (migration === undefined || operation === undefined) return { migrationIndex };
   const ocp = spec[operation.intent.ocp];
   try {
-    const task = await getOcpByRole(engine, request, operation.intent.ocp).fetchTask(operation.id);
+    const task = await getOcpByName(engine, getOcpName(request.spec, operation.intent.ocp)).fetchTask(
+      operation.id,
+    );
     return { migrationIndex, ocp, task: task && toOperationTask(migration, operation.intent, task) };
   } catch (error) {
     const { task } = getMemory(engine, id, migrationIndex);

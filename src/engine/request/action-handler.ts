@@ -11,6 +11,7 @@ import { observeForAction } from '../../domain/planner/action-observation.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
+import { getOcpName } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
@@ -19,7 +20,7 @@ import { type EngineContext, getMemory } from '../context.ts';
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { createPlannerContext, saveMemory } from '../migration/reconciler.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
-import { getOcpByRole } from '../ocp-lookup.ts';
+import { getOcpByName } from '../ocp-lookup.ts';
 import { addSecrets, loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { getRequestStatus } from '../status-reader.ts';
 import { fetchTakeoverRequirements } from '../takeover/required-inputs.ts';
@@ -49,10 +50,14 @@ export async function prepareAction(
   if (takeover === undefined) return { unreachableOcps };
 
   const { role, clusterSpecs: clusters } = takeover;
-  const requirements = await fetchTakeoverRequirements(getOcpByRole(engine, request, role), clusters, {
-    proxied: request.spec.proxied ?? [],
-    arePasswordsProvided: engine.readPassword !== undefined,
-  });
+  const requirements = await fetchTakeoverRequirements(
+    getOcpByName(engine, getOcpName(request.spec, role)),
+    clusters,
+    {
+      proxied: request.spec.proxied ?? [],
+      arePasswordsProvided: engine.readPassword !== undefined,
+    },
+  );
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
   return { unreachableOcps, clusters, prompts: deriveTakeoverPrompts(requirements, stored, true) };
 }

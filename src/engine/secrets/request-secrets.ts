@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
-import { isUnfinished, needsPasswords } from '../../domain/migration/migration.ts';
+import { isUnfinished } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import type { SentSecrets } from '../../domain/request/secrets.ts';
@@ -63,9 +63,9 @@ export async function deleteUnneededSecrets(
   if (hasEnded(request)) return secretStore.delete(id);
   const unfinished = migrations.filter(isUnfinished);
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
-    clusters.some((key) => !history.delivered.includes(key)),
+    clusters.some((key) => !(key in history.credentialFiles)),
   );
-  const clustersNeedingPasswords = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
+  const clustersNeedingPasswords = migrations.filter(isUnfinished).flatMap(({ clusters }) => clusters);
   const mayTakeOver =
     spec.target !== undefined || unfinished.some(({ destination }) => destination === 'source');
   await updateSecrets(secretStore, id, (stored) => ({

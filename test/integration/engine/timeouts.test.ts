@@ -27,7 +27,7 @@ const hangTask = (status: string, overrides: Partial<Task> = {}) =>
   }));
 const minutesSince = (start: Date) => (harness.now().getTime() - start.getTime()) / 60_000;
 
-it('stalls the second migration on an unreachable target after the runtime state was lost', async () => {
+it('stalls the second migration on an unreachable target after the memory was lost', async () => {
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   const restart = () => {
     harness.engine().memories.delete(id);

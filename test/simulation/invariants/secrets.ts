@@ -33,7 +33,8 @@ export function deletesSecrets({ request, migration, key }: Subject, world: Worl
   // Deleting only some of the secrets takes a write.
   if (world.faults.list('storage').some(({ mode }) => mode === 'full')) return true;
   const needsKey = request.migrations.some(
-    ({ outcome, history, clusters }) => !outcome && history.delivered.length < clusters.length,
+    ({ outcome, history, clusters }) =>
+      !outcome && Object.keys(history.credentialFiles).length < clusters.length,
   );
   const hasPassword = secrets['root@sys']?.[key] !== undefined || secrets['proxyro@sys']?.[key] !== undefined;
   return (needsKey || secrets.key === undefined) && !(migration.outcome && hasPassword);

@@ -42,7 +42,7 @@ it('validates every event of a complete migration and folds them into an ended r
   const request = foldRequest('MO-7K3F2A', events);
   expect(request).toMatchObject({ endedAt: events.at(-1)?.at, migrations: [{ outcome: 'migrated' }] });
   expect(request.migrations[0]?.history).toMatchObject({
-    delivered: [PAYMENTS],
+    credentialFiles: { [PAYMENTS]: expect.any(String) },
     task: { intent: TAKEOVER_OPERATION, id: 9 },
   });
 });
