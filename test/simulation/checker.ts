@@ -71,8 +71,8 @@ export function startChecker(world: World) {
     // Moveout is on the stack, and would take an error in an invariant for a failed call.
     try {
       checkEntry(entry);
-      // An alert may be answered before the next sample would see it.
-      if (entry.kind === 'post' && entry.topic?.kind === 'alert') sample();
+      // An alert may be answered, and a task may end, before the next sample would see it.
+      if ((entry.kind === 'post' && entry.topic?.kind === 'alert') || entry.kind === 'console') sample();
     } catch (error) {
       errors.push(error);
     }

@@ -470,4 +470,18 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 20, do: 'click', button: 'resend' },
     ],
   },
+  'does not confirm a takeover in the console again when the move-out is recorded': {
+    setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'does not count a success that is seen late as new progress': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'empty', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

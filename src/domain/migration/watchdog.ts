@@ -8,15 +8,15 @@ import type { Observation } from './location.ts';
 import type { Migration, MigrationState } from './migration.ts';
 
 const MAX_IDLE_MS = 2 * 60_000;
-/** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart. */
+/** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart or a stall. */
 const GRACE_MS = 15_000;
 
 /** What this process has seen of a migration. Times are ISO 8601. */
 export interface WatchdogObservation {
   readonly locations?: ClusterLocations | undefined;
-  /** When it first looked at the migration. */
+  /** Since when {@link isWatched} has held. */
   readonly watchedSince?: string | undefined;
-  /** When it last saw progress; see {@link isUnderControl}. OCP's acceptance and a task's success count too. */
+  /** When it last saw progress; see {@link isUnderControl}. OCP's acceptance of an operation counts too. */
   readonly underControlAt?: string | undefined;
 }
 
@@ -31,35 +31,28 @@ export function isUnderControl(
   return isTaskRunning || isDeletingHost || clusters.every(isManaged);
 }
 
-/**
- * Returns when a migration last made progress, if a cluster may be unmanaged and that was over two minutes ago.
- * A stalled migration has an alert already, so the caller leaves it out.
- */
+/** Returns when a migration last made progress, if it is watched and that was over two minutes ago. */
 export function findIdleSince(
   migration: Migration,
   { locations, watchedSince, underControlAt }: WatchdogObservation,
   now: Date,
 ): string | undefined {
-  if (watchedSince === undefined || !mayBeUnmanaged(migration, locations)) return undefined;
+  if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
-  const { progressAt, decidedAt } = migration.history;
-  // An event may be stored long after its cause, so it counts only if this process has seen no progress itself.
-  const times = [underControlAt ?? progressAt, decidedAt];
+  const { progressAt = watchedSince, decidedAt = '' } = migration.history;
+  // An event may be stored long after its cause, so it only stands in for what happened before this process looked.
+  const seenAt = underControlAt ?? (progressAt < watchedSince ? progressAt : watchedSince);
   // A stored time is in the future if the clock has been set back since.
-  const since =
-    times
-      .filter((time) => time !== undefined && getAgeMs(time) >= 0)
-      .toSorted()
-      .at(-1) ?? watchedSince;
+  const since = decidedAt > seenAt && getAgeMs(decidedAt) >= 0 ? decidedAt : seenAt;
   return getAgeMs(since) >= MAX_IDLE_MS + GRACE_MS && getAgeMs(watchedSince) >= GRACE_MS ? since : undefined;
 }
 
-/** Whether a cluster that should be taken over was seen gone, or its move-out was sent. */
-function mayBeUnmanaged(
-  { approvedDestination, operation, knownLocations }: MigrationState,
+/** Whether a cluster that should be taken over was seen gone, or its move-out was sent. A stall has its own alert. */
+export function isWatched(
+  { approvedDestination, operation, knownLocations, stallReason }: MigrationState,
   observed: ClusterLocations = {},
 ): boolean {
   const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
   const isGone = [knownLocations, observed].some((locations) => Object.values(locations).includes('none'));
-  return approvedDestination === 'target' && (isMovingOut || isGone);
+  return approvedDestination === 'target' && stallReason === undefined && (isMovingOut || isGone);
 }

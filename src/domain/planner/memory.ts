@@ -36,8 +36,8 @@ export interface MigrationMemory extends LastObservation {
   readonly migration?: Migration;
   /** The sightings after the last observation, which may not be stored yet. */
   readonly sightings?: readonly Sighting[] | undefined;
-  /** An unexpected observation that a later one must still confirm. */
-  readonly unconfirmed?: Timer | undefined;
+  /** One for each surprise in the last observation, which counts only once it has lasted. */
+  readonly surprises?: readonly Timer[] | undefined;
   readonly runningSubtask?: Timer | undefined;
   /** Runs while hosts in the source delay the migration, and starts again with each request to delete them. */
   readonly hostWait?: Timer | undefined;
@@ -55,8 +55,8 @@ export interface MigrationMemory extends LastObservation {
         readonly attempts: Readonly<Record<string, BackupOutcome & { readonly at: number }>>;
       }
     | undefined;
-  /** When the planner first looked at the migration, and when it last saw it under control; see watchdog.ts. */
-  readonly watchedSince?: number;
+  /** Since when the watchdog has covered the migration, and when it was last seen under control; see watchdog.ts. */
+  readonly watchedSince?: number | undefined;
   readonly underControlAt?: number;
   /** The last transition other than a wait. It is logged only when it changes. */
   readonly transition?: string | undefined;
@@ -104,14 +104,14 @@ export function toMigrationObservation(
     timeouts,
   }: { readonly now: number; readonly wallClock: Date; readonly timeouts: Timeouts },
 ): MigrationObservation {
-  const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, unconfirmed, delay } = memory;
+  const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, surprises = [], delay } = memory;
   const { runningSubtask, watchedSince, underControlAt } = memory;
   const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
   const isLasting = ({ since, isStorage }: Delay) =>
     isStorage
       ? now - since >= timeouts.stallAfterMs
       : // An unexpected observation must be confirmed before users are warned.
-        now - since >= timeouts.warnAfterMs && unconfirmed === undefined;
+        now - since >= timeouts.warnAfterMs && surprises.length === 0;
   const subtask = findCurrentSubtask(task);
   const subtaskLimitMs = (subtask?.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_SECONDS) * 1_000;
   return {
@@ -119,7 +119,7 @@ export function toMigrationObservation(
     thirdOcps,
     databaseStates,
     inconclusiveOcps,
-    isUnconfirmed: unconfirmed !== undefined,
+    isUnconfirmed: surprises.length > 0,
     task,
     watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),
     underControlAt: underControlAt === undefined ? undefined : toTimestamp(underControlAt),

@@ -76,7 +76,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
         locations: {},
         thirdOcps: undefined,
         inconclusiveOcps: undefined,
-        unconfirmed: undefined,
+        surprises: undefined,
       },
     };
   // If OCP does not show the task, the cluster lists stand in for it.
@@ -94,21 +94,25 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
   const { migration, snapshot, timeouts, now } = context;
   const { knownLocations } = migration;
   const { locations, task, reports } = observation;
-  const surprises = listSurprises(migration, observation);
-  const unconfirmed =
-    surprises.length === 0 ? undefined : trackCondition(surprises.join(), now, context.memory.unconfirmed);
+  const surprises = listSurprises(migration, observation).map((key) =>
+    trackCondition(
+      key,
+      now,
+      context.memory.surprises?.find(({ condition }) => condition === key),
+    ),
+  );
   // The result of a task that OCP does not show is inferred from its list.
   const shouldList = ({ key, role }: PresenceReport) =>
     role !== undefined && (knownLocations[key] === role || (task?.isInferred && task.intent.ocp === role));
   const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
-  if (isConfirmed(unconfirmed, snapshot.startedAt, { timeouts, isListEmpty }))
-    return { observation, memory: { ...memory, locations, unconfirmed } };
+  if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
+    return { observation, memory: { ...memory, locations, surprises } };
 
   const unknown = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
-  const surprise = reports.find(
+  const surprising = reports.find(
     ({ key, role = 'other', presence }) => isManaging(presence) === (knownLocations[key] !== role),
   );
-  const ocp = surprise?.ocp ?? getResponsibleOcp(context);
+  const ocp = surprising?.ocp ?? getResponsibleOcp(context);
   return {
     observation: {
       ...observation,
@@ -118,7 +122,7 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
       isUnconfirmed: true,
       explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
     },
-    memory: { ...memory, locations: unknown, unconfirmed },
+    memory: { ...memory, locations: unknown, surprises },
   };
 }
 

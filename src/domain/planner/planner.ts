@@ -6,7 +6,7 @@
 import type { NextStep } from '../migration/effects.ts';
 import type { Failure } from '../migration/failure.ts';
 import { decideNextStep } from '../migration/state-machine.ts';
-import { isUnderControl } from '../migration/watchdog.ts';
+import { isUnderControl, isWatched } from '../migration/watchdog.ts';
 import { IncompleteSnapshotError, UnknownFactError } from '../observation/snapshot.ts';
 import type { Operation } from '../request/events.ts';
 import { planBackups } from './backups.ts';
@@ -67,8 +67,7 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  const hasJustSucceeded = input.task?.kind === 'succeeded' && transition !== context.memory.transition;
-  const progress = (hasJustSucceeded || isUnderControl(migration, input)) && {
+  const progress = isUnderControl(migration, input) && {
     underControlAt: snapshot.startedAt,
   };
   return planWith(context, { hostWait, transition, ...progress }, (informed) =>
@@ -144,8 +143,8 @@ function forgetOutdated({ memory, migration, result, now }: PlannerContext): Mig
   const before = memory.migration?.history;
   const { changeSeq, decisionSeq } = migration.history;
   return {
-    watchedSince: now,
     ...memory,
+    watchedSince: isWatched(migration, memory.locations) ? (memory.watchedSince ?? now) : undefined,
     ...(before?.changeSeq !== changeSeq && {
       delay: undefined,
       recheckTimerStartedAt: undefined,

@@ -86,6 +86,6 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
       role === 'source' && presence.kind === 'unknown' && presence.reason === 'empty-list',
   );
   if (findLane(context) !== 'waiting' || isSourceBlank) return undefined;
-  const waitMs = memory.unconfirmed === undefined ? timeouts.waitingPollMs : timeouts.stalledPollMs;
+  const waitMs = memory.surprises?.length ? timeouts.stalledPollMs : timeouts.waitingPollMs;
   return { waitMs, memory: { delay: undefined, backoff: undefined } };
 }

@@ -44,7 +44,7 @@ const isAllClearFor = ({ topic }: Post, index: number) =>
   topic?.kind === 'all-clear' && topic.migrations.includes(index);
 
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
-function findOpenAlert(subject: Subject, world: World): Post | undefined {
+export function findOpenAlert(subject: Subject, world: World): Post | undefined {
   const { index } = subject;
   const last = listPosts(subject, world).findLast(
     (post) =>

@@ -62,6 +62,13 @@ describe('findIdleSince', () => {
     ['counts from the stored progress after a restart', {}, { watchedSince: ago(20) }, ago(600)],
     ['lets a migration continue first after a restart', {}, { watchedSince: ago(2) }, undefined],
     ['is not postponed by a clock that was set back', storedAt(-3_600), { watchedSince: ago(140) }, ago(140)],
+    [
+      'is not postponed by an event that was stored since the restart',
+      storedAt(10),
+      { watchedSince: ago(140) },
+      ago(140),
+    ],
+    ['leaves a stall to its own alert', { stallReason: 'unreachable' }, {}, undefined],
     ['ignores a request without a target', { approvedDestination: 'none' }, {}, undefined],
     ['ignores a cluster that has not moved', { knownLocations: IN_SOURCE }, {}, undefined],
     [
@@ -77,7 +84,7 @@ describe('findIdleSince', () => {
       ago(600),
     ],
   ])('%s', (_, changes, observation, expected) => {
-    expect(findIdleSince({ ...UNMANAGED, ...changes }, { watchedSince: ago(900), ...observation }, NOW)).toBe(
+    expect(findIdleSince({ ...UNMANAGED, ...changes }, { watchedSince: ago(590), ...observation }, NOW)).toBe(
       expected,
     );
   });
