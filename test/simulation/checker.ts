@@ -72,7 +72,13 @@ export function startChecker(world: World) {
     try {
       checkEntry(entry);
       // An alert may be answered, and a task may end, before the next sample would see it.
-      if ((entry.kind === 'post' && entry.topic?.kind === 'alert') || entry.kind === 'console') sample();
+      const isAlert = entry.kind === 'post' && entry.topic?.kind === 'alert';
+      if (
+        isAlert ||
+        entry.kind === 'console' ||
+        (entry.kind === 'event' && entry.event.type === 'operation-accepted')
+      )
+        sample();
     } catch (error) {
       errors.push(error);
     }

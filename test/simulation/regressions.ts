@@ -484,4 +484,33 @@ export const REGRESSIONS = {
       { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
     ],
   },
+  'asks for a password that has changed before a resend': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'started', do: 'change', change: 'password' },
+      { on: 'move-out-sent', do: 'crash', crashPoint: 1 },
+    ],
+  },
+  'notices that a cluster has left and returned after its request was canceled': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [
+      { on: 'approved', do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 5, do: 'click', button: 'cancel' },
+      { on: 'stalled', after: 45, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'believes an empty list after a move-out that succeeded during an outage': {
+    setup: { requests: [{ migrations: ['logistics'] }], isSourceBare: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'alerts about a scheduled cluster that was moved out while the disk is full': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
+    steps: [
+      { on: 'approved', do: 'storage', mode: 'full', seconds: 1_100 },
+      { on: 'approved', after: 500, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -3,6 +3,7 @@
  * request.
  */
 import * as z from 'zod';
+import type { ClusterSummary } from '../cluster/cluster.ts';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -66,6 +67,8 @@ export const trackedClusterSchema = z.object({
   strategies: z.array(trackedStrategySchema).readonly(),
   /** The OCP that the cluster last left, or is about to leave. */
   source: z.string(),
+  /** The cluster's ID in that OCP. A takeover assigns a new one. */
+  sourceId: z.number().optional(),
   /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
   /** When its migration ended without moving it. Cleared if it leaves the source after all. */
@@ -136,6 +139,16 @@ export function markLeft(
 export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
   const { handoff: _, externalOcp: _externalOcp, ...tracked } = before;
   return { ...markLeft(tracked, leftAt), locations: { [tracked.source]: false } };
+}
+
+/** Whether a cluster that its migration left in the source is listed there under a new ID, so it has left and returned. */
+export function hasReturnedUnseen(
+  { source, sourceId, stayedAt, handoff }: TrackedCluster,
+  record: Pick<ClusterSummary, 'ocp' | 'id'> | undefined,
+): boolean {
+  return (
+    (stayedAt ?? handoff) !== undefined && record?.ocp === source && record.id !== (sourceId ?? record.id)
+  );
 }
 
 /**

@@ -92,7 +92,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
 function debounce(context: PlannerContext, { observation, memory }: ObservationResult): ObservationResult {
   const { migration, snapshot, timeouts, now } = context;
-  const { knownLocations } = migration;
+  const { knownLocations, operation } = migration;
   const { locations, task, reports } = observation;
   const surprises = listSurprises(migration, observation).map((key) =>
     trackCondition(
@@ -101,9 +101,13 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
       context.memory.surprises?.find(({ condition }) => condition === key),
     ),
   );
-  // The result of a task that OCP does not show is inferred from its list.
+  // A move-out that has succeeded explains an empty list, unless its success was inferred from that very list.
+  const hasSucceeded =
+    operation.kind === 'succeeded' || (operation.kind === 'task' && task?.kind === 'succeeded');
+  const released =
+    hasSucceeded && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
-    role !== undefined && (knownLocations[key] === role || (task?.isInferred && task.intent.ocp === role));
+    task?.isInferred && task.intent.ocp === role ? true : knownLocations[key] === role && key !== released;
   const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
   if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
     return { observation, memory: { ...memory, locations, surprises } };

@@ -35,10 +35,12 @@ export function planMigration(input: PlannerContext, lane: Lane): Plan {
     const { observation, memory: observed } = observeMigration(context);
     return planWith(context, observed, (informed) => planNextStep(informed, observation));
   });
-  const { waitMs } = plan;
-  return lane !== 'active' && waitMs !== undefined
-    ? { ...plan, memory: { ...plan.memory, dueAt: input.now + waitMs } }
-    : plan;
+  const { migration, now } = input;
+  const watchedSince = isWatched(migration, plan.memory?.locations)
+    ? (memory.watchedSince ?? now)
+    : undefined;
+  const due = lane !== 'active' && plan.waitMs !== undefined && { dueAt: now + plan.waitMs };
+  return { ...plan, memory: { ...plan.memory, ...due, watchedSince } };
 }
 
 /** Runs one stage of planning. What was learned before it is kept, even if the stage lacks a fact. */
@@ -60,16 +62,14 @@ function planWith(
 function planNextStep(context: PlannerContext, observation: DetailedObservation): Plan {
   const { migration, snapshot } = context;
   if (observation.news.length > 0) return record(...observation.news);
-  const waiting = planWaiting(context, observation);
-  if (waiting !== undefined) return waiting;
-
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
+  const progress = isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
+  const waiting = planWaiting(context, observation);
+  if (waiting !== undefined) return remember(progress, waiting);
+
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  const progress = isUnderControl(migration, input) && {
-    underControlAt: snapshot.startedAt,
-  };
   return planWith(context, { hostWait, transition, ...progress }, (informed) =>
     planStep(informed, step, input),
   );
@@ -139,12 +139,11 @@ function explainLag(context: PlannerContext): Failure {
 }
 
 /** Drops what a migration's new events or its last write have made obsolete. */
-function forgetOutdated({ memory, migration, result, now }: PlannerContext): MigrationMemory {
+function forgetOutdated({ memory, migration, result }: PlannerContext): MigrationMemory {
   const before = memory.migration?.history;
   const { changeSeq, decisionSeq } = migration.history;
   return {
     ...memory,
-    watchedSince: isWatched(migration, memory.locations) ? (memory.watchedSince ?? now) : undefined,
     ...(before?.changeSeq !== changeSeq && {
       delay: undefined,
       recheckTimerStartedAt: undefined,

@@ -78,6 +78,7 @@ async function claimCluster(
     addresses: listServerAddresses(clusterSpec),
     request: request.id,
     source,
+    sourceId: clusterSpec.id,
   };
   const latest = { ...identity, strategies, isMigrating: true, locations: { [source]: true } } as const;
   await engine.trackedClusters.update(id, (record) => {

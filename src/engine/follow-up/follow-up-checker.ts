@@ -4,7 +4,12 @@ import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport } from '../../domain/follow-up/backup-strategy.ts';
-import { applyObservation, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import {
+  applyObservation,
+  hasReturnedUnseen,
+  markMovedOut,
+  type TrackedCluster,
+} from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
   deriveFollowUps,
@@ -109,12 +114,16 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
       return;
     }
     const now = engine.clock.now();
-    const applyToRecord = (record: TrackedCluster) =>
-      applyObservation(
-        openImportOnArrival(record, probe.ocps, now.toISOString()),
+    const applyToRecord = (record: TrackedCluster) => {
+      const current = hasReturnedUnseen(record, location?.record)
+        ? markMovedOut(record, now.toISOString())
+        : record;
+      return applyObservation(
+        openImportOnArrival(current, probe.ocps, now.toISOString()),
         { locations, managedBy: probe.ocps },
         now,
       );
+    };
     const updated = applyToRecord(tracked);
     if (!isDeepStrictEqual(updated, tracked))
       await engine.trackedClusters.update(tracked.id, (record) => record && applyToRecord(record));

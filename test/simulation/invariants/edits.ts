@@ -59,18 +59,10 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
     status.problems.length > 0 ||
     listPosts(subject, world).some((post) => post.topic?.kind === 'alert' && post.at > now() - 30 * MINUTE);
   if (hasAlert && hadStep(world, 'delete-progress', 'lock-progress')) return true;
-  // If the alert came before the migration's first steps, they wait for its answer.
+  // If the alert came before the migration's first steps, or before Moveout knew that they were posted, they wait for its answer.
   const alert = findOpenAlert(subject, world)?.topic;
-  const hasSteps = listPosts(subject, world).some(
-    (post) => post.topic?.kind === 'progress' && post.topic.active === index,
-  );
-  if (
-    alert?.kind === 'alert' &&
-    alert.state !== 'blocked' &&
-    !hasSteps &&
-    !(topic?.kind === 'progress' && topic.active === index)
-  )
-    return true;
+  const isShown = topic?.kind === 'progress' && topic.active === index && !mayRepeatMessages(world);
+  if (alert?.kind === 'alert' && alert.state !== 'blocked' && !isShown) return true;
   if (!hasAlert && last?.kind !== 'progress' && !mayRepeatMessages(world)) return false;
   const results = topic?.kind === 'progress' ? topic.results : [];
   return shows(

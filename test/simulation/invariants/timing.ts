@@ -60,6 +60,7 @@ export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): bool
   const isAlone = world.setup.requests.flatMap(({ migrations }) => migrations).length === 1;
   if (
     !isAlone ||
+    migration.outcome !== undefined ||
     getIdleMs(subject, world) < 2 * MINUTE ||
     !hadOnly(world, 'fail-task', 'slow-subtask', 'change')
   )
