@@ -513,4 +513,13 @@ export const REGRESSIONS = {
       { on: 'approved', after: 500, do: 'console', ocp: 'hz', action: 'move-out' },
     ],
   },
+  'updates the card of a cluster once the migration of its neighbor is approved': {
+    setup: {
+      requests: [
+        { migrations: ['coupons'] },
+        { migrations: ['loyalty'], approvedAfterMinutes: 5, startsInMinutes: 15 },
+      ],
+    },
+    steps: [],
+  },
 } satisfies Record<string, Scenario>;

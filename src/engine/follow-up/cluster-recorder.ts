@@ -69,7 +69,7 @@ async function claimCluster(
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;
-  const existing = findTrackedCluster(engine, clusterSpec);
+  const affected = listRequestsOnHosts(engine, listServerAddresses(clusterSpec));
   const id = getTrackedClusterId(engine, clusterSpec);
   const identity = {
     id,
@@ -90,9 +90,18 @@ async function claimCluster(
     } = mergeTrackedCluster(record, latest);
     return merged;
   });
-  // The earlier request's card must stop showing this cluster's follow-ups.
-  if (existing !== undefined && existing.request !== request.id)
-    engine.scheduler.enqueuePublish(existing.request);
+  for (const other of affected) if (other !== request.id) engine.scheduler.enqueuePublish(other);
+}
+
+/** Lists the IDs of the requests whose follow-ups can depend on a cluster: its own, and those of its neighbors. */
+export function listRequestsOnHosts(
+  { trackedClusters }: EngineContext,
+  addresses: readonly string[],
+): string[] {
+  const onHosts = trackedClusters
+    .list()
+    .filter((tracked) => tracked.addresses.some((address) => addresses.includes(address)));
+  return [...new Set(onHosts.map(({ request }) => request))];
 }
 
 /** Tracks the clusters that someone moved before their request could, because they too need follow-ups. */

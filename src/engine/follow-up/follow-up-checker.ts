@@ -27,7 +27,12 @@ import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
-import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';
+import {
+  findTrackedCluster,
+  listRequestsOnHosts,
+  syncTrackedClusters,
+  trackMissingClusters,
+} from './cluster-recorder.ts';
 
 const CHECK_CONCURRENCY = 4;
 
@@ -196,12 +201,8 @@ export async function checkFollowUps(
   const hasUnconfirmed = () => clusters.some(({ id }) => engine.followUpCache.isUnconfirmed(id));
   if (!hasChanged && !hasUnconfirmed()) return false;
   await checkClusters(engine, clusters);
-  // Another request's card may list these clusters as follow-ups, because they share a host with its own.
   const addresses = clusters.flatMap((tracked) => tracked.addresses);
-  const sharingHosts = engine.trackedClusters
-    .list()
-    .filter((other) => other.addresses.some((address) => addresses.includes(address)));
-  for (const id of new Set([request.id, ...sharingHosts.map((tracked) => tracked.request)]))
+  for (const id of new Set([request.id, ...listRequestsOnHosts(engine, addresses)]))
     engine.scheduler.enqueuePublish(id);
   return hasUnconfirmed();
 }
