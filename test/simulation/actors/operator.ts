@@ -69,6 +69,10 @@ function chooseButton({ actions, problems, recommendedAction }: RequestStatus): 
     stall?.failure?.cause?.code === 'stale-record' ? 'retry' : undefined,
     // After an abort, the source rejects every further move-out, and a standby cannot return without its primary.
     isRetryFutile && stall?.code === 'rejected' && stall.operation === 'move-out' ? 'hand-off' : undefined,
+    // Only OceanBase support can help with a cluster whose move-out was aborted before its migration.
+    problems.some(({ state, failure }) => state === 'blocked' && failure?.cause?.code === 'move-out-aborted')
+      ? 'cancel'
+      : undefined,
     ...(isRetryFutile ? (['skip', 'roll-forward'] as const) : []),
     recommendedAction,
     ...FALLBACK_ACTIONS,

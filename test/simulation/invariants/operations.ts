@@ -226,7 +226,10 @@ function wasHostWaitOverridden(subject: Subject, world: World): boolean {
   return events.some((event, index) => {
     const stall = events[index - 1];
     const answersHostStall = stall?.type === 'stalled' && stall.reason === 'hosts-not-deleted';
-    return event.type === 'recovery-chosen' && (event.isOcpAbandoned || answersHostStall);
+    return (
+      event.type === 'recovery-chosen' &&
+      (event.isOcpAbandoned || event.waivedOcps?.includes('hz') || answersHostStall)
+    );
   });
 }
 

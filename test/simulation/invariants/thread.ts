@@ -43,6 +43,12 @@ const isAlertFor = ({ topic }: Post, index: number) =>
 const isAllClearFor = ({ topic }: Post, index: number) =>
   topic?.kind === 'all-clear' && topic.migrations.includes(index);
 
+/** An alert that follows an all-clear is about a new problem. */
+function listPostsSinceAllClear(subject: Subject, world: World): Post[] {
+  const posts = listPosts(subject, world);
+  return posts.slice(posts.findLastIndex((post) => isAllClearFor(post, subject.index)) + 1);
+}
+
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
 export function findOpenAlert(subject: Subject, world: World): Post | undefined {
   const { index } = subject;
@@ -173,7 +179,7 @@ export function sparesAdministrators(post: Post, subject: Subject, world: World)
   const isAboutFollowUp = topic?.kind === 'daily-reminder' || topic?.kind === 'managed-twice';
   if (place !== 'thread' || isAboutFollowUp || wasClockSet(world) || hadStep(world, 'bug')) return true;
   if (topic?.kind === 'alert' && topic.state === 'delayed') {
-    const isRepeat = listPosts(subject, world).some(
+    const isRepeat = listPostsSinceAllClear(subject, world).some(
       (other) => isDeepStrictEqual(other.topic, topic) && other.at < now() - 59 * MINUTE,
     );
     return !hadOnly(world, 'slow-subtask') || notified.includes(ADMIN) === isRepeat;
@@ -320,7 +326,7 @@ export function mentionsOnlyWhenNeeded({ topic, notified }: Post, subject: Subje
 /** An alert is repeated only if something has happened since, or as a reminder. */
 export function repeatsAlertsSparingly(post: Post, subject: Subject, world: World): boolean {
   if (post.topic?.kind !== 'alert' || wasClockSet(world)) return true;
-  const previous = listPosts(subject, world).findLast(
+  const previous = listPostsSinceAllClear(subject, world).findLast(
     (other) => other !== post && isAlertFor(other, subject.index),
   );
   if (
