@@ -522,4 +522,18 @@ export const REGRESSIONS = {
     },
     steps: [],
   },
+  "answers an alert although the write of the thread's cursor was not acknowledged": {
+    setup: {
+      requests: [
+        { migrations: ['loyalty', 'billing', 'coupons', 'payments'] },
+        { migrations: ['logistics'] },
+      ],
+    },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', do: 'wait', seconds: 1300 },
+      { on: 'move-out-succeeded', after: 1, do: 'storage', mode: 'unacknowledged', seconds: 1100 },
+      { on: 'move-out-succeeded', after: 1, do: 'ocp', ocp: 'hz', mode: 'login-rejected', seconds: 20 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -20,7 +20,7 @@ import { isPending } from '../../domain/migration/migration.ts';
 import { findRecord } from '../../domain/observation/presence.ts';
 import { readEach } from '../../domain/observation/snapshot.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { StorageError } from '../../ports/errors.ts';
+import { isStorageError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
@@ -157,7 +157,7 @@ export async function trackApprovedClusters(
     }
     return isComplete;
   } catch (error) {
-    if (error instanceof StorageError) throw error;
+    if (isStorageError(error)) throw error;
     engine.internalErrors.report('cluster tracking', error, { request: request.id });
     return false;
   }

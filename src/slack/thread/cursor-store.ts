@@ -1,4 +1,4 @@
-import { StorageError } from '../../ports/errors.ts';
+import { isStorageError } from '../../ports/errors.ts';
 import type { Cursor, CursorStore } from '../../ports/storage.ts';
 
 /**
@@ -22,7 +22,7 @@ export function createCursorStore(cursors: CursorStore) {
       unsavedCursors.delete(id);
     } catch (error) {
       // The cursor stays in memory, and the health check reports the storage failure.
-      if (!(error instanceof StorageError)) throw error;
+      if (!isStorageError(error)) throw error;
     }
     return cursor;
   }
