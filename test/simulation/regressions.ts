@@ -536,4 +536,8 @@ export const REGRESSIONS = {
       { on: 'move-out-succeeded', after: 1, do: 'ocp', ocp: 'hz', mode: 'login-rejected', seconds: 20 },
     ],
   },
+  'updates the checklist of a cluster when the migration of its neighbor is canceled': {
+    setup: { requests: [{ migrations: ['logistics', 'orders', 'coupons'], startsInMinutes: 3 }, { migrations: ['loyalty'] }] },
+    steps: [{ on: 'approved', after: 70, do: 'click', button: 'cancel' }],
+  },
 } satisfies Record<string, Scenario>;

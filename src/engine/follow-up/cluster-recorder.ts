@@ -69,7 +69,7 @@ async function claimCluster(
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;
-  const affected = listRequestsOnHosts(engine, listServerAddresses(clusterSpec));
+  const earlier = findTrackedCluster(engine, clusterSpec)?.request ?? request.id;
   const id = getTrackedClusterId(engine, clusterSpec);
   const identity = {
     id,
@@ -90,18 +90,20 @@ async function claimCluster(
     } = mergeTrackedCluster(record, latest);
     return merged;
   });
-  for (const other of affected) if (other !== request.id) engine.scheduler.enqueuePublish(other);
+  // The earlier request's card must stop showing this cluster's follow-ups.
+  if (earlier !== request.id) engine.scheduler.enqueuePublish(earlier);
+  publishNeighbors(engine, request, identity.addresses);
 }
 
-/** Lists the IDs of the requests whose follow-ups can depend on a cluster: its own, and those of its neighbors. */
-export function listRequestsOnHosts(
-  { trackedClusters }: EngineContext,
+/** Publishes the other requests that have a cluster on these hosts, because sharing a host is one of their follow-ups. */
+export function publishNeighbors(
+  engine: EngineContext,
+  { id }: MigrationRequest,
   addresses: readonly string[],
-): string[] {
-  const onHosts = trackedClusters
-    .list()
-    .filter((tracked) => tracked.addresses.some((address) => addresses.includes(address)));
-  return [...new Set(onHosts.map(({ request }) => request))];
+): void {
+  for (const tracked of engine.trackedClusters.list())
+    if (tracked.request !== id && tracked.addresses.some((address) => addresses.includes(address)))
+      engine.scheduler.enqueuePublish(tracked.request);
 }
 
 /** Tracks the clusters that someone moved before their request could, because they too need follow-ups. */
@@ -221,6 +223,7 @@ export async function syncTrackedClusters(
     if (findTrackedCluster(engine, clusterSpec) === tracked) continue;
     // Observations from before the move-out, or from before the end, are stale.
     engine.followUpCache.delete(tracked.id);
+    publishNeighbors(engine, request, tracked.addresses);
     hasChanged = true;
   }
   return hasChanged;

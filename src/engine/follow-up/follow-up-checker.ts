@@ -29,7 +29,7 @@ import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import {
   findTrackedCluster,
-  listRequestsOnHosts,
+  publishNeighbors,
   syncTrackedClusters,
   trackMissingClusters,
 } from './cluster-recorder.ts';
@@ -201,9 +201,8 @@ export async function checkFollowUps(
   const hasUnconfirmed = () => clusters.some(({ id }) => engine.followUpCache.isUnconfirmed(id));
   if (!hasChanged && !hasUnconfirmed()) return false;
   await checkClusters(engine, clusters);
-  const addresses = clusters.flatMap((tracked) => tracked.addresses);
-  for (const id of new Set([request.id, ...listRequestsOnHosts(engine, addresses)]))
-    engine.scheduler.enqueuePublish(id);
+  engine.scheduler.enqueuePublish(request.id);
+  for (const { addresses } of clusters) publishNeighbors(engine, request, addresses);
   return hasUnconfirmed();
 }
 
