@@ -537,7 +537,12 @@ export const REGRESSIONS = {
     ],
   },
   'updates the checklist of a cluster when the migration of its neighbor is canceled': {
-    setup: { requests: [{ migrations: ['logistics', 'orders', 'coupons'], startsInMinutes: 3 }, { migrations: ['loyalty'] }] },
+    setup: {
+      requests: [
+        { migrations: ['logistics', 'orders', 'coupons'], startsInMinutes: 3 },
+        { migrations: ['loyalty'] },
+      ],
+    },
     steps: [{ on: 'approved', after: 70, do: 'click', button: 'cancel' }],
   },
 } satisfies Record<string, Scenario>;

@@ -397,8 +397,18 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
   return (
     alert === undefined ||
     isStillSlow(alert, world) ||
+    wasForgotten(alert, world) ||
     listPosts(subject, world).some((post) => post.position > alert.position && isDecisionPost(post))
   );
+}
+
+/** Whether Moveout was killed before it could store that it had posted an alert. The migration's result answers that one. */
+function wasForgotten(alert: Post, { journal, faults }: World): boolean {
+  const outage = faults.list('storage', alert.at).find(({ from }) => from <= alert.at);
+  const storedAt = outage === undefined ? alert.at + SECOND / 10 : outage.until + 20 * SECOND;
+  return journal
+    .list('process')
+    .some(({ at, state }) => state === 'killed' && at >= alert.at - SECOND && at <= storedAt);
 }
 
 const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
