@@ -1,6 +1,6 @@
 /** Stores the time of the last heartbeat, which reveals downtime and restored backups. */
 import * as z from 'zod';
-import { StorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
+import { isStorageError } from '../ports/errors.ts';
 import type { HeartbeatStore, StorageBackend } from '../ports/storage.ts';
 import { readRecord, writeJsonFile } from './record-store.ts';
 
@@ -13,7 +13,7 @@ export function createHeartbeatStore(backend: StorageBackend): HeartbeatStore {
       try {
         return (await readRecord(backend, 'alive.json', heartbeatSchema))?.at;
       } catch (error) {
-        if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
+        if (isStorageError(error)) throw error;
         // A heartbeat that is damaged or signed with another key counts as missing.
         return undefined;
       }

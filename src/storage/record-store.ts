@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { trackedClusterSchema } from '../domain/follow-up/cluster-record.ts';
 import { ocpRecordSchema } from '../domain/follow-up/ocp-record.ts';
 import { formatError } from '../lib/errors.ts';
-import { DamagedRecordError, StorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
+import { DamagedRecordError, isStorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
 import type { RecordStore, StorageBackend } from '../ports/storage.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 import { INVALID_SIGNATURE_MESSAGE, listRecordPaths } from './backends/signing.ts';
@@ -71,7 +71,7 @@ export async function readRecord<T>(
     parsedFiles?.set(path, { text, record });
     return record;
   } catch (error) {
-    if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
+    if (isStorageError(error)) throw error;
     const problem = formatParseError(error);
     const remedy = problem === INVALID_SIGNATURE_MESSAGE ? UNSIGNED_REMEDY : DAMAGED_REMEDY;
     // The cause is omitted, because a parser's error may quote the file.

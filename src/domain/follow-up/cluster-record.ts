@@ -3,8 +3,7 @@
  * request.
  */
 import * as z from 'zod';
-import type { ClusterSummary } from '../cluster/cluster.ts';
-import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
+import { type ClusterIdentity, type ClusterSummary, getClusterKey } from '../cluster/cluster.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
@@ -146,9 +145,8 @@ export function hasReturnedUnseen(
   { source, sourceId, stayedAt, handoff }: TrackedCluster,
   record: Pick<ClusterSummary, 'ocp' | 'id'> | undefined,
 ): boolean {
-  return (
-    (stayedAt ?? handoff) !== undefined && record?.ocp === source && record.id !== (sourceId ?? record.id)
-  );
+  const hasStayed = stayedAt !== undefined || handoff !== undefined;
+  return hasStayed && sourceId !== undefined && record?.ocp === source && record.id !== sourceId;
 }
 
 /**

@@ -107,7 +107,7 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
   const released =
     hasSucceeded && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
-    task?.isInferred && task.intent.ocp === role ? true : knownLocations[key] === role && key !== released;
+    (task?.isInferred && task.intent.ocp === role) || (knownLocations[key] === role && key !== released);
   const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
   if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
     return { observation, memory: { ...memory, locations, surprises } };

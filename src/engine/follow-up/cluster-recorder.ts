@@ -69,7 +69,7 @@ async function claimCluster(
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;
-  const earlier = findTrackedCluster(engine, clusterSpec)?.request ?? request.id;
+  const existing = findTrackedCluster(engine, clusterSpec);
   const id = getTrackedClusterId(engine, clusterSpec);
   const identity = {
     id,
@@ -91,7 +91,8 @@ async function claimCluster(
     return merged;
   });
   // The earlier request's card must stop showing this cluster's follow-ups.
-  if (earlier !== request.id) engine.scheduler.enqueuePublish(earlier);
+  if (existing !== undefined && existing.request !== request.id)
+    engine.scheduler.enqueuePublish(existing.request);
   publishNeighbors(engine, request, identity.addresses);
 }
 
