@@ -77,11 +77,12 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     replacement: "if (isMissed || isOver) return 'never';",
   },
   {
-    title: 'takes a move-out for the resend of a takeover',
-    regression: 12,
-    file: 'domain/migration/migration-fold.ts',
-    search: "const isResend = isSameDestination && operation.intent.kind === 'move-out';",
-    replacement: 'const isResend = true;',
+    title: 'skips the preparation after a resend',
+    regression: 63,
+    file: 'domain/migration/migration.ts',
+    search: "if (operation.kind !== 'none' || destination === 'source') return false;",
+    replacement:
+      "if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;",
   },
   {
     title: 'forgets the hosts of a standby when the migration starts',
