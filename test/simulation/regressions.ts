@@ -545,4 +545,24 @@ export const REGRESSIONS = {
     },
     steps: [{ on: 'approved', after: 70, do: 'click', button: 'cancel' }],
   },
+  'does not start a migration again whose cluster was returned in the console': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      { on: 'stalled', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 0, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'reports two managers instead of the failed move-out in a source that was given up': {
+    setup: { isPermissive: true, requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'wait', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+      { on: 'move-out-sent', do: 'crash', crashPoint: 24 },
+      { on: 'stalled', after: 70, do: 'click', button: 0 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -41,7 +41,13 @@ export function listRecoveryActions(
   const currentLocations = { ...knownLocations, ...Object.fromEntries(observed) };
   const hasClusterLocated = (location: ClusterLocation) =>
     clusters.some((cluster) => currentLocations[cluster] === location);
+  // Once all clusters have returned to the source, the migration ends as rolled back.
+  const hasReturned =
+    operation.kind === 'none' &&
+    clusters.some((cluster) => knownLocations[cluster] !== 'source') &&
+    clusters.every((cluster) => currentLocations[cluster] === 'source');
   if (
+    hasReturned ||
     stallReason === undefined ||
     stallReason === 'managed-twice' ||
     hasClusterLocated('both') ||

@@ -111,7 +111,12 @@ export const TRANSITIONS: readonly Transition[] = [
   ['succeeded', 'the cluster list shows the result', always, confirmOperation()],
 
   ['none', 'a task started in a console is running', hasTask('running', 'rolling-back'), wait()],
-  ['none', 'a task started in a console has failed', hasFailedExternalTask, adoptTask()],
+  [
+    'none',
+    'a task started in a console has failed, and no cluster is managed twice',
+    and(hasFailedExternalTask, not(hasClusterLocated('both'))),
+    adoptTask(),
+  ],
   ['none', 'a deleted host has reappeared in the source', hasReappearedHost, awaitHostsAgain()],
   [
     'none',
