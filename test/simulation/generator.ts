@@ -238,7 +238,10 @@ const randomScenario = fc
   .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
   .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
 
-const ALL_SITUATIONS: readonly Situation[] = [...SITUATIONS, ...Object.values(REGRESSIONS)];
+const REGRESSION_SCENARIOS: readonly Situation[] = Object.values(REGRESSIONS);
+/** Situations fill a round from its start, and regressions from its end, so that a new one changes no other's seeds. */
+const ROUND_LENGTH = 300;
+if (SITUATIONS.length + REGRESSION_SCENARIOS.length > ROUND_LENGTH) throw new Error('Increase ROUND_LENGTH.');
 
 /**
  * Odd seeds are entirely random. Even ones go through the situations in rounds, so that a short run has them all.
@@ -246,9 +249,10 @@ const ALL_SITUATIONS: readonly Situation[] = [...SITUATIONS, ...Object.values(RE
  */
 function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
   const turn = Math.floor(seed / 2);
-  const situation = ALL_SITUATIONS[turn % ALL_SITUATIONS.length];
+  const slot = turn % ROUND_LENGTH;
+  const situation = SITUATIONS[slot] ?? REGRESSION_SCENARIOS[ROUND_LENGTH - 1 - slot];
   if (seed % 2 !== 0 || situation === undefined) return randomScenario;
-  const isAlone = Math.floor(turn / ALL_SITUATIONS.length) % 2 === 0;
+  const isAlone = Math.floor(turn / ROUND_LENGTH) % 2 === 0;
   return fc
     .tuple(setup, isAlone ? fc.constant([]) : fc.oneof(...THEMES))
     .map(([chosen, steps]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps));
