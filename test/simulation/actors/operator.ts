@@ -85,13 +85,16 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
   const states = getStates();
   const hasRunningTask = () => listTasks(getStates(), cluster).some(({ status }) => status === 'RUNNING');
   if (code === 'managed-twice' || code === 'managed-by-other-ocp') {
+    const isOutsider = (ocp: OcpName) =>
+      ocp === 'bj' || (failure?.cause?.code === 'taken-over-elsewhere' && failure.cause.ocp === ocp);
     // The source refuses to move a primary out before its standby.
     for (const ocp of ['bj', 'hz', 'sh'] as const)
-      if (ocp === 'bj' || (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask()))
+      if (isOutsider(ocp) || (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask()))
         await useConsole(world, { ocp, action: 'move-out', cluster });
     return undefined;
   }
-  if (code === 'hosts-not-deleted')
+  // OCP refuses to delete the hosts of a cluster that it has.
+  if (code === 'hosts-not-deleted' && !listOcpsWith(states, cluster, 'managed', 'arriving').includes('hz'))
     return backends.get('hz')?.updateState((state) => ({
       ...state,
       hosts: state.hosts.filter(
