@@ -565,4 +565,40 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'click', button: 0 },
     ],
   },
+  'a cluster that returns to the source while the disk is full is shown there': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'approved', after: 70, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'a cluster that leaves a third OCP as its last one is reported as unmanaged': {
+    setup: {
+      requests: [{ migrations: ['loyalty', 'billing', 'coupons'], hasNoTarget: true, hasCanary: true }],
+    },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
+      { on: 'stalled', after: 70, do: 'console', ocp: 'sh', action: 'takeover' },
+      { on: 'stalled', after: 5, do: 'click', button: 10 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
+  'a second manager is reported at once while a move-out has failed': {
+    setup: { isPermissive: true, requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+    ],
+  },
+  'a storage error in one migration does not keep the next from being observed': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
+      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'approved', after: 205, do: 'repair', ocp: 'sh' },
+      { on: 'approved', after: 210, do: 'console', ocp: 'sh', action: 'retry', cluster: 'payments:1001' },
+      { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -56,6 +56,11 @@ export function needsTakeover(input: TransitionInput): boolean {
   return hasDestination(input) && hasClusterLocated('none')(input);
 }
 
+/** Whether the migration is stalled or has no open operation. */
+export function isAtRest({ migration }: TransitionInput): boolean {
+  return migration.stallReason !== undefined || migration.operation.kind === 'none';
+}
+
 /** Whether the migration needs another operation but is stalled. */
 export function isAwaitingOperator(input: TransitionInput): boolean {
   return input.migration.stallReason !== undefined && (needsMoveOut(input) || needsTakeover(input));

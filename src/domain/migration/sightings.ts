@@ -27,14 +27,17 @@ export function updateSightings(
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): readonly Sighting[] {
-  if (!isCompetitor(migration, report)) return sightings;
-  const { ocp, key, presence } = report;
+  const { ocp, role, key, presence } = report;
   const known = findSighting(sightings, report);
+  const others = sightings.filter((sighting) => sighting !== known);
+  // The recorded location replaces the sighting, and the cluster leaves it by the usual rules.
+  if (role !== undefined && migration.knownLocations[key] === role) return others;
+  if (!isCompetitor(migration, report)) return sightings;
   if (isSighting(migration, report))
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   // An OCP that is restarting also returns an empty list.
   const hasEnded = isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
-  return hasEnded ? sightings.filter((sighting) => sighting !== known) : sightings;
+  return hasEnded ? others : sightings;
 }
 
 function isSighting(

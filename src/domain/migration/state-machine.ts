@@ -42,6 +42,7 @@ import {
   hasReachedDestination,
   hasReappearedHost,
   hasTask,
+  isAtRest,
   isAwaitingOperator,
   isClusterBusy,
   isMovedExternally,
@@ -82,6 +83,12 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   [
     'any',
+    'both OCPs manage a cluster, and no operation is progressing',
+    and(hasClusterLocated('both'), isAtRest),
+    stallOnTwoManagers(),
+  ],
+  [
+    'any',
     'the OCP of the open operation is unreachable',
     isOperationUnobservable,
     stallIfLasting('unreachable'),
@@ -111,12 +118,7 @@ export const TRANSITIONS: readonly Transition[] = [
   ['succeeded', 'the cluster list shows the result', always, confirmOperation()],
 
   ['none', 'a task started in a console is running', hasTask('running', 'rolling-back'), wait()],
-  [
-    'none',
-    'a task started in a console has failed, and no cluster is managed twice',
-    and(hasFailedExternalTask, not(hasClusterLocated('both'))),
-    adoptTask(),
-  ],
+  ['none', 'a task started in a console has failed', hasFailedExternalTask, adoptTask()],
   ['none', 'a deleted host has reappeared in the source', hasReappearedHost, awaitHostsAgain()],
   [
     'none',
@@ -124,7 +126,6 @@ export const TRANSITIONS: readonly Transition[] = [
     hasClusterLocated('unknown'),
     stallIfLasting('unreachable'),
   ],
-  ['none', 'both OCPs manage a cluster', hasClusterLocated('both'), stallOnTwoManagers()],
   [
     'none',
     'all clusters are in the target, and one is still busy',

@@ -66,9 +66,10 @@ export function observeMigration(context: PlannerContext): ObservationResult {
     const memory = { locations: {}, inconclusiveOcps: [ocp] };
     return { observation: { ...nothing, ...memory, explanation }, memory };
   }
-  // Unless the task is progressing, someone may have taken the cluster over elsewhere, so all OCPs are asked.
+  // While the migration is held up, someone may take the cluster over elsewhere, so all OCPs are asked.
+  const isHeldUp = stallReason !== undefined || context.memory.delay?.isStorage;
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  if (!isForAction && isProgressing && stallReason === undefined)
+  if (!isForAction && isProgressing && !isHeldUp)
     return {
       observation: { ...nothing, task },
       memory: {
@@ -107,7 +108,8 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
   const released =
     hasSucceeded && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
-    (task?.isInferred && task.intent.ocp === role) || (knownLocations[key] === role && key !== released);
+    (task?.isInferred && task.intent.ocp === role) ||
+    (knownLocations[key] === (role ?? 'other') && key !== released);
   const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
   if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
     return { observation, memory: { ...memory, locations, surprises } };
@@ -139,9 +141,13 @@ function locateClusters(context: PlannerContext): ObservationResult {
     context.isForAction || resolveReports(migration, inRequest, getClusterKey(clusterSpec)) === 'none';
   const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
   const { sightings, contested, events } = trackSightings(context, reports);
+  // An empty list may show that a cluster has left its recorded location. The sighting then still holds up a takeover.
+  const doubts = contested.filter(
+    ({ key, presence }) => migration.knownLocations[key] === 'none' || !hasEmptyList(presence),
+  );
   const locate = (key: string) => {
     const location = resolveReports(migration, reports, key);
-    return location === 'none' && contested.some((report) => report.key === key) ? 'unknown' : location;
+    return location === 'none' && doubts.some((report) => report.key === key) ? 'unknown' : location;
   };
   const locations = Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
   const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);

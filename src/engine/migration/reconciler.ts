@@ -23,6 +23,7 @@ import { executeCommands } from './executor.ts';
  * Reconciles the migrations of one lane. They share a snapshot until one of them writes or runs a precheck.
  *
  * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
+ * @throws The first migration's storage error or internal error, once the others have been reconciled.
  */
 export async function reconcileMigrations(
   engine: EngineContext,
@@ -38,15 +39,21 @@ export async function reconcileMigrations(
 
   let waitMs = Number.POSITIVE_INFINITY;
   let shared: Pass = { request, snapshot: startSnapshot(engine) };
+  const errors: unknown[] = [];
   for (const index of request.migrations.keys()) {
-    const { pass, plan } = await runMigration(engine, shared, index, lane).catch((error: unknown) => {
+    try {
+      const { pass, plan } = await runMigration(engine, shared, index, lane);
+      const isOutdated = getPrechecks(pass.snapshot).size > 0;
+      shared = { request: pass.request, snapshot: isOutdated ? startSnapshot(engine) : pass.snapshot };
+      waitMs = Math.min(waitMs, plan.waitMs ?? waitMs);
+    } catch (error) {
       noteStorageError(engine, request, index, error);
-      throw error;
-    });
-    const isOutdated = getPrechecks(pass.snapshot).size > 0;
-    shared = { request: pass.request, snapshot: isOutdated ? startSnapshot(engine) : pass.snapshot };
-    waitMs = Math.min(waitMs, plan.waitMs ?? waitMs);
+      errors.push(error);
+      const stored = await engine.requestStore.read(requestId);
+      shared = { request: stored?.request ?? request, snapshot: startSnapshot(engine) };
+    }
   }
+  if (errors.length > 0) throw errors[0];
   return toDueTime(waitMs);
 }
 

@@ -126,3 +126,11 @@ it.each<[string, before: Sighting[], Presence, after: Sighting[]]>([
     after,
   );
 });
+
+it('replaces a sighting once the cluster is recorded in that OCP', () => {
+  const returned = { ...MOVED_OUT, knownLocations: { [PAYMENTS]: 'source' as const } };
+  const presence = { kind: 'managed', record: RETURNED } as const;
+  expect(updateSightings(returned, SIGHTED, { ocp: 'hz', role: 'source', key: PAYMENTS, presence })).toEqual(
+    [],
+  );
+});
