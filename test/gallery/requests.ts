@@ -10,7 +10,14 @@ import type { ProblemCode } from '../../src/domain/status/problem.ts';
 import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
 import type { Pause, RequestPhase } from '../../src/domain/status/status.ts';
 import type { RequestView } from '../../src/slack/messages/view-context.ts';
-import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
+import {
+  ADA,
+  buildClusterSpec,
+  EXAMPLE_SPEC,
+  GRACE,
+  PAYMENTS,
+  UNRESTRICTED_SCHEDULE,
+} from '../fixtures/requests.ts';
 import { Story } from './story.ts';
 
 /** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names. */
@@ -302,6 +309,19 @@ export const FOLLOW_UP_SCENARIOS = {
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario>;
 
 const OTHER_SCENARIOS = {
+  'busy-after-takeover': {
+    tell: (story) =>
+      takingOver(story)
+        .record({ type: 'operation-succeeded' })
+        .stall({
+          reason: 'listing-mismatch',
+          failure: {
+            cause: { code: 'cluster-busy', ocp: 'sh', cluster: PAYMENTS, status: 'OPERATING' },
+            ocp: 'sh',
+          },
+        })
+        .observe({ locations: story.locate('target') }),
+  },
   'awaiting-second-approval': {
     spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
     tell: (story) => story.approve(),

@@ -175,7 +175,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'sends an operation whose intent was not stored',
-    seed: 601,
+    seed: 434,
     file: 'engine/migration/executor.ts',
     search: 'await recordEvents(engine, pass.request, index, command.events);',
     replacement:
@@ -262,7 +262,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'ignores a third OCP before a takeover',
-    seed: 346,
+    seed: 540,
     file: 'domain/planner/observation.ts',
     search: 'migration.clusterSpecs.filter(needsThirdOcps)',
     replacement: '[]',
@@ -297,7 +297,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'notes a reply as posted before posting it',
-    seed: 482,
+    seed: 728,
     file: 'slack/thread/replies.ts',
     search: 'for (const reply of replies) await postBelowProgress(thread, reply);',
     replacement:

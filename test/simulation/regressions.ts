@@ -601,4 +601,30 @@ export const REGRESSIONS = {
       { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
     ],
   },
+  'a source list that lags behind a successful move-out does not show a manager': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', scope: 'lists', seconds: 1000 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'a takeover in the console is shown while the disk is full': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'a takeover in a third OCP is noticed while the target is down': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-succeeded', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 300 },
+      { on: 'moved-out', after: 10, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'moved-out', after: 150, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 600 },
+    ],
+  },
+  'no takeover is sent while its intent cannot be stored': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'hosts-deleted', do: 'storage', mode: 'full', seconds: 20 }],
+  },
 } satisfies Record<string, Scenario>;

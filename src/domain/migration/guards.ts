@@ -56,11 +56,6 @@ export function needsTakeover(input: TransitionInput): boolean {
   return hasDestination(input) && hasClusterLocated('none')(input);
 }
 
-/** Whether the migration is stalled or has no open operation. */
-export function isAtRest({ migration }: TransitionInput): boolean {
-  return migration.stallReason !== undefined || migration.operation.kind === 'none';
-}
-
 /** Whether the migration needs another operation but is stalled. */
 export function isAwaitingOperator(input: TransitionInput): boolean {
   return input.migration.stallReason !== undefined && (needsMoveOut(input) || needsTakeover(input));
@@ -199,12 +194,19 @@ export function isOperationUnobservable(input: TransitionInput): boolean {
 /** Whether the cause of an `unreachable` or `managed-twice` stall has disappeared. */
 export function isStallResolved(input: TransitionInput): boolean {
   const { stallReason, operation } = input.migration;
-  const isKnown =
-    operation.kind === 'none' ? !hasClusterLocated('unknown')(input) : !isOperationUnobservable(input);
+  const areAllKnown = !hasClusterLocated('unknown')(input);
+  if (stallReason === 'managed-twice') return areAllKnown && !hasClusterLocated('both')(input);
   return (
-    isKnown &&
-    (stallReason === 'unreachable' || (stallReason === 'managed-twice' && !hasClusterLocated('both')(input)))
+    stallReason === 'unreachable' &&
+    (operation.kind === 'none' ? areAllKnown : !isOperationUnobservable(input))
   );
+}
+
+/** Whether both OCPs manage a cluster while no operation is progressing, or did when they were last seen. */
+export function isManagedTwice(input: TransitionInput): boolean {
+  const { stallReason, operation } = input.migration;
+  const isAtRest = stallReason !== undefined || operation.kind === 'none' || input.task?.kind === 'failed';
+  return stallReason === 'managed-twice' || (isAtRest && hasClusterLocated('both')(input));
 }
 
 /** Whether another OCP has taken the cluster over, so that a stalled or failed takeover must be abandoned. */

@@ -123,8 +123,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'stalled':
       return {
         ...migration,
-        // A resend that its checks have stopped is an ordinary blocked migration.
-        operation: event.reason === 'blocked' ? NO_OPERATION : operation,
+        // A resend that has stalled is an ordinary blocked migration.
+        operation: operation.kind === 'none' ? NO_OPERATION : operation,
         stallReason: event.reason,
         knownLocations: { ...migration.knownLocations, ...event.locations },
       };

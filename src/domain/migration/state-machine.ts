@@ -42,9 +42,9 @@ import {
   hasReachedDestination,
   hasReappearedHost,
   hasTask,
-  isAtRest,
   isAwaitingOperator,
   isClusterBusy,
+  isManagedTwice,
   isMovedExternally,
   isOperationReflected,
   isOperationUnobservable,
@@ -84,7 +84,7 @@ export const TRANSITIONS: readonly Transition[] = [
   [
     'any',
     'both OCPs manage a cluster, and no operation is progressing',
-    and(hasClusterLocated('both'), isAtRest),
+    isManagedTwice,
     stallOnTwoManagers(),
   ],
   [

@@ -1,6 +1,7 @@
 /**
- * What the planner remembers between passes. Losing it may repeat a read or restart a timer, but never causes an
- * unsafe action. Everything else is an event. Times are milliseconds on the monotonic clock.
+ * What the planner remembers between passes. Losing it may repeat a read or restart a timer, but causes no unsafe
+ * action, unless it holds a sighting that could not be stored. Everything else is an event.
+ * Times are milliseconds on the monotonic clock.
  */
 
 import { findCurrentSubtask } from '../cluster/task.ts';

@@ -60,18 +60,24 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const current = 'value' in result ? result.value : undefined;
   const task = current && toObservedTask(context, operation, current);
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
-  const nothing = { locations: {}, reports: [], news: [] };
-  if (!isForAction && 'failure' in result) {
-    const explanation = { ...getFailureDescription(result.failure), ocp };
-    const memory = { locations: {}, inconclusiveOcps: [ocp] };
-    return { observation: { ...nothing, ...memory, explanation }, memory };
-  }
+  const nothing = { observation: { locations: {}, reports: [], news: [] }, memory: { locations: {} } };
   // While the migration is held up, someone may take the cluster over elsewhere, so all OCPs are asked.
   const isHeldUp = stallReason !== undefined || context.memory.delay?.isStorage;
+  if (!isForAction && 'failure' in result) {
+    const { observation, memory }: ObservationResult = isHeldUp
+      ? debounce(context, locateClusters(context))
+      : nothing;
+    const explanation = { ...getFailureDescription(result.failure), ocp };
+    const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
+    return {
+      observation: { ...observation, task: undefined, explanation, inconclusiveOcps },
+      memory: { ...memory, inconclusiveOcps },
+    };
+  }
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
   if (!isForAction && isProgressing && !isHeldUp)
     return {
-      observation: { ...nothing, task },
+      observation: { ...nothing.observation, task },
       memory: {
         ...taskMemory,
         locations: {},
@@ -84,10 +90,12 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const located = locateClusters(context);
   const standIn =
     located.observation.task ?? inferTask(operation.id, operation.intent, located.observation.isListed);
-  return debounce(context, {
+  const { observation, memory } = debounce(context, {
     observation: { ...located.observation, task: task ?? standIn },
     memory: { ...located.memory, ...taskMemory },
   });
+  // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
+  return { observation: isProgressing ? { ...observation, task } : observation, memory };
 }
 
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
@@ -137,8 +145,10 @@ function locateClusters(context: PlannerContext): ObservationResult {
   const { migration, memory } = context;
   const { operation } = migration;
   const inRequest = askSourceAndTarget(context);
+  const isGone = (key: string) =>
+    migration.knownLocations[key] === 'none' || resolveReports(migration, inRequest, key) === 'none';
   const needsThirdOcps = (clusterSpec: ClusterSpec) =>
-    context.isForAction || resolveReports(migration, inRequest, getClusterKey(clusterSpec)) === 'none';
+    context.isForAction || isGone(getClusterKey(clusterSpec));
   const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
   const { sightings, contested, events } = trackSightings(context, reports);
   // An empty list may show that a cluster has left its recorded location. The sighting then still holds up a takeover.

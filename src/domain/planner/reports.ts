@@ -90,8 +90,15 @@ export function resolveReports(
     const report = own.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   };
+  // The source has finished the move-out, but still lists the record that it removed.
+  const { operation } = migration;
+  const isLagging =
+    operation.kind === 'succeeded' &&
+    operation.intent.kind === 'move-out' &&
+    operation.intent.cluster === key &&
+    isRecordListed(migration, own) === true;
   return resolveLocation(migration, key, {
-    source: isManagedBy('source'),
+    source: isLagging ? undefined : isManagedBy('source'),
     target: isManagedBy('target'),
     // Without a target, a takeover elsewhere is what the requester intends.
     other:

@@ -136,8 +136,7 @@ function deriveManagement(evidence: ClusterEvidence): Management {
   const thirdOcp = observation.thirdOcps?.[key];
   if (location === 'other' || (location === 'none' && thirdOcp !== undefined))
     return { kind: 'elsewhere', ocp: thirdOcp };
-  if (location === 'none')
-    return { kind: 'unmanaged', since: migration.history.movedOutAt ?? migration.history.stall?.at };
+  if (location === 'none') return { kind: 'unmanaged', since: getUnmanagedSince(migration) };
   return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
 }
 
@@ -225,4 +224,9 @@ function findExternalChange({ request, migration, tracked }: ClusterEvidence): E
   if (migration.outcome !== 'not-migrated') return undefined;
   if (hasLeftDuring(request, cluster) && ocp !== source) return { kind: 'moved-in-console' };
   return isUnconfirmed ? { kind: 'unconfirmed' } : undefined;
+}
+
+/** Until the source's list confirms a move-out, its task or a stall shows when the cluster left. */
+function getUnmanagedSince({ operation, history }: Migration): string | undefined {
+  return history.movedOutAt ?? (operation.kind === 'succeeded' ? history.progressAt : history.stall?.at);
 }

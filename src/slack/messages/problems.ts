@@ -136,10 +136,10 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
             `The ${operation} task in OCP ${ocp} has finished, but OCP's cluster list ${operation === 'takeover' ? 'does not show the cluster as managed' : 'still shows the cluster'}.`,
           ],
       [
-        `Check the state of ${names} in OCP ${ocp}. Moveout resumes as soon as the list is up to date. If that does not happen, ask OCP ${ocp}'s administrator.`,
+        `Check the state of ${names} in OCP ${ocp}. Moveout resumes as soon as it is listed as expected. If that does not happen, ask OCP ${ocp}'s administrator.`,
       ],
     ],
-    allClear: ({ ocp }) => `OCP ${ocp}'s cluster list is up to date.`,
+    allClear: ({ ocp }) => `OCP ${ocp}'s cluster list now shows the expected state.`,
   },
   'ocp-unreachable': {
     describe: describeUnreachableOcp,

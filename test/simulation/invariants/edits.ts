@@ -61,7 +61,9 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
   if (hasAlert && hadStep(world, 'delete-progress', 'lock-progress')) return true;
   // If the alert came before the migration's first steps, or before Moveout knew that they were posted, they wait for its answer.
   const alert = findOpenAlert(subject, world)?.topic;
-  const isShown = topic?.kind === 'progress' && topic.active === index && !mayRepeatMessages(world);
+  const startedAt = listEvents(subject, world, 'started')[0]?.at;
+  const isShown =
+    topic?.kind === 'progress' && topic.active === index && !mayRepeatMessages(world, startedAt);
   if (alert?.kind === 'alert' && alert.state !== 'blocked' && !isShown) return true;
   if (!hasAlert && last?.kind !== 'progress' && !mayRepeatMessages(world)) return false;
   const results = topic?.kind === 'progress' ? topic.results : [];

@@ -223,13 +223,16 @@ export function deletesHostsBeforeTakeover(
 
 function wasHostWaitOverridden(subject: Subject, world: World): boolean {
   const events = listEvents(subject, world, 'stalled', 'recovery-chosen').map(({ event }) => event);
+  const wasSeenGone = listEvents(subject, world, 'hosts-deleted').some(
+    ({ event }) => !event.isProvisional && event.clusters.includes(subject.key),
+  );
+  const isSourceNeedless = wasSeenGone && hadOcpFault(world, now() - getRaceWindowMs(world), { ocp: 'hz' });
   return events.some((event, index) => {
+    if (event.type !== 'recovery-chosen') return false;
     const stall = events[index - 1];
     const answersHostStall = stall?.type === 'stalled' && stall.reason === 'hosts-not-deleted';
-    return (
-      event.type === 'recovery-chosen' &&
-      (event.isOcpAbandoned || event.waivedOcps?.includes('hz') || answersHostStall)
-    );
+    const isSourceWaived = event.waivedOcps?.includes('hz') === true;
+    return answersHostStall || (isSourceWaived && (event.isOcpAbandoned || isSourceNeedless));
   });
 }
 

@@ -404,7 +404,9 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
 
 /** Whether Moveout was killed before it could store that it had posted an alert. The migration's result answers that one. */
 function wasForgotten(alert: Post, { journal, faults }: World): boolean {
-  const outage = faults.list('storage', alert.at).find(({ from }) => from <= alert.at);
+  const outage = faults
+    .list('storage', alert.at)
+    .find(({ from, mode }) => from <= alert.at && mode !== 'unacknowledged');
   const storedAt = outage === undefined ? alert.at + SECOND / 10 : outage.until + 20 * SECOND;
   return journal
     .list('process')

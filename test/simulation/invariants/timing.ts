@@ -85,7 +85,7 @@ export function stallsAfterFiveMinutes({ status, index, migration }: ShownSubjec
   const isDelayed = status.problems.some(
     ({ migrationIndex, state }) => migrationIndex === index && state === 'delayed',
   );
-  return !areAllInSource || !isDelayed || !hadOnly(world, isRefusal);
+  return !areAllInSource || !isDelayed || !hadOnly(world, isRefusal, 'console');
 }
 
 const isDeletionFault = (action: Action) => action.do === 'ocp' && action.scope === 'delete-hosts';
