@@ -230,12 +230,12 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
       .map(getMessageText)
       .findLast((text) => /^\s*✓ /m.test(text)) ?? '';
   const countDoneSteps = (text: string) => text.match(/^\s*✓ /gm)?.length ?? 0;
-  await expect.poll(fetchNewestProgress).toMatch(/^\s*[▶❌]/m);
+  await expect.poll(fetchNewestProgress).toMatch(/^\s*[▶❌🚨]/mu);
   const doneBefore = countDoneSteps(await fetchNewestProgress());
   isListed = false;
   await waitForCardAction(ada, 'mark-taken-over', card);
   await expect.poll(() => fetchNewestProgress().then(countDoneSteps)).toBeGreaterThan(doneBefore);
-  await expect.poll(fetchNewestProgress).not.toMatch(/^\s*[▶◦❌]/m);
+  await expect.poll(fetchNewestProgress).not.toMatch(/^\s*[▶◦❌🚨]/mu);
 });
 
 it('`/moveout status` shows where a request stands', async () => {
