@@ -627,4 +627,12 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [{ on: 'hosts-deleted', do: 'storage', mode: 'full', seconds: 20 }],
   },
+  'an outage is shown again after a retry, although the cluster was seen elsewhere': {
+    setup: { isSourceBare: true, requests: [{ migrations: ['logistics'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+      { on: 'stalled', after: 320, do: 'click', button: 0 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -60,7 +60,10 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const current = 'value' in result ? result.value : undefined;
   const task = current && toObservedTask(context, operation, current);
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
-  const nothing = { observation: { locations: {}, reports: [], news: [] }, memory: { locations: {} } };
+  const nothing = {
+    observation: { locations: {}, reports: [], news: [] },
+    memory: { locations: {}, thirdOcps: undefined, inconclusiveOcps: undefined, surprises: undefined },
+  };
   // While the migration is held up, someone may take the cluster over elsewhere, so all OCPs are asked.
   const isHeldUp = stallReason !== undefined || context.memory.delay?.isStorage;
   if (!isForAction && 'failure' in result) {
@@ -78,13 +81,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   if (!isForAction && isProgressing && !isHeldUp)
     return {
       observation: { ...nothing.observation, task },
-      memory: {
-        ...taskMemory,
-        locations: {},
-        thirdOcps: undefined,
-        inconclusiveOcps: undefined,
-        surprises: undefined,
-      },
+      memory: { ...nothing.memory, ...taskMemory },
     };
   // If OCP does not show the task, the cluster lists stand in for it.
   const located = locateClusters(context);

@@ -69,7 +69,7 @@ it('mentions the operators once for the watchdog, and ends it and the stall afte
   expect(await syncMentions()).toEqual(['🚨']);
   // The cluster is still unmanaged, so the end of the stall is no recovery yet.
   expect(await thread.sync(story.record({ type: 'stall-cleared' }).wait(2))).toEqual([]);
-  await thread.sync(story.run('takeover'));
+  await thread.sync(story.run('takeover').observe({ underControlAt: story.now }));
   const [allClear] = await thread.sync(story.wait(1));
   expect(allClear?.match(/✅/g)).toHaveLength(1);
 });
