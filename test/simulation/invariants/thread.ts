@@ -332,6 +332,7 @@ export function repeatsAlertsSparingly(post: Post, subject: Subject, world: Worl
   if (
     previous === undefined ||
     !isDeepStrictEqual(previous.topic, post.topic) ||
+    isAnsweredByDecision(previous, subject, world) ||
     mayRepeatMessages(world, previous.at) ||
     getIdleMs(subject, world) < post.at - previous.at + MINUTE
   )
@@ -392,13 +393,19 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
     return true;
   // The call that is under way may still fail in the same way.
   const alert = migration.operation.kind === 'sent' ? undefined : findOpenAlert(subject, world);
-  const decisionSeqs = listEvents(subject, world, 'recovery-chosen').map(({ request }) => request.seq);
-  const isDecisionPost = ({ topic }: Post) => topic?.kind === 'event' && decisionSeqs.includes(topic.seq);
   return (
     alert === undefined ||
     isStillSlow(alert, world) ||
     wasForgotten(alert, world) ||
-    listPosts(subject, world).some((post) => post.position > alert.position && isDecisionPost(post))
+    isAnsweredByDecision(alert, subject, world)
+  );
+}
+
+/** Goes by the order in the thread, because replies are posted late after a Slack outage. */
+function isAnsweredByDecision(alert: Post, subject: Subject, world: World): boolean {
+  const seqs = listEvents(subject, world, 'recovery-chosen').map(({ request }) => request.seq);
+  return listPosts(subject, world).some(
+    ({ position, topic }) => position > alert.position && topic?.kind === 'event' && seqs.includes(topic.seq),
   );
 }
 
