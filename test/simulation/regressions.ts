@@ -635,4 +635,15 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 320, do: 'click', button: 0 },
     ],
   },
+  'a primary is observed while its standby has a slow task': {
+    setup: { sourceVersion: '4.3.3', requests: [{ migrations: ['orders'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 },
+      { on: 'stalled', do: 'wait', seconds: 400 },
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 400 },
+      { on: 'takeover-accepted', after: 20, do: 'restart', seconds: 5 },
+      { on: 'stalled', after: 5, do: 'click', button: 3 },
+      { on: 'stalled', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

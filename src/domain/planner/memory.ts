@@ -35,6 +35,8 @@ type LastObservation = Pick<
 export interface MigrationMemory extends LastObservation {
   /** The migration as the planner last saw it. */
   readonly migration?: Migration;
+  /** When the cluster lists were last read for it. */
+  readonly locatedAt?: number;
   /** The sightings after the last observation, which may not be stored yet. */
   readonly sightings?: readonly Sighting[] | undefined;
   /** One for each surprise in the last observation, which counts only once it has lasted. */

@@ -78,7 +78,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
     };
   }
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  if (!isForAction && isProgressing && !isHeldUp)
+  if (!isForAction && isProgressing && !isHeldUp && !areOtherClustersDue(context))
     return {
       observation: { ...nothing.observation, task },
       memory: { ...nothing.memory, ...taskMemory },
@@ -93,6 +93,12 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   });
   // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
   return { observation: isProgressing ? { ...observation, task } : observation, memory };
+}
+
+/** A task says nothing about the migration's other clusters, so those are observed as often as waiting ones. */
+function areOtherClustersDue({ migration, memory, timeouts, now }: PlannerContext): boolean {
+  const { surprises = [], locatedAt = Number.NEGATIVE_INFINITY } = memory;
+  return migration.clusters.length > 1 && (surprises.length > 0 || now - locatedAt >= timeouts.waitingPollMs);
 }
 
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
@@ -179,7 +185,10 @@ function locateClusters(context: PlannerContext): ObservationResult {
   };
   const thirdOcps = Object.fromEntries(elsewhere.map(({ key, ocp }) => [key, ocp]));
   const databaseStates = { ...memory.databaseStates, ...getDatabaseStates(inRequest) };
-  return { observation, memory: { sightings, inconclusiveOcps, thirdOcps, databaseStates } };
+  return {
+    observation,
+    memory: { sightings, inconclusiveOcps, thirdOcps, databaseStates, locatedAt: context.now },
+  };
 }
 
 /** Returns the sightings after these reports, the event that stores them, and the reports that leave one unresolved. */
