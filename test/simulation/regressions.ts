@@ -646,4 +646,30 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
     ],
   },
+  'a third OCP that was seen with the cluster during an unreadable move-out holds up the takeover': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 700, scope: 'tasks' },
+      { on: 'stalled', do: 'console', ocp: 'bj', action: 'takeover', after: 5 },
+      { on: 'stalled', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700, after: 130 },
+    ],
+  },
+  'only the cluster that two OCPs manage is shown so during an outage': {
+    setup: { requests: [{ migrations: ['orders'] }], isPermissive: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 50, scope: 'precheck', nth: 2 },
+      { on: 'moved-out', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 100, nth: 2, after: 1 },
+      {
+        on: 'moved-out',
+        do: 'console',
+        ocp: 'hz',
+        action: 'takeover',
+        nth: 2,
+        cluster: 'orders:1002',
+        after: 5,
+      },
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 200, nth: 2 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 700, after: 20 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -6,7 +6,7 @@ import { type Result, sweep } from './sweep.ts';
 import { formatTrace } from './trace.ts';
 
 /** `seeds.long.test.ts` runs all of them, which would take too long here. */
-const NEWEST = Object.entries(REGRESSIONS).slice(-15);
+const NEWEST = Object.entries(REGRESSIONS).slice(-8);
 
 let results: readonly Result[];
 

@@ -158,8 +158,10 @@ export function stallOnTwoManagers(): TransitionEffect {
   const reason = 'managed-twice';
   return {
     description: 'stalls until someone moves it out of one OCP',
-    step: ({ migration }) =>
-      migration.stallReason === reason ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason }),
+    step: ({ migration, locations }) =>
+      migration.stallReason === reason
+        ? { kind: 'wait' }
+        : recordEvents({ type: 'stalled', reason, locations }),
   };
 }
 

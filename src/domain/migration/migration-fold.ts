@@ -126,7 +126,10 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
         // A resend that has stalled is an ordinary blocked migration.
         operation: operation.kind === 'none' ? NO_OPERATION : operation,
         stallReason: event.reason,
-        knownLocations: { ...migration.knownLocations, ...event.locations },
+        knownLocations: {
+          ...migration.knownLocations,
+          ...(event.reason === 'moved-externally' && event.locations),
+        },
       };
     case 'stall-cleared':
       // A pending retry applied to an earlier failure, and a later one needs a new decision.

@@ -32,7 +32,9 @@ export function updateSightings(
   const others = sightings.filter((sighting) => sighting !== known);
   // The recorded location replaces the sighting, and the cluster leaves it by the usual rules.
   if (role !== undefined && migration.knownLocations[key] === role) return others;
-  if (!isCompetitor(migration, report)) return sightings;
+  // A third OCP counts even during an operation, which may be about to leave the cluster to a takeover.
+  const isThirdOcp = role === undefined && migration.destination !== 'none';
+  if (!isThirdOcp && !isCompetitor(migration, report)) return sightings;
   if (isSighting(migration, report))
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   // An OCP that is restarting also returns an empty list.
