@@ -654,7 +654,7 @@ export const REGRESSIONS = {
       { on: 'stalled', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700, after: 130 },
     ],
   },
-  'only the cluster that two OCPs manage is shown so during an outage': {
+  'no cluster is shown with two managers while one of them does not respond': {
     setup: { requests: [{ migrations: ['orders'] }], isPermissive: true },
     steps: [
       { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 50, scope: 'precheck', nth: 2 },
@@ -670,6 +670,7 @@ export const REGRESSIONS = {
       },
       { on: 'takeover-sent', do: 'slow-subtask', seconds: 200, nth: 2 },
       { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 700, after: 20 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
     ],
   },
 } satisfies Record<string, Scenario>;

@@ -238,7 +238,7 @@ const migrationEventSchemas = [
   defineEvent('operation-rolled-back', { location: locationSchema }),
   /**
    * The migration cannot continue. `task` is set if an OCP task failed, and `locations` if someone moved a
-   * cluster.
+   * cluster or two OCPs manage one.
    */
   defineEvent('stalled', {
     reason: stallReasonSchema,

@@ -167,7 +167,8 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
   if (outcome !== undefined && outcome !== 'handed-off') return LOCATION_BY_OUTCOME[outcome];
   const observed = observation.locations?.[key] ?? 'unknown';
   if (observed !== 'unknown') return observed;
-  if (stallReason === 'managed-twice') return history.stall?.locations?.[key] ?? 'both';
+  if (stallReason === 'managed-twice')
+    return confirmLocation(request.spec, history.stall?.locations?.[key] ?? 'both', observation);
   if (operation.kind !== 'none' && operation.intent.cluster === key) {
     const { kind, ocp } = operation.intent;
     // The task's success counts even if its event could not be stored.
@@ -189,7 +190,7 @@ function confirmLocation(
   location: ClusterLocation,
   { inconclusiveOcps = [] }: MigrationObservation,
 ): ClusterLocation {
-  if (location !== 'source' && location !== 'target') return location;
+  if (location !== 'source' && location !== 'target' && location !== 'both') return location;
   return listOcpsByLocation(spec, location).some((ocp) => inconclusiveOcps.includes(ocp))
     ? 'unknown'
     : location;
