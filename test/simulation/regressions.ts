@@ -673,4 +673,23 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
     ],
   },
+  'a finished move-out counts while the disk is full and the list lags': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', scope: 'lists', seconds: 400 },
+      { on: 'approved', after: 1, do: 'storage', mode: 'full', seconds: 50 },
+    ],
+  },
+  'a move that cannot be stored is still shown while the target is flaky': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
+      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'approved', after: 205, do: 'repair', ocp: 'sh' },
+      { on: 'approved', after: 210, do: 'console', ocp: 'sh', action: 'retry', cluster: 'payments:1001' },
+      { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -9,7 +9,7 @@ import type { PresenceReport } from '../migration/sightings.ts';
 import { isSightingUnresolved, updateSightings } from '../migration/sightings.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
 import { attempt } from '../observation/snapshot.ts';
-import type { MigrationEvent } from '../request/events.ts';
+import type { ClusterLocations, MigrationEvent } from '../request/events.ts';
 import { getOcpName } from '../request/request.ts';
 import { getResponsibleOcp } from './delays.ts';
 import type { MigrationMemory } from './memory.ts';
@@ -83,11 +83,19 @@ export function observeMigration(context: PlannerContext): ObservationResult {
       observation: { ...nothing.observation, task },
       memory: { ...nothing.memory, ...taskMemory },
     };
+  // A success counts even while its event cannot be stored.
+  const informed =
+    task?.kind === 'succeeded'
+      ? {
+          ...context,
+          migration: { ...migration, operation: { kind: 'succeeded', intent: operation.intent } as const },
+        }
+      : context;
+  const located = locateClusters(informed);
   // If OCP does not show the task, the cluster lists stand in for it.
-  const located = locateClusters(context);
   const standIn =
     located.observation.task ?? inferTask(operation.id, operation.intent, located.observation.isListed);
-  const { observation, memory } = debounce(context, {
+  const { observation, memory } = debounce(informed, {
     observation: { ...located.observation, task: task ?? standIn },
     memory: { ...located.memory, ...taskMemory },
   });
@@ -114,16 +122,16 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
     ),
   );
   // A move-out that has succeeded explains an empty list, unless its success was inferred from that very list.
-  const hasSucceeded =
-    operation.kind === 'succeeded' || (operation.kind === 'task' && task?.kind === 'succeeded');
   const released =
-    hasSucceeded && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
+    operation.kind === 'succeeded' && operation.intent.kind === 'move-out'
+      ? operation.intent.cluster
+      : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
     (task?.isInferred && task.intent.ocp === role) ||
     (knownLocations[key] === (role ?? 'other') && key !== released);
   const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
   if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
-    return { observation, memory: { ...memory, locations, surprises } };
+    return { observation, memory: { ...memory, locations: keepMoves(context, locations), surprises } };
 
   const unknown = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
   const surprising = reports.find(
@@ -139,8 +147,16 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
       isUnconfirmed: true,
       explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
     },
-    memory: { ...memory, locations: unknown, surprises },
+    memory: { ...memory, locations: keepMoves(context, unknown), surprises },
   };
+}
+
+/** A confirmed move that is not recorded stands while the location is unknown, so that the status does not go back. */
+function keepMoves({ migration, memory }: PlannerContext, locations: ClusterLocations): ClusterLocations {
+  const moves = Object.entries(memory.locations ?? {}).filter(
+    ([key, location]) => locations[key] === 'unknown' && location !== migration.knownLocations[key],
+  );
+  return { ...locations, ...Object.fromEntries(moves) };
 }
 
 /** Combines what the OCPs report. */

@@ -166,7 +166,7 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
   // Nothing observes a migration after its end, so its outcome is newer than its last observation.
   if (outcome !== undefined && outcome !== 'handed-off') return LOCATION_BY_OUTCOME[outcome];
   const observed = observation.locations?.[key] ?? 'unknown';
-  if (observed !== 'unknown') return observed;
+  if (observed !== 'unknown') return confirmLocation(request.spec, observed, observation);
   if (stallReason === 'managed-twice')
     return confirmLocation(request.spec, history.stall?.locations?.[key] ?? 'both', observation);
   if (operation.kind !== 'none' && operation.intent.cluster === key) {
@@ -184,7 +184,7 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
   return confirmLocation(request.spec, knownLocations[key] ?? 'unknown', observation);
 }
 
-/** A recorded location in an OCP no longer counts once that OCP fails to confirm it. */
+/** A location in an OCP no longer counts once that OCP fails to confirm it. */
 function confirmLocation(
   spec: RequestSpec,
   location: ClusterLocation,
