@@ -692,4 +692,18 @@ export const REGRESSIONS = {
       { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
     ],
   },
+  'an OCP that only a click saw with the cluster holds up the takeover': {
+    setup: {
+      isSourceBare: true,
+      hasThirdOcp: true,
+      isPermissive: true,
+      requests: [{ migrations: ['payments'] }],
+    },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 700, scope: 'tasks' },
+      { on: 'stalled', do: 'console', ocp: 'bj', action: 'takeover', after: 5 },
+      { on: 'stalled', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700, after: 130 },
+      { on: 'stalled', after: 5, do: 'click', button: 0 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

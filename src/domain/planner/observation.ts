@@ -61,7 +61,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const task = current && toObservedTask(context, operation, current);
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
   const nothing = {
-    observation: { locations: {}, reports: [], news: [] },
+    observation: { locations: {}, reports: [], news: trackSightings(context, []).events },
     memory: { locations: {}, thirdOcps: undefined, inconclusiveOcps: undefined, surprises: undefined },
   };
   // While the migration is held up, someone may take the cluster over elsewhere, so all OCPs are asked.

@@ -151,7 +151,10 @@ function forgetOutdated({ memory, migration, result }: PlannerContext): Migratio
       dueAt: undefined,
     }),
     // An operator's decision is tried at once, and may have waived a sighting.
-    ...(before?.decisionSeq !== decisionSeq && { backoff: undefined, sightings: undefined }),
+    ...(before?.decisionSeq !== decisionSeq && {
+      backoff: undefined,
+      sightings: memory.sightings?.filter(({ ocp }) => !migration.waivedOcps?.includes(ocp)),
+    }),
     ...(result !== undefined && result.outcome !== 'not-sent' && { backoff: undefined }),
     migration,
   };

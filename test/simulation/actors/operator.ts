@@ -41,8 +41,10 @@ export async function heal(world: World): Promise<void> {
 function isOcpNeeded({ setup, ocps, storage }: World, name: OcpName): boolean {
   const migrations = storage.listRequests().flatMap((request) => request.migrations);
   const isExpectedInSource = migrations.some(
-    ({ knownLocations, destination }) =>
-      destination === 'source' || Object.values(knownLocations).includes('source'),
+    ({ knownLocations, destination, stallReason }) =>
+      destination === 'source' ||
+      stallReason === 'managed-twice' ||
+      Object.values(knownLocations).includes('source'),
   );
   const hasRecord = listClusterKeys(setup).some((key) => findRecord(ocps.getStates().get(name), key));
   return name === 'sh' || hasRecord || (name === 'hz' && isExpectedInSource);

@@ -22,6 +22,7 @@ import {
   listEvents,
   listWrites,
   wasConsoleUsed,
+  wasKilled,
 } from './history.ts';
 import type { Subject } from './subject.ts';
 
@@ -90,8 +91,11 @@ export function neverCausesTwoManagers(
   const { key, request } = subject;
   const raceStart = now() - getRaceWindowMs(world);
   const clicks = world.journal.list('click').filter(({ requestId }) => requestId === request.id);
+  // A click is missing from the journal if Moveout was killed before it could respond.
+  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) => wasKilled(world, at));
+  const decisions = [...clicks, ...unanswered.map(({ event }) => event)];
   return listOcpsWith(before, key, 'managed', 'arriving').every((other) => {
-    if (other === ocp || clicks.some(({ waivedOcps }) => waivedOcps.includes(other))) return true;
+    if (other === ocp || decisions.some(({ waivedOcps }) => waivedOcps?.includes(other))) return true;
     const listedAt = world.network.getListingTime(other, findRecord(before.get(other), key)?.id);
     // An OCP that has never listed the cluster need not respond.
     if (listedAt === undefined && hadOcpFault(world, raceStart, { ocp: other })) return true;

@@ -34,7 +34,9 @@ function hasTrueCause(reason: StallReason, subject: Subject, world: World): bool
     case 'task-failed': {
       const tasks = clusters.flatMap((key) => listTasks(subject.states, key));
       // Right after a recovery action, OCP may still report the task as failed.
-      const isRecent = (listEvents(subject, world, 'task-recovery-sent').at(-1)?.at ?? 0) > now() - 9_000;
+      const isRecent =
+        (listEvents(subject, world, 'task-recovery-sent').at(-1)?.at ?? 0) > now() - 9_000 &&
+        world.journal.list('write').at(-1)?.outcome !== 'rejected';
       const isLagging = hadOnly(
         world,
         'fail-task',
