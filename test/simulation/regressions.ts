@@ -706,4 +706,14 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 5, do: 'click', button: 0 },
     ],
   },
+  'a waiting cluster that is moved out is reported in time although the target is flaky and the disk full': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
+      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
+      { on: 'move-out-accepted', do: 'slow-subtask', seconds: 200 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

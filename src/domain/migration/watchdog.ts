@@ -6,6 +6,7 @@
 import type { ClusterLocations } from '../request/events.ts';
 import type { Observation } from './location.ts';
 import type { Migration, MigrationState } from './migration.ts';
+import { isPending } from './migration.ts';
 
 const MAX_IDLE_MS = 2 * 60_000;
 /** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart or a stall. */
@@ -22,13 +23,15 @@ export interface WatchdogObservation {
 
 /** Whether OCP is working on one of a migration's clusters or hosts, or all of its clusters are managed. */
 export function isUnderControl(
-  { clusters }: MigrationState,
-  { task, hosts, locations }: Observation,
+  migration: MigrationState,
+  { task, hosts, locations, areAllInSource }: Observation,
 ): boolean {
   const isManaged = (key: string) => !['none', 'unknown'].includes(locations[key] ?? 'unknown');
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
-  return isTaskRunning || isDeletingHost || clusters.every(isManaged);
+  // Before the move-out, the source's word is enough, even if the target does not respond.
+  const isWaitingInSource = isPending(migration) && areAllInSource === true;
+  return isTaskRunning || isDeletingHost || isWaitingInSource || migration.clusters.every(isManaged);
 }
 
 /** Returns when a migration last made progress, if it is watched and that was over two minutes ago. */
