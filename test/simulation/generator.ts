@@ -252,10 +252,15 @@ function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
   const slot = turn % ROUND_LENGTH;
   const situation = SITUATIONS[slot] ?? REGRESSION_SCENARIOS[ROUND_LENGTH - 1 - slot];
   if (seed % 2 !== 0 || situation === undefined) return randomScenario;
-  const isAlone = Math.floor(turn / ROUND_LENGTH) % 2 === 0;
+  const isAlone = Math.floor(turn / ROUND_LENGTH) % 2 === 0 || situation.steps.some(isLongLag);
   return fc
     .tuple(setup, isAlone ? fc.constant([]) : fc.oneof(...THEMES))
     .map(([chosen, steps]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps));
+}
+
+/** Moveout sees through such a list only if it knows its task, which a random step could hide. */
+function isLongLag(step: Step): boolean {
+  return step.do === 'ocp' && step.mode === 'stale' && step.seconds > 60;
 }
 
 /** Keeps the random versions and OCPs, but nothing that could keep the situation from coming about. */

@@ -5,6 +5,7 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import type { Observation } from '../migration/location.ts';
 import { inferTask, listSurprises } from '../migration/location.ts';
+import { mayHaveLeftSource } from '../migration/migration.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
 import { isSightingUnresolved, updateSightings } from '../migration/sightings.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
@@ -64,10 +65,10 @@ export function observeMigration(context: PlannerContext): ObservationResult {
     observation: { locations: {}, reports: [], news: trackSightings(context, []).events },
     memory: { locations: {}, thirdOcps: undefined, inconclusiveOcps: undefined, surprises: undefined },
   };
-  // While the migration is held up, someone may take the cluster over elsewhere, so all OCPs are asked.
-  const isHeldUp = stallReason !== undefined || context.memory.delay?.isStorage;
+  // While the migration is stalled, someone may take the cluster over elsewhere, so all OCPs are asked.
+  const isStalled = stallReason !== undefined;
   if (!isForAction && 'failure' in result) {
-    const { observation, memory }: ObservationResult = isHeldUp
+    const { observation, memory }: ObservationResult = isStalled
       ? debounce(context, locateClusters(context))
       : nothing;
     const explanation = { ...getFailureDescription(result.failure), ocp };
@@ -78,7 +79,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
     };
   }
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  if (!isForAction && isProgressing && !isHeldUp && !areOtherClustersDue(context))
+  if (!isForAction && isProgressing && !isStalled && !areListsDue(context))
     return {
       observation: { ...nothing.observation, task },
       memory: { ...nothing.memory, ...taskMemory },
@@ -103,10 +104,10 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   return { observation: isProgressing ? { ...observation, task } : observation, memory };
 }
 
-/** A task says nothing about the migration's other clusters, so those are observed as often as waiting ones. */
-function areOtherClustersDue({ migration, memory, timeouts, now }: PlannerContext): boolean {
+/** A task says nothing about other clusters and OCPs, so the lists are read as often as for a waiting migration. */
+function areListsDue({ memory, timeouts, now }: PlannerContext): boolean {
   const { surprises = [], locatedAt = Number.NEGATIVE_INFINITY } = memory;
-  return migration.clusters.length > 1 && (surprises.length > 0 || now - locatedAt >= timeouts.waitingPollMs);
+  return surprises.length > 0 || now - locatedAt >= timeouts.waitingPollMs;
 }
 
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
@@ -164,10 +165,12 @@ function locateClusters(context: PlannerContext): ObservationResult {
   const { migration, memory } = context;
   const { operation } = migration;
   const inRequest = askSourceAndTarget(context);
-  const isGone = (key: string) =>
-    migration.knownLocations[key] === 'none' || resolveReports(migration, inRequest, key) === 'none';
-  const needsThirdOcps = (clusterSpec: ClusterSpec) =>
-    context.isForAction || isGone(getClusterKey(clusterSpec));
+  function needsThirdOcps(clusterSpec: ClusterSpec) {
+    const location = resolveReports(migration, inRequest, getClusterKey(clusterSpec));
+    return (
+      context.isForAction || location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration))
+    );
+  }
   const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
   const { sightings, contested, events } = trackSightings(context, reports);
   // An empty list may show that a cluster has left its recorded location. The sighting then still holds up a takeover.
