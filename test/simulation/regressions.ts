@@ -716,4 +716,23 @@ export const REGRESSIONS = {
       { on: 'move-out-accepted', do: 'slow-subtask', seconds: 200 },
     ],
   },
+  'the watchdog counts from the first look at a waiting cluster after a restart': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
+      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
+      { on: 'move-out-accepted', do: 'slow-subtask', seconds: 200 },
+      { on: 'move-out-sent', do: 'restart', seconds: 30 },
+    ],
+  },
+  'the source is not shown as the manager of a cluster that it does not list': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 30 }] },
+    steps: [
+      { on: 'approved', after: 1, do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'hosts', seconds: 400 },
+      { on: 'approved', after: 2, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'approved', after: 30, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

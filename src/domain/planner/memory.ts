@@ -28,7 +28,7 @@ interface Delay {
 /** The last observation of a migration, as far as the status shows it. */
 type LastObservation = Pick<
   MigrationObservation,
-  'locations' | 'thirdOcps' | 'databaseStates' | 'inconclusiveOcps' | 'task'
+  'locations' | 'thirdOcps' | 'databaseStates' | 'inconclusiveOcps' | 'missingClusters' | 'task'
 >;
 
 /** The last observation and the timers of one migration. */
@@ -122,6 +122,7 @@ export function toMigrationObservation(
     thirdOcps,
     databaseStates,
     inconclusiveOcps,
+    missingClusters: memory.missingClusters,
     isUnconfirmed: surprises.length > 0,
     task,
     watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),

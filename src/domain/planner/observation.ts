@@ -63,7 +63,13 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
   const nothing = {
     observation: { locations: {}, reports: [], news: trackSightings(context, []).events },
-    memory: { locations: {}, thirdOcps: undefined, inconclusiveOcps: undefined, surprises: undefined },
+    memory: {
+      locations: {},
+      thirdOcps: undefined,
+      inconclusiveOcps: undefined,
+      missingClusters: undefined,
+      surprises: undefined,
+    },
   };
   // While the migration is stalled, someone may take the cluster over elsewhere, so all OCPs are asked.
   const isStalled = stallReason !== undefined;
@@ -203,10 +209,22 @@ function locateClusters(context: PlannerContext): ObservationResult {
     news: [...events, ...listReturns(migration, inRequest)],
   };
   const thirdOcps = Object.fromEntries(elsewhere.map(({ key, ocp }) => [key, ocp]));
+  const missingClusters = inRequest
+    .filter(
+      ({ key, role, presence }) => migration.knownLocations[key] === role && isManaging(presence) === false,
+    )
+    .map(({ key }) => key);
   const databaseStates = { ...memory.databaseStates, ...getDatabaseStates(inRequest) };
   return {
     observation,
-    memory: { sightings, inconclusiveOcps, thirdOcps, databaseStates, locatedAt: context.now },
+    memory: {
+      sightings,
+      inconclusiveOcps,
+      missingClusters,
+      thirdOcps,
+      databaseStates,
+      locatedAt: context.now,
+    },
   };
 }
 

@@ -5,6 +5,7 @@
 
 import type { NextStep } from '../migration/effects.ts';
 import type { Failure } from '../migration/failure.ts';
+import { isPending } from '../migration/migration.ts';
 import { decideNextStep } from '../migration/state-machine.ts';
 import { isUnderControl, isWatched } from '../migration/watchdog.ts';
 import { IncompleteSnapshotError, UnknownFactError } from '../observation/snapshot.ts';
@@ -64,7 +65,10 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
   if (observation.news.length > 0) return record(...observation.news);
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
-  const progress = isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
+  // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
+  const isFirstLook = isPending(migration) && context.memory.underControlAt === undefined;
+  const progress =
+    isFirstLook || isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
   const waiting = planWaiting(context, observation);
   if (waiting !== undefined) return remember(progress, waiting);
 

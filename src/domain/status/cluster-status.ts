@@ -181,11 +181,8 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
     if (kind === 'move-out' && operation.kind === 'sent') return 'unknown';
     if (isDone) return confirmLocation(request.spec, ocp, observation);
   }
-  const recorded = knownLocations[key] ?? 'unknown';
-  // A list that contradicts the recorded manager may be wrong, but Moveout no longer vouches for that manager.
-  return observation.isUnconfirmed && recorded !== 'none'
-    ? 'unknown'
-    : confirmLocation(request.spec, recorded, observation);
+  if (observation.missingClusters?.includes(key)) return 'unknown';
+  return confirmLocation(request.spec, knownLocations[key] ?? 'unknown', observation);
 }
 
 /** A location in an OCP no longer counts once that OCP fails to confirm it. */

@@ -15,6 +15,8 @@ export interface MigrationObservation extends WatchdogObservation {
   readonly databaseStates?: Readonly<Record<string, string>> | undefined;
   /** The OCPs that did not confirm whether they manage the clusters. */
   readonly inconclusiveOcps?: readonly string[] | undefined;
+  /** The keys of the clusters that the OCP of their recorded location does not list. */
+  readonly missingClusters?: readonly string[] | undefined;
   /** An unexpected observation awaits confirmation. Until then, all actions are denied. */
   readonly isUnconfirmed?: boolean | undefined;
   readonly task?: Task | undefined;

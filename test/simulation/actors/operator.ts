@@ -93,7 +93,12 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
     for (const ocp of ['bj', 'hz', 'sh'] as const)
       if (isOutsider(ocp) || (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask()))
         await useConsole(world, { ocp, action: 'move-out', cluster });
-    return undefined;
+    // The move-out that was to end this may have failed.
+    return (
+      code === 'managed-twice' &&
+      !hasRunningTask() &&
+      useConsole(world, { ocp: 'hz', action: 'retry', cluster })
+    );
   }
   // OCP refuses to delete the hosts of a cluster that it has.
   if (code === 'hosts-not-deleted' && !listOcpsWith(states, cluster, 'managed', 'arriving').includes('hz'))

@@ -27,7 +27,7 @@ import {
   wasRedirected,
 } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
-import { findOpenAlert } from './thread.ts';
+import { findOpenAlert, listAlertsSinceAllClear } from './thread.ts';
 
 /** Returns what a message about the request would be rendered from now. */
 export function toView({ request, status }: ShownSubject, { bot }: World): RequestView {
@@ -60,11 +60,15 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
     listPosts(subject, world).some((post) => post.topic?.kind === 'alert' && post.at > now() - 30 * MINUTE);
   if (hasAlert && hadStep(world, 'delete-progress', 'lock-progress')) return true;
   // If the alert came before the migration's first steps, or before Moveout knew that they were posted, they wait for its answer.
-  const alert = findOpenAlert(subject, world)?.topic;
+  const isAlerted =
+    findOpenAlert(subject, world) !== undefined &&
+    listAlertsSinceAllClear(subject, world).some(
+      ({ topic }) => topic?.kind === 'alert' && topic.state !== 'blocked',
+    );
   const startedAt = listEvents(subject, world, 'started')[0]?.at;
   const isShown =
     topic?.kind === 'progress' && topic.active === index && !mayRepeatMessages(world, startedAt);
-  if (alert?.kind === 'alert' && alert.state !== 'blocked' && !isShown) return true;
+  if (isAlerted && !isShown) return true;
   if (!hasAlert && last?.kind !== 'progress' && !mayRepeatMessages(world)) return false;
   const results = topic?.kind === 'progress' ? topic.results : [];
   return shows(

@@ -49,6 +49,11 @@ function listPostsSinceAllClear(subject: Subject, world: World): Post[] {
   return posts.slice(posts.findLastIndex((post) => isAllClearFor(post, subject.index)) + 1);
 }
 
+/** Lists the migration's alerts that no all-clear has followed. */
+export function listAlertsSinceAllClear(subject: Subject, world: World): Post[] {
+  return listPostsSinceAllClear(subject, world).filter((post) => isAlertFor(post, subject.index));
+}
+
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
 export function findOpenAlert(subject: Subject, world: World): Post | undefined {
   const { index } = subject;
