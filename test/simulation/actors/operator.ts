@@ -4,6 +4,7 @@ import type { ActionKind } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
+import { findActiveStall } from '../../../src/domain/status/status.ts';
 import type { OcpName } from '../scenario.ts';
 import { MINUTE, sleep } from '../virtual-time.ts';
 import { listAddresses, listClusterKeys } from '../world/inventory.ts';
@@ -62,8 +63,9 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
   if (button !== undefined) await click(world, request.id, button, hasApproved ? 'nominee' : 'approver');
 }
 
-function chooseButton({ actions, problems, recommendedAction }: RequestStatus): ActionKind | undefined {
-  const stall = problems.find(({ state }) => state === 'stalled');
+function chooseButton(status: RequestStatus): ActionKind | undefined {
+  const { actions, problems, recommendedAction } = status;
+  const stall = findActiveStall(status);
   const isRetryFutile =
     stall?.retriedAt !== undefined || stall?.code === 'ocp-unreachable' || stall?.code === 'ocp-inconclusive';
   const preferences: readonly (ActionKind | undefined)[] = [
