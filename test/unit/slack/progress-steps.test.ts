@@ -54,7 +54,7 @@ it.each<[string, readonly MigrationEvent[], string]>([
     [...acceptedEvents, { type: 'stalled', reason: 'unreachable' }, abandonSource],
     '',
   ],
-  ['someone has taken the cluster over without a move-out', [managedTwice], 'stalled pending'],
+  ['someone has taken the cluster over without a move-out', [managedTwice], 'pending pending'],
   ['the migration has ended without a move-out', [{ type: 'ended', outcome: 'migrated' }], ''],
   ['both OCPs manage the cluster after its move-out', [...MOVE_OUT_EVENTS, managedTwice], 'done stalled'],
 ])('marks the steps in the source when %s', (_, events, expected) => {
