@@ -203,7 +203,7 @@ export function isStallResolved(input: TransitionInput): boolean {
 }
 
 /** Whether both OCPs manage a cluster while no operation is progressing, or did when they were last seen. */
-export function isManagedTwice(input: TransitionInput): boolean {
+export function mayBeManagedTwice(input: TransitionInput): boolean {
   const { stallReason, operation } = input.migration;
   const isAtRest = stallReason !== undefined || operation.kind === 'none' || input.task?.kind === 'failed';
   return stallReason === 'managed-twice' || (isAtRest && hasClusterLocated('both')(input));

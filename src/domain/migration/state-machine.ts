@@ -44,13 +44,13 @@ import {
   hasTask,
   isAwaitingOperator,
   isClusterBusy,
-  isManagedTwice,
   isMovedExternally,
   isOperationReflected,
   isOperationUnobservable,
   isRetriedExternally,
   isStallResolved,
   isTakeoverSuperseded,
+  mayBeManagedTwice,
   mayHaveBlockingHost,
   needsMoveOut,
   needsTakeover,
@@ -84,7 +84,7 @@ export const TRANSITIONS: readonly Transition[] = [
   [
     'any',
     'both OCPs manage a cluster, and no operation is progressing',
-    isManagedTwice,
+    mayBeManagedTwice,
     stallOnTwoManagers(),
   ],
   [

@@ -61,7 +61,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const current = 'value' in result ? result.value : undefined;
   const task = current && toObservedTask(context, operation, current);
   const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
-  const nothing = {
+  const unlocated = {
     observation: { locations: {}, reports: [], news: trackSightings(context, []).events },
     memory: {
       locations: {},
@@ -76,7 +76,7 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   if (!isForAction && 'failure' in result) {
     const { observation, memory }: ObservationResult = isStalled
       ? debounce(context, locateClusters(context))
-      : nothing;
+      : unlocated;
     const explanation = { ...getFailureDescription(result.failure), ocp };
     const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
     return {
@@ -87,8 +87,8 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
   if (!isForAction && isProgressing && !isStalled && !areListsDue(context))
     return {
-      observation: { ...nothing.observation, task },
-      memory: { ...nothing.memory, ...taskMemory },
+      observation: { ...unlocated.observation, task },
+      memory: { ...unlocated.memory, ...taskMemory },
     };
   // A success counts even while its event cannot be stored.
   const informed =
