@@ -1,5 +1,16 @@
 /** Scenarios in which Moveout once went wrong. Each must run without any violation. */
-import type { Scenario } from './scenario.ts';
+import type { Scenario, Step } from './scenario.ts';
+
+const STRAND_BOTH_AND_FILL_DISK: readonly Step[] = [
+  { on: 'approved', do: 'fail-task', ocp: 'sh' },
+  { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
+  { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+];
+const FINISH_BOTH_IN_CONSOLE: readonly Step[] = [
+  { on: 'approved', after: 205, do: 'repair', ocp: 'sh' },
+  { on: 'approved', after: 210, do: 'console', ocp: 'sh', action: 'retry', cluster: 'payments:1001' },
+  { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
+];
 
 /** By the behavior that each protects. */
 export const REGRESSIONS = {
@@ -592,14 +603,7 @@ export const REGRESSIONS = {
   },
   'a storage error in one migration does not keep the next from being observed': {
     setup: { requests: [{ migrations: ['payments', 'billing'] }] },
-    steps: [
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
-      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
-      { on: 'approved', after: 205, do: 'repair', ocp: 'sh' },
-      { on: 'approved', after: 210, do: 'console', ocp: 'sh', action: 'retry', cluster: 'payments:1001' },
-      { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
-    ],
+    steps: [...STRAND_BOTH_AND_FILL_DISK, ...FINISH_BOTH_IN_CONSOLE],
   },
   'a source list that lags behind a successful move-out does not show a manager': {
     setup: { requests: [{ migrations: ['payments'] }] },
@@ -683,12 +687,8 @@ export const REGRESSIONS = {
   'a move that cannot be stored is still shown while the target is flaky': {
     setup: { requests: [{ migrations: ['payments', 'billing'] }] },
     steps: [
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
-      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
-      { on: 'approved', after: 205, do: 'repair', ocp: 'sh' },
-      { on: 'approved', after: 210, do: 'console', ocp: 'sh', action: 'retry', cluster: 'payments:1001' },
-      { on: 'approved', after: 300, do: 'console', ocp: 'sh', action: 'takeover', cluster: 'billing:1010' },
+      ...STRAND_BOTH_AND_FILL_DISK,
+      ...FINISH_BOTH_IN_CONSOLE,
       { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
     ],
   },
@@ -709,9 +709,7 @@ export const REGRESSIONS = {
   'a waiting cluster that is moved out is reported in time although the target is flaky and the disk full': {
     setup: { requests: [{ migrations: ['payments', 'billing'] }] },
     steps: [
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
-      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      ...STRAND_BOTH_AND_FILL_DISK,
       { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
       { on: 'move-out-accepted', do: 'slow-subtask', seconds: 200 },
     ],
@@ -719,9 +717,7 @@ export const REGRESSIONS = {
   'the watchdog counts from the first look at a waiting cluster after a restart': {
     setup: { requests: [{ migrations: ['payments', 'billing'] }] },
     steps: [
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      { on: 'started', after: 1, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'billing:1010' },
-      { on: 'approved', after: 200, do: 'storage', mode: 'full', seconds: 700 },
+      ...STRAND_BOTH_AND_FILL_DISK,
       { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'throttled', seconds: 1100, rate: 0.5 },
       { on: 'move-out-accepted', do: 'slow-subtask', seconds: 200 },
       { on: 'move-out-sent', do: 'restart', seconds: 30 },
