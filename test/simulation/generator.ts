@@ -239,7 +239,7 @@ const randomScenario = fc
   .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
 
 const REGRESSION_SCENARIOS: readonly Situation[] = Object.values(REGRESSIONS);
-/** Situations fill a round from its start, and regressions from its end, so that a new one changes no other's seeds. */
+/** Situations fill a round from its start, and regressions from its end, so that neither list shifts the other's seeds. */
 const ROUND_LENGTH = 300;
 if (SITUATIONS.length + REGRESSION_SCENARIOS.length > ROUND_LENGTH) throw new Error('Increase ROUND_LENGTH.');
 
@@ -258,7 +258,7 @@ function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
     .map(([chosen, steps]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps));
 }
 
-/** Moveout sees through such a list only if it knows its task, which a random step could hide. */
+/** Whether a list is stale for over a minute. Moveout notices that only through its task, which a random step could hide. */
 function isLongLag(step: Step): boolean {
   return step.do === 'ocp' && step.mode === 'stale' && step.seconds > 60;
 }

@@ -126,6 +126,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
         // A resend that has stalled is an ordinary blocked migration.
         operation: operation.kind === 'none' ? NO_OPERATION : operation,
         stallReason: event.reason,
+        // The locations of a `managed-twice` stall are only for the status.
         knownLocations: {
           ...migration.knownLocations,
           ...(event.reason === 'moved-externally' && event.locations),

@@ -30,7 +30,7 @@ export function updateSightings(
   const { ocp, role, key, presence } = report;
   const known = findSighting(sightings, report);
   const others = sightings.filter((sighting) => sighting !== known);
-  // The recorded location replaces the sighting, and the cluster leaves it by the usual rules.
+  // An OCP that is the cluster's recorded location must respond anyway, so it needs no sighting.
   if (role !== undefined && migration.knownLocations[key] === role) return others;
   // A third OCP counts even during an operation, which may be about to leave the cluster to a takeover.
   const isThirdOcp = role === undefined && migration.destination !== 'none';
