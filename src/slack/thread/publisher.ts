@@ -154,11 +154,11 @@ export function createPublisher(
     const cursor = await loadCursor(request.id);
     const isOverdue = clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
     if (cursor.postedSeq >= request.seq || isOverdue) return false;
-    // The answer to an alert does not wait.
-    if (cursor.episodes?.length) return false;
     // The card must lose its buttons without waiting for an OCP.
     const current = await syncCard(stored, cursor);
     if ((await engine.checkLocations(request)) === 'checked') return false;
+    // The answer to an open alert does not wait for a second check.
+    if (cursor.episodes?.length) return false;
     await syncCard(stored, current);
     return true;
   }
