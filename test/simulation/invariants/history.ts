@@ -197,10 +197,9 @@ export function isEmptyListUnconfirmed({ migration, states }: Subject, world: Wo
     hadOcpFault(world, now(), { modes: ['empty'] });
   // A restart or an outage begins the five minutes again.
   const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
-  const hadOutage =
-    hadOcpFault(world, now() - 5 * MINUTE) ||
-    world.faults.list('storage', now() - 5 * MINUTE).some(({ mode }) => mode === 'down');
-  const since = wasRestarted || hadOutage ? 0 : now() - 5 * MINUTE;
+  const storageOutage = world.faults.list('storage', now() - 5 * MINUTE).find(({ mode }) => mode === 'down');
+  const since =
+    wasRestarted || hadOcpFault(world, now() - 5 * MINUTE) ? 0 : (storageOutage?.from ?? now()) - 5 * MINUTE;
   const wasTaskHidden =
     world.ocps.getChangeTime() > since && world.faults.list('ocp').some(({ scope }) => scope === 'tasks');
   return hasEmptyList && (wasTaskHidden || wasConsoleUsed(migration.clusters, world, since));

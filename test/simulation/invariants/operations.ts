@@ -22,7 +22,6 @@ import {
   listEvents,
   listWrites,
   wasConsoleUsed,
-  wasKilled,
 } from './history.ts';
 import type { Subject } from './subject.ts';
 
@@ -92,7 +91,11 @@ export function neverCausesTwoManagers(
   const raceStart = now() - getRaceWindowMs(world);
   const clicks = world.journal.list('click').filter(({ requestId }) => requestId === request.id);
   // A click is missing from the journal if Moveout was killed before it could respond.
-  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) => wasKilled(world, at));
+  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) =>
+    world.journal
+      .list('process')
+      .some((entry) => entry.state === 'killed' && entry.at >= at && entry.at - at < 5_000),
+  );
   const decisions = [...clicks, ...unanswered.map(({ event }) => event)];
   return listOcpsWith(before, key, 'managed', 'arriving').every((other) => {
     if (other === ocp || decisions.some(({ waivedOcps }) => waivedOcps?.includes(other))) return true;

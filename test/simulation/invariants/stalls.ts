@@ -36,7 +36,7 @@ function hasTrueCause(reason: StallReason, subject: Subject, world: World): bool
       // Right after a recovery action, OCP may still report the task as failed.
       const isRecent =
         (listEvents(subject, world, 'task-recovery-sent').at(-1)?.at ?? 0) > now() - 9_000 &&
-        world.journal.list('write').at(-1)?.outcome !== 'rejected';
+        world.journal.list('write').findLast(({ path }) => path.includes('/tasks/'))?.outcome !== 'rejected';
       const isLagging = hadOnly(
         world,
         'fail-task',

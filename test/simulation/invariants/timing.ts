@@ -81,9 +81,7 @@ export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): bool
 
 /** An OCP that has been unreachable for five minutes stalls the migration. */
 export function stallsAfterFiveMinutes({ status, index, migration }: ShownSubject, world: World): boolean {
-  const areAllInSource =
-    migration.operation.kind !== 'succeeded' &&
-    Object.values(migration.knownLocations).every((location) => location === 'source');
+  const areAllInSource = Object.values(migration.knownLocations).every((location) => location === 'source');
   const isDelayed = status.problems.some(
     ({ migrationIndex, state }) => migrationIndex === index && state === 'delayed',
   );
