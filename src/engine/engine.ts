@@ -14,7 +14,7 @@ import { countEligibleClusters, fetchPreselection } from './request/preselection
 import { loadOpenRequests, requireRequest } from './request/request-lookup.ts';
 import { submitRequest } from './request/submission.ts';
 import { getActivity, getPastObservations, getRequestStatus } from './status-reader.ts';
-import { fetchTargetRequirements } from './takeover/required-inputs.ts';
+import { fetchTargetRequirements, hasSshCredential } from './takeover/required-inputs.ts';
 import { checkSecrets } from './takeover/secret-check.ts';
 
 /** Binds the use cases and queries to a context. Only the display queries use cached OCP responses. */
@@ -48,6 +48,7 @@ export function createEngine(context: EngineContext): Engine {
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
     fetchPreselection: (ocp) => fetchPreselection(display, getOcpByName(display, ocp)),
     fetchSelectedFacts: (...args) => fetchSelectedFacts(context, ...args),
+    hasSshCredential: (ocp) => hasSshCredential(getOcpByName(context, ocp), COMMAND_TIMEOUT_MS),
     fetchTargetRequirements: (ocp, clusters) =>
       fetchTargetRequirements(display, getOcpByName(display, ocp), clusters),
     getPastObservations: () => getPastObservations(context),

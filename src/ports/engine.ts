@@ -102,6 +102,8 @@ interface DisplayQueries {
     | { readonly migrations: readonly (readonly ClusterFacts[])[] }
     | { readonly tooMany: readonly ClusterSummary[] }
   >;
+  /** Whether an OCP lists an SSH credential; `undefined` if the list cannot be read in time. */
+  hasSshCredential(ocp: string): Promise<boolean | undefined>;
   /** Reads what an OCP needs in order to take these clusters over. */
   fetchTargetRequirements(
     ocp: string,

@@ -76,6 +76,7 @@ const WARNINGS: ParametersByCode<ClusterWarning> = {
   'backups-not-reproducible': { ocp, obstacle: 'separate-log-storage', scopes: ['points'] },
   'shared-storage': { ocp },
   'service-name-conflict': { ocp: 'sh', serviceNames: ['pay'] },
+  'rollback-needs-credential': { ocp: 'hz' },
   'ssh-credential-failed': { ocp: 'sh', failure: { detail: 'SSH login failed.' } },
 };
 

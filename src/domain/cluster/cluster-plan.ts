@@ -31,6 +31,13 @@ export function createClusterSpec(
     const isDeletedIfOnline = plan.target !== undefined && isOffline(host) && deletable.includes(host);
     return isDeletedIfOnline ? { ...host, deleteIfOnline: true } : host;
   };
+  const retainedHosts = hosts.filter((host) => !chosen.includes(host)).map(markRetained);
+  const warnings = runPreflight(facts, plan).flatMap((finding) =>
+    finding.level === 'warning' ? [finding.warning] : [],
+  );
+  const mayDeleteHosts = chosen.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
+  if (mayDeleteHosts && plan.hasSourceSshCredential === false)
+    warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });
   return {
     id,
     name,
@@ -40,10 +47,8 @@ export function createClusterSpec(
     obVersion,
     proxyClusters,
     hostsToDelete: chosen,
-    retainedHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
-    warnings: runPreflight(facts, plan).flatMap((finding) =>
-      finding.level === 'warning' ? [finding.warning] : [],
-    ),
+    retainedHosts,
+    warnings,
   };
 }
 

@@ -63,6 +63,8 @@ export interface MigrationPlan {
   readonly together: readonly string[];
   /** The keys of the other clusters in the request. */
   readonly others?: readonly string[];
+  /** Whether the source lists an SSH credential; `undefined` if that is unknown. */
+  readonly hasSourceSshCredential?: boolean | undefined;
   readonly target?: string | undefined;
   /** Whether the target's API can create the backup strategies of tenants; `undefined` if that was not read. */
   readonly hasTenantStrategyApi?: boolean | undefined;

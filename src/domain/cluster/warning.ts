@@ -30,6 +30,8 @@ const knownWarningSchema = z.discriminatedUnion('code', [
   defineCode('backups-not-reproducible', { ocp, obstacle: permanentObstacleSchema, scopes: namesSchema }),
   defineCode('shared-storage', { ocp }),
   defineCode('service-name-conflict', { ocp, serviceNames: namesSchema }),
+  /** The source, `ocp`, lists no SSH credential with which to add the deleted hosts again. */
+  defineCode('rollback-needs-credential', { ocp }),
   /** An earlier takeover failed with the chosen SSH credential. */
   defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),
 ]);

@@ -3,7 +3,8 @@ import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
+import { ignoreOperationalError } from '../../ports/errors.ts';
+import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { findProvidedProxyroPasswords } from '../secrets/password-provider.ts';
 
@@ -37,6 +38,14 @@ export async function fetchTakeoverRequirements(
     // The list may contain the OCP's own metadata cluster.
     isOcpEmpty: (await ocp.listClusters()).length < 2,
   };
+}
+
+/** Whether an OCP lists an SSH credential; `undefined` if the list cannot be read in time. */
+export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promise<boolean | undefined> {
+  const options = await withOcpTimeout(ocp.name, ocp.fetchHostOptions(), timeoutMs).catch(
+    ignoreOperationalError,
+  );
+  return options?.credentials && options.credentials.length > 0;
 }
 
 /** Reads what the form must know about its target OCP. */

@@ -239,7 +239,8 @@ async function loadClusters(
       ? { cause: { code: 'already-requested', requestId: openRequest.id } }
       : listBlockers(migration)[0]?.failure;
   });
-  if (loaded.migrations.length > 0) return loaded;
+  if (loaded.migrations.length > 0)
+    return { ...loaded, hasSourceSshCredential: await slack.engine.hasSshCredential(ocp) };
   const texts = migrations.map((migration) => {
     const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
     const openRequest = findConflict(migration);

@@ -87,7 +87,7 @@ export interface FormDraft {
 export const MANUAL_TAKEOVER = '-';
 
 /** The selected clusters, split into those that can move and those that cannot. */
-export interface LoadedClusters {
+export interface LoadedClusters extends Pick<MigrationPlan, 'hasSourceSshCredential'> {
   /** In migration order. Within a migration, the standbys precede their primary. */
   readonly migrations: readonly (readonly ClusterFacts[])[];
   /** Selected clusters that cannot move, each with the reason. */
@@ -243,6 +243,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     migrations: migrations.map((migration) =>
       migration.map((facts) => {
         const clusterSpec = createClusterSpec(facts, hostIds, {
+          hasSourceSshCredential: form.hasSourceSshCredential,
           ...toPreflightPlan(migration, prompts?.ocp, migrations),
           hasTenantStrategyApi: form.hasTenantStrategyApi,
         });

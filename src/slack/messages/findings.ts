@@ -85,6 +85,8 @@ export function formatClusterWarning(warning: ClusterWarning): string {
       return `The cluster uses shared storage, and no OCP up to V4.5.1 can take over such a cluster. If it moves out, it may stay unmanaged, without monitoring or backups. Leave it in OCP ${warning.ocp} unless you know that the new OCP supports it.`;
     case 'service-name-conflict':
       return `OCP ${warning.ocp} already uses the ${selectPlural(warning.serviceNames.length, 'service name', 'service names')} ${formatNames(warning.serviceNames)}. Applications that connect by service name will lose their connection.`;
+    case 'rollback-needs-credential':
+      return `A rollback needs an SSH credential to add the hosts to OCP ${warning.ocp} again, but that OCP listed none. Before the migration, open Credential Management in OCP ${warning.ocp}, and add one that Moveout's OCP user can see.`;
     case 'ssh-credential-failed':
       return compact([
         `An earlier takeover in OCP ${warning.ocp} failed with this SSH credential.`,

@@ -73,3 +73,13 @@ it.each([
     expect(isUnreadBackupApproved(clusterSpec, ['orders'])).toBe(expected);
   },
 );
+
+it.each([
+  ['a host is deleted', 'ONLINE', [1], undefined, true],
+  ['an offline host may be deleted later', 'OFFLINE', [], 'sh', true],
+  ['the source keeps every host', 'ONLINE', [], undefined, false],
+])('decides whether a rollback needs an SSH credential if %s', (_, status, hostIds, target, isNeeded) => {
+  const facts = buildClusterFacts({ hosts: [buildExampleHost(1, [], status)] });
+  const { warnings } = createClusterSpec(facts, hostIds, { ...plan, target, hasSourceSshCredential: false });
+  expect(warnings.some(({ code }) => code === 'rollback-needs-credential')).toBe(isNeeded);
+});

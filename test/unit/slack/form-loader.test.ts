@@ -1,10 +1,11 @@
 import type { ModalView } from '@slack/types';
 import { expect, it } from 'vitest';
 import { populateForm } from '../../../src/slack/form/loader.ts';
-import { MANUAL_TAKEOVER } from '../../../src/slack/form/model.ts';
+import { type FormModel, MANUAL_TAKEOVER, toRequestSpec } from '../../../src/slack/form/model.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { ADA, createEngineHarness } from '../../support/engine-harness.ts';
+import { alterResponse, NO_RESPONSE } from '../../support/fault-injector.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 import { createSlackContext } from '../../support/slack-context.ts';
 
@@ -33,3 +34,30 @@ it.each(['named', 'picked'] as const)(
     expect(await loadLastField(51, source)).toBe(FIELDS.picker);
   },
 );
+
+const listCredentials = (credentials?: readonly object[]) =>
+  alterResponse<object>((options) => ({ ...options, credentials }));
+
+it.each([
+  [
+    'warns about a rollback if the source lists no SSH credential',
+    listCredentials([]),
+    [{ code: 'rollback-needs-credential', ocp: 'hz' }],
+  ],
+  ['does not warn if the source lists an SSH credential', listCredentials([{ id: 1, name: 'ssh' }]), []],
+  ['does not warn if the source withholds its SSH credentials', listCredentials(), []],
+  ["opens the form without a warning if the source's host options cannot be read", NO_RESPONSE, []],
+])('%s', async (_, fault, warnings) => {
+  const harness = await createEngineHarness({ inventory: buildInventory(['shop']) });
+  harness.faults.inject('ocp.fetchHostOptions', fault);
+  const slack = createSlackContext(harness.engine(), {
+    clients: { interactive: { views: { update: async () => ({}) } } },
+    modalSessions: createModalSessionStore(),
+    requiredApprovals: 1,
+  });
+  await populateForm(slack, 'V1', { userId: ADA, selection: 'shop' });
+  await harness.close();
+  expect(toRequestSpec(slack.modalSessions.get('V1') as FormModel).migrations).toMatchObject([
+    [{ warnings }],
+  ]);
+});
