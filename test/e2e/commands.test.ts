@@ -114,6 +114,13 @@ it('offers both clusters when the command has two names', async () => {
   await modal.close();
 });
 
+it('reads a long list of clusters to its end', async () => {
+  const modal = await openForm(grace, `${'billing:1010 '.repeat(49)}analytics:1009`);
+  expect(modal.hasField(FIELDS.phrase)).toBe(true);
+  expect(modal.text()).toMatch(/analytics/);
+  await modal.close();
+});
+
 it("shows pending approvals and the user's recent requests in the App Home", async () => {
   const approverHome = await grace.openHome();
   const pendingLine = new RegExp(`${PHASE_ICONS['awaiting-approval']} .*payments:1001`);

@@ -35,8 +35,8 @@ export function registerCommands(app: App, slack: SlackContext): void {
   app.command(/^\//, async ({ command, ack, respond }) => {
     await ack();
     const userId = command.user_id;
-    // The input is truncated because a response may echo it, and no valid name is this long.
-    const words = command.text.trim().slice(0, 300).split(/\s+/);
+    // The input is truncated to bound the search for similar names. The keys of a full request still fit.
+    const words = command.text.trim().slice(0, 4_000).split(/\s+/);
     const { subcommand, argument } = parseCommand(words);
     if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
     const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
