@@ -3,10 +3,10 @@
 import pTimeout from 'p-timeout';
 import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
 import type { MoveOutParams } from '../domain/cluster/cluster-plan.ts';
+import type { OcpResources } from '../domain/cluster/ocp-resources.ts';
 import type { PrecheckResult, TakeoverParams } from '../domain/cluster/precheck.ts';
 import type { Task } from '../domain/cluster/task.ts';
 import type { BackupOutcome, BackupReport, BackupStrategy } from '../domain/follow-up/backup-strategy.ts';
-import type { OcpResources } from '../domain/follow-up/decommission.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import type { HostOptions } from '../domain/request/takeover-prompts.ts';
 import { OperationalError, toErrorMessage } from './errors.ts';

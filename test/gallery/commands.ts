@@ -172,6 +172,7 @@ const EMPTY_OCP: DecommissionReport = {
   ocp: 'hz',
   verdict: 'yes',
   remaining: listRemainingResources([], { proxies: [], arbitration: [], hosts: [] }),
+  proxyGroups: [],
   isArbitrationUnknown: false,
   openRequests: [],
   returningClusters: [],
@@ -185,12 +186,18 @@ const ONE_CLUSTER_LEFT: DecommissionReport = {
   verdict: 'one-cluster-left',
   remaining: { ...EMPTY_OCP.remaining, clusters: [ORDERS_CLUSTER] },
 };
+const ORDERS_PROXY = { name: 'odp-orders', serves: ['orders:1002'] };
 const BUSY_OCP: DecommissionReport = {
   ...EMPTY_OCP,
   verdict: 'no',
+  proxyGroups: [{ proxies: [ORDERS_PROXY], migrations: [['orders:1003', 'orders:1002']], omitted: [] }],
   remaining: {
-    clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }],
-    proxies: [{ name: 'odp-orders', serves: ['orders:1002'] }],
+    clusters: [
+      ORDERS_CLUSTER,
+      { ...ORDERS_CLUSTER, name: 'search', obClusterId: 1006 },
+      { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 },
+    ],
+    proxies: [ORDERS_PROXY],
     arbitration: ['10.0.9.1'],
     staleRecords: ['billing:1010'],
     hidden: ['audit:7'],
@@ -211,9 +218,30 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
   'backups off': { ...EMPTY_OCP, clustersWithoutBackups: ['loyalty:1007'] },
   'damaged file': { ...EMPTY_OCP, verdict: 'no' as const, hasSkippedRecords: true },
   'steps left': BUSY_OCP,
+  'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' as const },
+  'unusual OBProxies': {
+    ...EMPTY_OCP,
+    verdict: 'no' as const,
+    proxyGroups: [
+      {
+        proxies: [ORDERS_PROXY, { ...ORDERS_PROXY, name: 'odp-reports' }],
+        migrations: [['orders:1002']],
+        omitted: [],
+      },
+      { proxies: [{ name: 'odp-meta', serves: ['ocp_meta:1'] }], migrations: [], omitted: ['ocp_meta:1'] },
+      { proxies: [{ name: 'odp-old', serves: [], areLinksUnknown: true }], migrations: [], omitted: [] },
+    ],
+  },
   'credential import left': { ...EMPTY_OCP, verdict: 'no' as const, credentialImports: [IMPORT] },
   large: {
     ...BUSY_OCP,
+    proxyGroups: [
+      {
+        proxies: [ORDERS_PROXY],
+        migrations: Array.from({ length: 120 }, (_, index) => [`${'x'.repeat(60)}:${index}`]),
+        omitted: [],
+      },
+    ],
     openRequests: LARGE_REQUESTS,
     returningClusters: tracked('follow-up-unmanaged', 'large'),
     credentialImports: LARGE_IMPORTS,

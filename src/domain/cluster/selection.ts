@@ -2,11 +2,11 @@
 
 import { naturalCollator } from '../../lib/text.ts';
 import { isMetadataCluster, type TrackedCluster } from '../follow-up/cluster-record.ts';
-import type { OcpResources } from '../follow-up/decommission.ts';
 import { listLockKeys, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type ClusterSummary, getClusterKey, hasStableStatus, isMovedOut } from './cluster.ts';
 import { looksLikeMetadataCluster } from './metadata.ts';
+import type { OcpResources } from './ocp-resources.ts';
 
 /** The most clusters that one request may contain, including standbys. */
 export const MAX_CLUSTERS_PER_REQUEST = 50;

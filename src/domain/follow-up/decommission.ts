@@ -8,18 +8,11 @@ import {
   type Service,
 } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
+import type { OcpResources } from '../cluster/ocp-resources.ts';
+import type { ProxyGroup } from '../cluster/proxy-group.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from '../status/follow-up-status.ts';
 import type { CredentialImport } from './credential-import.ts';
-
-/** What an OCP manages besides its clusters. */
-export interface OcpResources {
-  /** Its OBProxy clusters, each with the keys (`name:obClusterId`) of the clusters that it serves. */
-  readonly proxies: readonly Readonly<{ name: string; serves: readonly string[] }>[];
-  /** The addresses of its arbitration services; `undefined` if OCP does not report them. */
-  readonly arbitration: readonly string[] | undefined;
-  readonly hosts: readonly Readonly<{ name: string; address: string; services: readonly Service[] }>[];
-}
 
 /**
  * Lists what an OCP still manages, in the order in which it must be removed.
@@ -41,7 +34,6 @@ export function listRemainingResources(
       ({ status = '', ...other }) => hasStableStatus({ status }) && isSameCluster(other, record),
     );
   const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
-  const keys = clusters.map(getClusterKey);
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
   const hostedNames = hosts.flatMap(({ services }) =>
@@ -51,10 +43,7 @@ export function listRemainingResources(
     services.every(({ type }) => type !== 'OB_CLUSTER');
   return {
     /** OBProxy clusters must move first, or two OCPs would manage their hosts. */
-    proxies: proxies.map(({ name, serves }) => ({
-      name,
-      serves: serves.filter((key) => keys.includes(key)),
-    })),
+    proxies,
     arbitration,
     clusters,
     /** The keys of the clusters that another OCP manages, and whose takeover here was left unfinished. */
@@ -103,6 +92,7 @@ export interface DecommissionAssessment {
   /** `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster. */
   readonly verdict: 'yes' | 'one-cluster-left' | 'no';
   readonly remaining: RemainingResources;
+  readonly proxyGroups: readonly ProxyGroup[];
   /** The key of the remaining cluster that is known to store the OCP's own data. */
   readonly metadataCluster?: string | undefined;
   readonly isArbitrationUnknown: boolean;

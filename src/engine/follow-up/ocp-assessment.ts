@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
+import { groupByProxy } from '../../domain/cluster/proxy-group.ts';
 import { partitionByEligibility } from '../../domain/cluster/selection.ts';
 import { isMetadataCluster, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
@@ -68,11 +69,13 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   );
 
   const metadataCluster = remaining.clusters.find((cluster) => isMetadataCluster(trackedClusters, cluster));
+  const metadataKey = metadataCluster && getClusterKey(metadataCluster);
   const { eligible } = partitionByEligibility(remaining.clusters, openRequests, trackedClusters);
   const facts = {
     ocp: ocp.name,
     remaining,
-    metadataCluster: metadataCluster && getClusterKey(metadataCluster),
+    proxyGroups: groupByProxy(remaining.clusters, resources, metadataKey),
+    metadataCluster: metadataKey,
     isArbitrationUnknown: resources.arbitration === undefined,
     openRequests,
     returningClusters,

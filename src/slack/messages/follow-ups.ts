@@ -221,7 +221,7 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
         step.strategies.map(({ cluster, strategy }) => formatPreviousStrategy(cluster, strategy, view)),
       );
     case 'move-obproxies':
-      return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections.`;
+      return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections. First check ${formatCode(`/moveout status ${view.status.source}`)} for other clusters that must move at the same time.`;
     case 'delete-record':
       return formatStaleRecordAdvice(step.ocp, [step.cluster]);
     case 'delete-hosts':

@@ -10,6 +10,7 @@ import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
 import { formatStaleRecordAdvice } from '../messages/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import { formatProxyStep } from '../messages/proxy-step.ts';
 import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
 import { renderFollowUps } from './follow-ups.ts';
@@ -82,11 +83,18 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   let stepNumber = preparations.length;
   const clusters = remaining.clusters.filter((cluster) => getClusterKey(cluster) !== metadataCluster);
   const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
-  const keys = clusters.map(getClusterKey).filter((key) => !suspected.includes(key));
+  const proxied = report.proxyGroups.flatMap(({ migrations }) => migrations.flat());
+  const keys = clusters
+    .map(getClusterKey)
+    .filter((key) => !suspected.includes(key) && !proxied.includes(key));
+  const proxyAdvice =
+    proxied.length > 0
+      ? 'Finish the OBProxy steps first, or selecting all includes their clusters too.'
+      : 'If an OBProxy is waiting for its takeover, first migrate its clusters with the command that you saved.';
   if (keys.length > 0)
     blocks.push({
       ...buildSection(
-        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}.`,
+        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}. ${proxyAdvice}`,
       ),
       ...(selectAllButton && { accessory: selectAllButton }),
     });
@@ -108,14 +116,15 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   return blocks;
 }
 
-/** Formats the steps that come before any further migration. */
+/** Formats the steps that come before the migration of the clusters without an OBProxy. */
 function formatPreparations({
   ocp,
   remaining,
+  proxyGroups,
   hasSkippedRecords,
   openRequests,
 }: DecommissionReport): string[] {
-  const { hidden, proxies, arbitration } = remaining;
+  const { hidden, arbitration } = remaining;
   const entries = sortByUrgency(openRequests).map(formatListEntry);
   return compact([
     hasSkippedRecords &&
@@ -124,17 +133,11 @@ function formatPreparations({
       [`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n'),
     hidden.length > 0 &&
       `In OCP ${ocp}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
-    ...proxies.map(({ name, serves }) =>
-      compact([
-        `Move out OBProxy ${formatCode(name)} in a quiet hour, because this interrupts connections. In OCP ${ocp}, open OBProxy, select ${formatCode(name)}, and click More > Migrate Cluster.`,
-        serves.length > 0 && `It serves ${formatNames(serves)}, which you should migrate on the same night.`,
-        'Do not restart the OBProxy in the meantime. Finally, open OBProxy in the new OCP and click Take Over.',
-      ]).join(' '),
-    ),
     ...arbitration.map(
       (address) =>
         `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In OCP ${ocp}, open Arbitration Service.`,
     ),
+    ...proxyGroups.map((group) => formatProxyStep(ocp, group)),
   ]);
 }
 

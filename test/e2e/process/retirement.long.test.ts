@@ -1,6 +1,6 @@
 /** Follows docs/retiring-an-ocp.md in the demo, as `npm start` runs it. The comments name the runbook's steps. */
 import { afterAll, expect, it } from 'vitest';
-import { captureEphemeralReply, submitMigrationForm } from '../../support/app-harness.ts';
+import { captureEphemeralReply, openForm, submitMigrationForm } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
@@ -36,6 +36,15 @@ function waitForResponse(command: string, predicate: (text: string) => boolean):
   );
 }
 
+/** Requests and approves a migration, and returns its card, which shows `name`, once it has ended. */
+async function migrate(clusters: string, name: string) {
+  await openForm(ada, clusters);
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', name, PATIENT);
+  await clickCardAction(grace, card, 'approve');
+  return waitForCardAction(ada, 'summary', card, PATIENT);
+}
+
 it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_000 }, async () => {
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
 
@@ -46,18 +55,23 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
     'correct-idc/hz/coupons:1008',
   );
 
-  // 3. Move OBProxies and arbitration services out
-  await controls.runConsoleActions('move-proxy-out/hz/orders:1002', 'move-proxy-out/hz/archive_2024:1004');
-  await waitForResponse('/moveout status hz', (text) => !text.includes('obproxy_'));
+  // 4. Migrate a canary
+  const earlierCards = [await migrate('search', 'search')];
 
-  // 4. Request the migration
-  const form = await selectAllClusters(ada, { first: 'search' });
+  // 5. Move each OBProxy with its clusters
+  for (const key of ['orders:1002', 'archive_2024:1004']) {
+    const [, clusters = ''] = /^\/moveout (.+)$/m.exec(await runCommand('/moveout status hz')) ?? [];
+    expect(clusters).toContain(key);
+    await controls.runConsoleActions(`move-proxy-out/hz/${key}`);
+    earlierCards.push(await migrate(clusters, key.replace(/:.*/, '')));
+  }
+
+  // 6. Migrate the other clusters
+  const form = await selectAllClusters(ada);
   expect(form.listChecked(FIELDS.canary)).toHaveLength(1);
   await submitMigrationForm(ada);
-  const card = await waitForCardAction(ada, 'approve', '10 clusters', PATIENT);
+  const card = await waitForCardAction(ada, 'approve', '6 clusters', PATIENT);
   await clickCardAction(grace, card, 'approve');
-
-  // 5. Check the canary
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
   const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
@@ -76,8 +90,10 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
-  const finishedCard = await ada.refetchMessage(card);
-  await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
+  for (const requestCard of [...earlierCards, card]) {
+    const finishedCard = await ada.refetchMessage(requestCard);
+    await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
+  }
 
   // 8. Shut the old OCP down
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
+import type { OcpResources } from '../../../src/domain/cluster/ocp-resources.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
-import type { OcpResources } from '../../../src/domain/follow-up/decommission.ts';
 import type { RequestSpec } from '../../../src/domain/request/events.ts';
 import type { EngineContext } from '../../../src/engine/context.ts';
 import { createDurationHistory } from '../../../src/engine/duration-history.ts';
@@ -172,3 +172,81 @@ it.each([
   expect(report.verdict).toBe(verdict);
   expect(report.remaining.staleRecords).toHaveLength(staleCount);
 });
+
+const buildCluster = (name: string): ClusterSummary => ({ ...ORDERS_CLUSTER, name, obClusterId: 1 });
+/** Each string has the keys of the clusters that one OBProxy serves. */
+const buildProxies = (...links: string[]) =>
+  links.map((keys, index) => ({ name: `odp${index}`, serves: keys.split(' ') }));
+
+/** Lists the arguments of the commands that request a migration. */
+async function listCommands(scenario: OcpScenario): Promise<string[]> {
+  const { blocks } = renderDecommissionReport(await loadReport(scenario));
+  return JSON.stringify(blocks).match(/(?<=`\/moveout )[^`]+:\d+(?=`)/g) ?? [];
+}
+
+it.each<[string, OcpScenario, string[]]>([
+  ['gives each OBProxy its own request', { proxies: buildProxies('c:1 a:1', 'b:1') }, ['a:1 c:1', 'b:1']],
+  [
+    'joins OBProxies that share a cluster',
+    { proxies: buildProxies('a:1', 'b:1 c:1', 'a:1 b:1') },
+    ['a:1 b:1 c:1'],
+  ],
+  ['names the standby of a served cluster', { proxies: buildProxies('main:1') }, ['dr:1 main:1']],
+  [
+    'joins the OBProxies of a primary and its standby',
+    { proxies: buildProxies('main:1', 'dr:1') },
+    ['dr:1 main:1'],
+  ],
+  ['has no request for an OBProxy whose clusters have left', { proxies: buildProxies('gone:1') }, []],
+  [
+    'omits a suspected metadata cluster',
+    { proxies: buildProxies('a:1 ocp_meta:1', 'b:1 ocp_meta:1') },
+    ['a:1', 'b:1'],
+  ],
+  [
+    'omits a known metadata cluster',
+    {
+      proxies: buildProxies('orders:1002'),
+      clusters: [{ ...ORDERS_CLUSTER, addresses: ['10.0.0.1'] }],
+      trackedCluster: METADATA_CLUSTER,
+    },
+    [],
+  ],
+  [
+    'includes a cluster on whose host the OBProxy runs',
+    {
+      proxies: buildProxies('a:1'),
+      hosts: [
+        {
+          name: 'b1',
+          address: '',
+          services: [
+            { type: 'OB_PROXY', name: 'odp0' },
+            { type: 'OB_CLUSTER', name: 'b:1' },
+          ],
+        },
+      ],
+    },
+    ['a:1 b:1'],
+  ],
+])('the checklist %s', async (_, scenario, commands) => {
+  const standby = { ...buildCluster('dr'), type: 'STANDBY' };
+  const primary = { ...buildCluster('main'), standbys: [standby] };
+  const clusters = [...['a', 'b', 'c', 'ocp_meta'].map(buildCluster), primary, standby];
+  expect(await listCommands({ clusters, ...scenario })).toEqual(commands);
+});
+
+it.each([
+  [50, 3, 1],
+  [51, 3, 2],
+  [50, 60, 2],
+])(
+  'names all %i clusters of an OBProxy, with %i characters each, in %i commands',
+  async (count, length, commandCount) => {
+    const names = Array.from({ length: count }, (_, index) => `c${index}`.padEnd(length, 'x'));
+    const keys = names.map((name) => `${name}:1`).join(' ');
+    const commands = await listCommands({ clusters: names.map(buildCluster), proxies: buildProxies(keys) });
+    expect(commands).toHaveLength(commandCount);
+    expect(commands.join(' ')).toBe(keys);
+  },
+);

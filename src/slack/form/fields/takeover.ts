@@ -77,7 +77,11 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
   const options = [buildOption('Directly', 'direct'), buildOption('Through an OBProxy', 'proxy')];
   const allClusters = selectPlural(clusters.length, 'this cluster', 'these clusters');
   const subject = unlinked.length === clusters.length ? allClusters : joinItems(unlinked);
-  const field = { id: CONNECTION_MODE_BLOCK_ID, label: `How do applications connect to ${subject}?` };
+  const field = {
+    id: CONNECTION_MODE_BLOCK_ID,
+    label: `How do applications connect to ${subject}?`,
+    hint: 'An OBProxy that has already moved out still counts, although OCP no longer lists it.',
+  };
   return {
     ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),
     dispatch_action: true,
