@@ -5,6 +5,7 @@ import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 import type { ClusterFacts } from '../domain/cluster/preflight.ts';
 import type { Preselection } from '../domain/cluster/selection.ts';
 import type { TaskReport } from '../domain/cluster/task.ts';
+import type { BackupSupport } from '../domain/follow-up/backup-strategy.ts';
 import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
 import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/follow-up-action.ts';
@@ -108,7 +109,7 @@ interface DisplayQueries {
   fetchTargetRequirements(
     ocp: string,
     clusters: readonly Cluster[],
-  ): Promise<{ readonly takeoverRequirements: TakeoverRequirements; readonly hasTenantStrategyApi: boolean }>;
+  ): Promise<{ readonly takeoverRequirements: TakeoverRequirements; readonly backupSupport: BackupSupport }>;
   getPastObservations(): PastObservations;
 }
 

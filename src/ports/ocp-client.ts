@@ -6,7 +6,12 @@ import type { MoveOutParams } from '../domain/cluster/cluster-plan.ts';
 import type { OcpResources } from '../domain/cluster/ocp-resources.ts';
 import type { PrecheckResult, TakeoverParams } from '../domain/cluster/precheck.ts';
 import type { Task } from '../domain/cluster/task.ts';
-import type { BackupOutcome, BackupReport, BackupStrategy } from '../domain/follow-up/backup-strategy.ts';
+import type {
+  BackupOutcome,
+  BackupReport,
+  BackupStrategy,
+  BackupSupport,
+} from '../domain/follow-up/backup-strategy.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import type { HostOptions } from '../domain/request/takeover-prompts.ts';
 import { OperationalError, toErrorMessage } from './errors.ts';
@@ -146,12 +151,13 @@ export interface OcpClient extends OcpDescription {
   fetchHostOptions(): Promise<HostOptions>;
   fetchResources(): Promise<OcpResources>;
   listTenantNames(clusterId: number): Promise<readonly string[]>;
-  /** Throws only if OCP does not respond. `includeLatestBackups` also fills `waiting`, at one call per tenant. */
+  /** Throws only if OCP does not respond. `includeLatestBackups` also fills `firstBackups`, at one call per tenant. */
   fetchBackups(clusterId: number, includeLatestBackups?: boolean): Promise<BackupReport>;
-  /** Whether the API can read and create the backup strategies of tenants: from V4.3.2 on. */
-  hasTenantStrategyApi(): Promise<boolean>;
+  fetchBackupSupport(): Promise<BackupSupport>;
   /** Idempotent: an existing strategy counts as set. Throws only if OCP does not respond. */
   createBackupStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome>;
+  /** Starts a full backup of a tenant to the storage of its strategy in this OCP. Not idempotent. */
+  startBackup(clusterId: number, tenantId: number, strategy: BackupStrategy): Promise<void>;
   /** Lists the tasks that OCP still has for a cluster, newest first. */
   listTasks(clusterId: number): Promise<readonly Task[]>;
   fetchTask(taskId: number): Promise<Task | undefined>;

@@ -41,9 +41,11 @@ export const cursorSchema = z.object({
   /** What the progress messages show, by migration index. */
   progress: z
     .object({
-      earlierResults: z.array(z.number()).readonly(),
+      earlier: z.array(z.object({ ts: z.string(), results: z.array(z.number()).readonly() })).readonly(),
       results: z.array(z.number()).readonly(),
       active: z.number().optional(),
+      /** The keys of the clusters whose result says that their backups are off. */
+      backupsOff: z.array(z.string()).readonly(),
       /** Another reply was posted after the newest progress message. */
       isBuried: z.boolean(),
     })
@@ -51,6 +53,8 @@ export const cursorSchema = z.object({
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
   /** The IDs of the tracked clusters that the thread has reported as managed twice, until one OCP has released them. */
   managedTwice: z.array(z.string()).readonly().optional(),
+  /** The keys of the clusters whose backups have been found off, and when the thread last mentioned anyone about that. */
+  backupsOff: z.object({ clusters: z.array(z.string()).readonly(), mentionedAt: z.string() }).optional(),
   /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
   /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */

@@ -35,7 +35,7 @@ it('keeps the form, the card and the thread short', async () => {
   const firstInputIndex = blocks.findIndex(({ type }) => type === 'input');
   expect(countLines(flattenBlocks(blocks.slice(0, firstInputIndex)))).toBeLessThanOrEqual(8);
   await form.close();
-  expect(countLines(getMessageText(pendingCard))).toBeLessThanOrEqual(8);
+  expect(countLines(getMessageText(pendingCard))).toBeLessThanOrEqual(9);
   // The source drops the backup strategies, and there is no target to restore them in.
   await ada.waitForReply(finishedCard, /points/);
   const replies = (await ada.fetchReplies(finishedCard.channel, finishedCard.ts)).map(getMessageText);

@@ -83,7 +83,10 @@ it('names the backup strategies that it cannot reproduce, and leaves them as fol
 
 it("warns if the target is too old to create a tenant's strategy", async () => {
   const oldApp = await startAppHarness({
-    wrapOcp: (ocp) => ({ ...ocp, hasTenantStrategyApi: async () => ocp.name !== 'sh' }),
+    wrapOcp: (ocp) => ({
+      ...ocp,
+      fetchBackupSupport: async () => ({ hasTenantStrategyApi: ocp.name !== 'sh', needsFirstBackups: false }),
+    }),
   });
   onTestFinished(oldApp.stop);
   await openForm(oldApp.ada, 'loyalty');

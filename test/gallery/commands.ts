@@ -175,8 +175,7 @@ const EMPTY_OCP: DecommissionReport = {
   proxyGroups: [],
   isArbitrationUnknown: false,
   openRequests: [],
-  returningClusters: [],
-  clustersWithoutBackups: [],
+  clustersWithFollowUps: [],
   credentialImports: [],
   hasSkippedRecords: false,
   eligibleCount: 0,
@@ -207,7 +206,7 @@ const BUSY_OCP: DecommissionReport = {
     ],
   },
   openRequests: [listed('running', 'batch')],
-  returningClusters: tracked('follow-up-unmanaged'),
+  clustersWithFollowUps: tracked('follow-up-unmanaged'),
 };
 
 const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
@@ -215,7 +214,16 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
   'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
   'one cluster left': ONE_CLUSTER_LEFT,
   'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
-  'backups off': { ...EMPTY_OCP, clustersWithoutBackups: ['loyalty:1007'] },
+  'backups off': {
+    ...EMPTY_OCP,
+    verdict: 'no' as const,
+    clustersWithFollowUps: tracked('follow-up-backups-off'),
+  },
+  'first backup running': {
+    ...EMPTY_OCP,
+    verdict: 'no' as const,
+    clustersWithFollowUps: tracked('follow-up-backup-pending'),
+  },
   'damaged file': { ...EMPTY_OCP, verdict: 'no' as const, hasSkippedRecords: true },
   'steps left': BUSY_OCP,
   'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' as const },
@@ -243,7 +251,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
       },
     ],
     openRequests: LARGE_REQUESTS,
-    returningClusters: tracked('follow-up-unmanaged', 'large'),
+    clustersWithFollowUps: tracked('follow-up-unmanaged', 'large'),
     credentialImports: LARGE_IMPORTS,
   },
 }).map(([name, report]) => ({

@@ -62,6 +62,13 @@ function renderExistingRequest(name: FixtureName) {
   );
 }
 
+const backedUp = batch.map((migration, index) =>
+  migration.map((facts) => ({ ...facts, backupStrategies: [{ scope: 'app', isKeyMissing: index === 0 }] })),
+);
+const backupForm = buildForm(backedUp, 'sh', {
+  backupSupport: { hasTenantStrategyApi: true, needsFirstBackups: true },
+});
+
 const MODALS = {
   'one cluster': renderForm(buildForm(single, 'sh')),
   'no target, a retained host, two approvals, a start outside off-peak hours': renderForm(
@@ -75,6 +82,11 @@ const MODALS = {
     buildForm([[buildClusterFacts(standby), buildClusterFacts()]], 'sh'),
   ),
   'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
+  'first backups': renderForm(backupForm),
+  'first backups, unchecked': renderForm({
+    ...backupForm,
+    values: { ...backupForm.values, startsFirstBackups: false },
+  }),
   'two clusters that share a host': renderForm(buildForm(neighbors, 'sh')),
   'a cluster was skipped on submission': renderForm(
     buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),

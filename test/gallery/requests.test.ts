@@ -9,11 +9,11 @@ import {
   PROBLEM_SCENARIOS,
 } from './requests.ts';
 
-const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
+const listStates = ({ phase, pause, problems, followUps, pendingBackups }: RequestStatus) => [
   phase,
   `pause-${pause?.reason}`,
   ...problems.map(({ code }) => `problem-${code}`),
-  ...followUps.map(({ followUp }) => `follow-up-${followUp.kind}`),
+  ...[...followUps, ...pendingBackups].map(({ followUp }) => `follow-up-${followUp.kind}`),
 ];
 
 it('reaches the state that a fixture is named after, in every size', () => {

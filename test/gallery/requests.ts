@@ -298,6 +298,7 @@ export const FOLLOW_UP_SCENARIOS = {
   'follow-up-shared-host': withFollowUp({ kind: 'shared-host', neighbor: 'coupons:1091' }),
   'follow-up-backups-off': withFollowUp({ kind: 'backups-off', strategy: STRATEGY }),
   'follow-up-first-backup': withFollowUp({ kind: 'first-backup', strategy: STRATEGY }),
+  'follow-up-backup-pending': withFollowUp({ kind: 'backup-pending', strategy: STRATEGY }),
   'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { scope: 'points' } }),
   'follow-up-location-unknown': { ...withFollowUp({ kind: 'location-unknown' }), spec: NO_TARGET },
   'follow-up-handoff-task-failed': {
@@ -379,6 +380,16 @@ const OTHER_SCENARIOS = {
         .next()
         .stall({ reason: 'moved-externally', locations: story.locate('none') }),
   },
+  'first-backup-rejected': withFollowUp({
+    kind: 'first-backup',
+    strategy: {
+      ...STRATEGY,
+      firstBackup: {
+        requestedAt: '2026-11-02T21:10:00.000Z',
+        rejection: { detail: 'Log backup has not started.' },
+      },
+    },
+  }),
   'move-out-aborted': { tell: abortMoveOut },
   'handed-off': {
     tell: (story) =>

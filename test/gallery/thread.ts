@@ -57,6 +57,8 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
   ['follow-up-unmanaged', 'pair'],
   ['follow-up-managed-twice', 'single'],
   ['follow-up-handoff-task-failed', 'single'],
+  ['first-backup-rejected', 'single'],
+  ['stalled-with-follow-ups', 'single'],
   ['follow-up-backups-off', 'large'],
 ];
 

@@ -40,7 +40,8 @@ const ocpOutage = fc.record({
   do: pick('ocp'),
   ocp,
   mode: pick('refused', 'timeout', 'slow', ...OCP_FAILURES),
-  scope: optional(45, pick(...keysOf(OCP_SCOPES))),
+  // Few random scenarios have a first backup, so the situations cover that scope.
+  scope: optional(45, pick(...keysOf(OCP_SCOPES).filter((scope) => scope !== 'first-backups'))),
   seconds,
   rate,
 });

@@ -43,6 +43,8 @@ export interface RequestSetup {
   readonly migrations: readonly (keyof typeof MIGRATIONS)[];
   readonly hasNoTarget?: boolean;
   readonly hasCanary?: boolean;
+  /** The requester unchecks the box that lets Moveout start first backups. */
+  readonly skipsFirstBackups?: boolean;
   readonly needsTwoApprovals?: boolean;
   /** The source reports the last host of each cluster as offline, so the form leaves it unchecked. */
   readonly hasOfflineHost?: boolean;
@@ -63,8 +65,10 @@ export interface Setup {
   readonly requests: readonly RequestSetup[];
   readonly calendar?: keyof typeof CALENDARS;
   /** Before V4.3.5, hosts are deleted in a separate call. Before V4.3.2, tenants' strategies have no API. */
-  readonly sourceVersion?: '4.3.3' | '4.2.2';
-  readonly targetVersion?: '4.3.3' | '4.2.2';
+  readonly sourceVersion?: '4.3.3' | '4.2.2' | undefined;
+  readonly targetVersion?: '4.3.3' | '4.2.2' | undefined;
+  /** Each backup that Moveout starts ends in a failure. */
+  readonly hasFailingBackups?: boolean;
   readonly isExportedInConsole?: boolean;
   /** The source has no other cluster or host, so its lists end up empty. */
   readonly isSourceBare?: boolean;
@@ -99,6 +103,7 @@ export const OCP_SCOPES = {
   'task-list': /^GET .*tasks\/instances$/,
   backups: /backup/,
   'tenant-strategies': /^POST .*tenants.*backupStrategy$/,
+  'first-backups': /backupNow$/,
   export: /export$/,
   proxies: /obproxy/,
   precheck: /takeOverPreCheck$/,

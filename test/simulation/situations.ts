@@ -568,6 +568,35 @@ const FOLLOW_UPS: readonly Situation[] = [
   ),
 ];
 
+const withFirstBackup = ({ request, setup, steps }: Situation): Situation => ({
+  request: { migrations: ['orders'], ...request },
+  setup: { sourceVersion: undefined, targetVersion: undefined, ...setup },
+  steps,
+});
+const failFirstBackup = (mode: OcpFault['mode']) => fail({ on: 'started' }, 'sh', mode, 200, 'first-backups');
+const BILLING: Partial<RequestSetup> = { migrations: ['billing'] };
+
+const FIRST_BACKUPS = [
+  withFirstBackup({ steps: [] }),
+  withFirstBackup({ request: { migrations: ['orders', 'billing'], skipsFirstBackups: true }, steps: [] }),
+  withFirstBackup({ setup: { hasFailingBackups: true }, steps: [{ on: 'ended', do: 'wait', seconds: 400 }] }),
+  withFirstBackup({
+    steps: [REJECT_TAKEOVER, { on: 'stalled', after: 5, do: 'click', button: 'roll-back' }],
+  }),
+  ...(['refused', 'throttled', 'lost-response', 'late', 'duplicated', 'ignored', 'forbidden'] as const).map(
+    (mode) => withFirstBackup({ request: BILLING, steps: [failFirstBackup(mode)] }),
+  ),
+  // The process is killed while it waits for the response, and returns when the backup has failed.
+  withFirstBackup({
+    request: BILLING,
+    setup: { hasFailingBackups: true },
+    steps: [
+      failFirstBackup('lost-response'),
+      { on: 'takeover-succeeded', after: 20, do: 'restart', seconds: 100 },
+    ],
+  }),
+];
+
 /** All situations, in the order of the specification. */
 export const SITUATIONS: readonly Situation[] = [
   ...APPROVAL,
@@ -577,4 +606,5 @@ export const SITUATIONS: readonly Situation[] = [
   ...RECOVERIES,
   ...THREADS,
   ...FOLLOW_UPS,
+  ...FIRST_BACKUPS,
 ];

@@ -145,6 +145,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       clusterCount,
     ]);
     expect(listLoggedCalls(/takeOver"/)[0]).toMatch(/10\.30\.\d+\.1.*rootSysPassword: '\*\*\*'/);
+    expect(listLoggedCalls(/backupNow"/)).toHaveLength(1);
     for (const secret of [TYPED_PASSWORD, LOGIN.password, ...Object.values(S3_KEYS)])
       expect(harness.log()).not.toContain(secret);
   });

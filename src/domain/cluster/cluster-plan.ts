@@ -1,5 +1,6 @@
 /** Builds and queries the spec of a cluster: its hosts, status and warnings as the approvers see them. */
 
+import { createBackupSpec } from '../follow-up/backup-forecast.ts';
 import { coversBackupScope } from '../follow-up/backup-scope.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import type { Failure } from '../migration/failure.ts';
@@ -48,6 +49,7 @@ export function createClusterSpec(
     proxyClusters,
     hostsToDelete: chosen,
     retainedHosts,
+    backups: createBackupSpec(facts, plan),
     warnings,
   };
 }

@@ -30,6 +30,13 @@ export const clusterSpecSchema = z.object({
   hostsToDelete: z.array(hostRefSchema),
   retainedHosts: z.array(hostRefSchema),
   warnings: z.array(clusterWarningSchema),
+  /** What becomes of its backup strategies, as scope keys; see `backup-scope.ts`. */
+  backups: z.object({
+    recreated: z.array(z.string()),
+    manual: z.array(z.string()),
+    /** The recreated ones that the target runs only after a first backup. */
+    firstBackups: z.array(z.string()),
+  }),
   /** Set if the takeover adds hosts to the target, which then checks their clocks. */
   addsHosts: z.literal(true).optional(),
   /** The OBProxy clusters linked to the cluster; absent if OCP did not report them. */

@@ -6,6 +6,7 @@ import {
   permanentObstacleSchema,
   type StrategyTraits,
 } from '../follow-up/backup-obstacle.ts';
+import type { BackupSupport } from '../follow-up/backup-strategy.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import { type Failure, getFailureDescription } from '../migration/failure.ts';
 import type { FailureCause } from '../migration/failure-cause.ts';
@@ -41,6 +42,10 @@ export interface ClusterFacts {
   readonly unreadBackups: readonly string[];
   /** The backup strategies that OCP did report. */
   readonly backupStrategies?: readonly StrategyTraits[];
+  /** The scope keys of the strategies that the cluster had before an earlier migration, and may still lack. */
+  readonly lostBackups?: readonly string[] | undefined;
+  /** Every tenant has a strategy of its own, so none needs the cluster's. */
+  readonly coversAllTenants?: boolean | undefined;
   /** The cluster's tenants that are standbys of a tenant in another cluster. */
   readonly standbyTenants?: readonly string[] | undefined;
 }
@@ -66,8 +71,8 @@ export interface MigrationPlan {
   /** Whether the source lists an SSH credential; `undefined` if that is unknown. */
   readonly hasSourceSshCredential?: boolean | undefined;
   readonly target?: string | undefined;
-  /** Whether the target's API can create the backup strategies of tenants; `undefined` if that was not read. */
-  readonly hasTenantStrategyApi?: boolean | undefined;
+  /** What the target supports; `undefined` if that was not read. */
+  readonly backupSupport?: BackupSupport | undefined;
 }
 
 export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
@@ -250,8 +255,9 @@ function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Find
  */
 function checkBackupStrategies(
   { cluster, backupStrategies = [] }: ClusterFacts,
-  { target, hasTenantStrategyApi = true }: MigrationPlan,
+  { target, backupSupport }: MigrationPlan,
 ): Finding[] {
+  const { hasTenantStrategyApi = true } = backupSupport ?? {};
   return permanentObstacleSchema.options
     .filter((obstacle) => target !== undefined || obstacle === 'separate-log-storage')
     .flatMap((obstacle) => {

@@ -2,13 +2,14 @@
 
 import * as z from 'zod';
 import type { BackupObstacle } from './cluster-record.ts';
-import type { ObservedBackup } from './follow-up.ts';
 
 export const backupStrategySchema = z.object({
   /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */
   scope: z.string(),
   /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
   settings: z.record(z.string(), z.unknown()),
+  /** The ID of its storage in the OCP that reported it. */
+  storageId: z.number().optional(),
   /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
   isKeyMissing: z.boolean(),
   /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
@@ -20,6 +21,22 @@ export const backupStrategySchema = z.object({
 /** The backup strategy of a cluster or a tenant, in a form that another OCP can recreate. */
 export type BackupStrategy = Readonly<z.infer<typeof backupStrategySchema>>;
 
+/** How an OCP's version treats the backup strategies of tenants. */
+export interface BackupSupport {
+  /** Its API can read and create them. */
+  readonly hasTenantStrategyApi: boolean;
+  /** It runs a new one only after a first backup of that tenant. */
+  readonly needsFirstBackups: boolean;
+}
+
+/** The data backups that an OCP lists for a tenant. */
+export interface BackupActivity {
+  /** When the latest successful one finished, and the latest that failed or was canceled. */
+  readonly succeededAt?: Date | undefined;
+  readonly failedAt?: Date | undefined;
+  readonly isRunning: boolean;
+}
+
 /** What an OCP reports about a cluster's backups. */
 export interface BackupReport {
   readonly strategies: readonly BackupStrategy[];
@@ -29,8 +46,12 @@ export interface BackupReport {
   readonly parseError?: string | undefined;
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
-  /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
-  readonly waiting?: readonly { readonly scope: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
+  /** The tenants whose strategy runs only after a first backup, whether or not they have had it. */
+  readonly firstBackups?: readonly {
+    readonly scope: string;
+    readonly tenantId: number;
+    readonly activity: BackupActivity | 'unreadable';
+  }[];
   /** The names of all of the cluster's tenants. Absent if they could not be read. */
   readonly tenantNames?: readonly string[];
   /** The names of the cluster's standby tenants. */

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import { type ClusterIdentity, type ClusterSummary, getClusterKey } from '../cluster/cluster.ts';
+import { failureSchema } from '../migration/failure.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
@@ -22,6 +23,8 @@ const trackedStrategySchema = z.object({
   /** What the cluster's current OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
   obstacle: backupObstacleSchema.optional(),
+  /** Stored before Moveout asks for the tenant's first backup, so that it never asks twice. */
+  firstBackup: z.object({ requestedAt: z.iso.datetime(), rejection: failureSchema.optional() }).optional(),
   /** Set if the last source did not report the strategy, so it dates from an earlier migration. */
   isFromEarlierMigration: z.literal(true).optional(),
   /** Set until the cluster leaves the source. Until then, a strategy that someone deletes there is not recreated. */

@@ -66,21 +66,13 @@ export function listRemainingResources(
 /** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
 type RemainingResources = ReturnType<typeof listRemainingResources>;
 
-/**
- * Whether a cluster may have to return to the OCP that it left. Follow-ups about backups do not count, because
- * they imply that another OCP manages the cluster.
- */
-export function mayReturnToOcp({ followUps }: Pick<ClusterFollowUps, 'followUps'>): boolean {
-  return followUps.some((followUp) => !('strategy' in followUp));
-}
-
 /** Decides whether an OCP can be decommissioned. */
 export function assessDecommission(
   facts: Omit<DecommissionAssessment, 'verdict'>,
 ): DecommissionAssessment['verdict'] {
-  const { remaining, openRequests, returningClusters, credentialImports, hasSkippedRecords } = facts;
+  const { remaining, openRequests, clustersWithFollowUps, credentialImports, hasSkippedRecords } = facts;
   const { proxies, arbitration, clusters, hidden } = remaining;
-  if (hasSkippedRecords || openRequests.length + returningClusters.length + credentialImports.length > 0)
+  if (hasSkippedRecords || openRequests.length + clustersWithFollowUps.length + credentialImports.length > 0)
     return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
@@ -98,10 +90,8 @@ export interface DecommissionAssessment {
   readonly isArbitrationUnknown: boolean;
   /** The open requests with this OCP as their source or target. */
   readonly openRequests: readonly MigrationRequest[];
-  /** The clusters that have left this OCP and may have to return. */
-  readonly returningClusters: readonly ClusterFollowUps[];
-  /** The keys of the clusters that have left this OCP and have a backup follow-up. They do not affect the verdict. */
-  readonly clustersWithoutBackups: readonly string[];
+  /** The clusters that have left this OCP and have an open follow-up. */
+  readonly clustersWithFollowUps: readonly ClusterFollowUps[];
   /** The open credential imports of clusters that have left this OCP. */
   readonly credentialImports: readonly CredentialImport[];
   /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */

@@ -2,12 +2,7 @@
 import { DAY_MS } from '../schedule/calendar.ts';
 import type { TrackedCluster, TrackedStrategy } from './cluster-record.ts';
 import { listCredentialImports } from './credential-import.ts';
-
-/**
- * The state of a backup strategy in an OCP: running (`on`), `unreadable`, or waiting for a first
- * manual backup, in which case `newest` is the time of the latest backup.
- */
-export type ObservedBackup = 'on' | 'unreadable' | { readonly newest: Date | undefined };
+import type { ObservedBackup } from './observed-backup.ts';
 
 /** What the OCPs currently report about a tracked cluster. */
 export interface ObservedCluster {
@@ -31,12 +26,29 @@ export type FollowUp =
   /** A cluster that shares a host with it is in another OCP, so two OCPs manage that host. */
   | { readonly kind: 'shared-host'; readonly neighbor: string }
   | { readonly kind: 'backups-off' | 'first-backup'; readonly strategy: TrackedStrategy }
+  /** The first backup has been started. This is the only follow-up that asks nothing of anyone. */
+  | { readonly kind: 'backup-pending'; readonly strategy: TrackedStrategy }
   /** The migration was handed off, and its failed task still blocks the cluster. */
   | { readonly kind: 'handoff-task-failed' }
   /** It is unknown whether any OCP manages the cluster. */
   | { readonly kind: 'location-unknown' }
   /** It is unknown whether the tenant is backed up, so its backups are reported as neither on nor off. */
   | { readonly kind: 'backups-unknown'; readonly strategy: TrackedStrategy };
+
+/** Whether a follow-up means that no backups will run until someone acts. */
+export function areBackupsOff({ kind }: FollowUp): boolean {
+  return kind === 'backups-off' || kind === 'first-backup';
+}
+
+export function isBackupPending({ kind }: FollowUp): boolean {
+  return kind === 'backup-pending';
+}
+
+/** Whether a first backup is pending, or one that Moveout has asked for cannot be read at the moment. */
+export function mayBackupBePending(followUp: FollowUp): boolean {
+  const isUnread = followUp.kind === 'backups-unknown' && followUp.strategy.firstBackup !== undefined;
+  return isUnread || isBackupPending(followUp);
+}
 
 export function deriveFollowUps(
   tracked: TrackedCluster,
@@ -59,8 +71,7 @@ export function deriveFollowUps(
     const isKnown = backup !== 'unreadable' && (backup !== undefined || strategy.summary !== undefined);
     if (!isKnown) return [{ kind: 'backups-unknown', strategy }];
     if (backup === undefined) return [{ kind: 'backups-off', strategy }];
-    const isBackedUp = backup.newest !== undefined && backup.newest >= new Date(leftAt);
-    return isBackedUp ? [] : [{ kind: 'first-backup', strategy }];
+    return [{ kind: backup === 'first-backup-due' ? 'first-backup' : 'backup-pending', strategy }];
   });
   return [...hostFollowUps, ...backupFollowUps];
 }

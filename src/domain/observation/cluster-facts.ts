@@ -2,6 +2,7 @@
 
 import type { ClusterIdentity, OcpListing } from '../cluster/cluster.ts';
 import { hasStableStatus } from '../cluster/cluster.ts';
+import { isSameCluster } from '../cluster/identity.ts';
 import type { ClusterFacts } from '../cluster/preflight.ts';
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
 import { isMetadataCluster } from '../follow-up/cluster-record.ts';
@@ -48,6 +49,10 @@ export function readClusterFacts(
       isKeyMissing,
       hasSeparateLogStorage,
     })),
+    lostBackups: trackedClusters
+      .find((tracked) => isSameCluster(cluster, tracked))
+      ?.strategies.flatMap(({ scope, isStillInSource }) => (isStillInSource ? [] : scope)),
+    coversAllTenants: backups.coversAllTenants,
     standbyTenants: backups.standbyTenants ?? [],
     tenantNames: backups.tenantNames,
   };

@@ -31,6 +31,8 @@ interface Reads {
   /** A cluster's tasks, newest first. Empty if Moveout's OCP user may not read them. */
   tasks: [ReadById, readonly Task[]];
   backups: [ReadById, BackupReport];
+  /** The same, with `firstBackups`. */
+  'first-backups': [ReadById, BackupReport];
   /** `undefined` if OCP responds but does not show the task, for example for lack of permission. */
   task: [ReadById, Task | undefined];
   /** The last error in a subtask's log, with the passwords of `cluster` masked. */

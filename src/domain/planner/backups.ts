@@ -1,23 +1,23 @@
 /** Recreates the backup strategies in the OCP that has taken the clusters over, which makes no backups without them. */
 
 import { sortBy } from '../../lib/sorting.ts';
-import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { isClusterScope } from '../follow-up/backup-scope.ts';
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
 import { isManaging } from '../observation/presence.ts';
 import { attempt, read, readEach } from '../observation/snapshot.ts';
+import { type ArrivedCluster, type BackupStep, planFirstBackups } from './first-backups.ts';
 import type { MigrationMemory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
-import type { Command, Plan, PlannerContext, Write } from './plan.ts';
+import type { Command, Plan, PlannerContext } from './plan.ts';
 
 type Attempts = NonNullable<MigrationMemory['backups']>['attempts'];
 
-/** A cluster's next strategy to send, or else whether OCP is not ready or is still setting one up. */
-type BackupProgress = { readonly write: Write } | { readonly isWaiting: boolean };
-
-/** Sends one missing strategy after another. After five minutes the migration continues, and the rest become follow-ups. */
+/**
+ * Sends one missing strategy after another, and then starts their first backups. After five minutes the migration
+ * continues, and the rest become follow-ups.
+ */
 export function planBackups(context: PlannerContext, { reports }: DetailedObservation): Plan {
   const { migration, memory, trackedClusters, timeouts, now } = context;
   const backups = { since: memory.backups?.since ?? now, attempts: listAttempts(context) };
@@ -29,16 +29,20 @@ export function planBackups(context: PlannerContext, { reports }: DetailedObserv
         key === getClusterKey(clusterSpec) && role !== undefined && isManaging(presence),
     );
     const listed = report?.presence.record;
-    return tracked === undefined || listed === undefined ? [] : [{ tracked, listed }];
+    return tracked === undefined || listed === undefined ? [] : [{ clusterSpec, tracked, listed }];
   });
-  const progress = readEach(clusters, ({ tracked, listed }): BackupProgress => {
-    const result = attempt(() => advance(context, tracked, listed, { ...backups, isOverdue }));
-    return 'value' in result ? result.value : { isWaiting: true };
-  });
-  const next = progress.find((step) => 'write' in step);
-  if (next !== undefined) return { commands: [{ kind: 'send', write: next.write }], memory: { backups } };
-  if (!isOverdue && progress.some((step) => 'isWaiting' in step && step.isWaiting))
-    return { waitMs: timeouts.retryDelayMs, memory: { backups } };
+  const steps = readEach(clusters, (cluster): BackupStep[] => {
+    const result = attempt(() => {
+      const step = planStrategies(context, cluster, { ...backups, isOverdue });
+      if (Array.isArray(step)) return [step];
+      const getOutcome = (scope: string) => backups.attempts[getAttemptKey(cluster.tracked.id, scope)];
+      return [step, ...planFirstBackups(context, cluster, getOutcome)];
+    });
+    return 'value' in result ? result.value : ['waiting'];
+  }).flat();
+  const commands = steps.find((step) => Array.isArray(step));
+  if (commands !== undefined) return { commands, memory: { backups } };
+  if (!isOverdue && steps.includes('waiting')) return { waitMs: timeouts.retryDelayMs, memory: { backups } };
   const explanations = clusters.map(({ tracked }) => explainStrategies(tracked, backups.attempts));
   return { commands: [...explanations, { kind: 'record', events: [{ type: 'backups-recreated' }] }] };
 }
@@ -54,12 +58,11 @@ function listAttempts({ memory, result, snapshot }: PlannerContext): Attempts {
   return { ...attempts, [key]: { ...outcome, at: snapshot.startedAt } };
 }
 
-function advance(
+function planStrategies(
   { snapshot }: PlannerContext,
-  tracked: TrackedCluster,
-  { ocp, id }: ClusterSummary,
+  { tracked, listed: { ocp, id } }: ArrivedCluster,
   { attempts, isOverdue }: { readonly attempts: Attempts; readonly isOverdue: boolean },
-): BackupProgress {
+): BackupStep {
   const { strategies: existing, unreadable } = read(snapshot, { kind: 'backups', ocp, id });
   // Only settings that match the signed record are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
@@ -75,11 +78,16 @@ function advance(
     const last = attempts[getAttemptKey(tracked.id, strategy.scope)];
     const isNotReady = last !== undefined && 'obstacle' in last && last.obstacle === 'not-ready';
     if (last === undefined || (isNotReady && last.at < snapshot.startedAt))
-      return { write: { kind: 'create-strategy', ocp, clusterId: id, trackedId: tracked.id, strategy } };
+      return [
+        {
+          kind: 'send',
+          write: { kind: 'create-strategy', ocp, clusterId: id, trackedId: tracked.id, strategy },
+        },
+      ];
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
     isWaiting ||= isNotReady || ('set' in last && last.set.taskId !== undefined && unreadable.length === 0);
   }
-  return { isWaiting };
+  return isWaiting ? 'waiting' : 'done';
 }
 
 function explainStrategies({ id, strategies }: TrackedCluster, attempts: Attempts): Command {
@@ -88,5 +96,5 @@ function explainStrategies({ id, strategies }: TrackedCluster, attempts: Attempt
     const rejection = last && 'rejected' in last ? last.rejected : undefined;
     return [scope, { rejection, obstacle: last && 'obstacle' in last ? last.obstacle : undefined }] as const;
   });
-  return { kind: 'explain-strategies', trackedId: id, reasons: Object.fromEntries(reasons) };
+  return { kind: 'update-strategies', trackedId: id, changes: Object.fromEntries(reasons) };
 }

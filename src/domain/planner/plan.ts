@@ -41,6 +41,13 @@ export type Write = { readonly ocp: string } & (
       readonly trackedId: string;
       readonly strategy: BackupStrategy;
     }
+  | {
+      readonly kind: 'start-backup';
+      readonly clusterId: number;
+      readonly tenantId: number;
+      readonly trackedId: string;
+      readonly strategy: BackupStrategy;
+    }
 );
 
 /** What an OCP returned for a write that it accepted. */
@@ -80,11 +87,13 @@ export type Command =
   | SendCommand
   /** Saves the backup strategies that a move-out is about to delete. */
   | { readonly kind: 'save-backups'; readonly clusterSpec: ClusterSpec; readonly backups: BackupReport }
-  /** Notes why strategies were not recreated, by scope. */
+  /** Changes the strategies of a tracked cluster, by scope. */
   | {
-      readonly kind: 'explain-strategies';
+      readonly kind: 'update-strategies';
       readonly trackedId: string;
-      readonly reasons: Readonly<Record<string, Pick<TrackedStrategy, 'rejection' | 'obstacle'>>>;
+      readonly changes: Readonly<
+        Record<string, Pick<TrackedStrategy, 'rejection' | 'obstacle' | 'firstBackup'>>
+      >;
     }
   | { readonly kind: 'discard-secret'; readonly sent: SentSecrets; readonly failure: Failure };
 
@@ -92,7 +101,7 @@ export type Command =
 export interface Pass {
   readonly request: MigrationRequest;
   readonly snapshot: Snapshot;
-  /** The result of the last write, until an event is stored. */
+  /** The result of the last write, until an event or a change to a strategy is stored. */
   readonly result?: WriteResult | undefined;
   /** Whether the snapshot is newer than the prechecks and the delivery of this attempt. */
   readonly isRefreshed?: boolean | undefined;

@@ -14,6 +14,7 @@ import type { MigrationEvent } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { SentSecrets } from '../request/secrets.ts';
 import { extendBackoff, planOutage } from './delays.ts';
+import { planAfterFirstBackup } from './first-backups.ts';
 import { observeMigration } from './observation.ts';
 import type { Plan, PlannerContext, Receipt, Write, WriteResult } from './plan.ts';
 import { record, remember } from './plan.ts';
@@ -21,6 +22,7 @@ import { record, remember } from './plan.ts';
 /** Returns the events that follow from a write; `undefined` if only an observation can show what became of it. */
 export function planReaction(context: PlannerContext, result: WriteResult): Plan | undefined {
   const { write, deferral } = result;
+  if (write.kind === 'start-backup') return planAfterFirstBackup(context, write, result);
   // These two have no stored intent, because repeating them is harmless.
   if (write.kind === 'deliver-credentials') return planAfterDelivery(context, write.clusterSpec, result);
   if (deferral === undefined) return undefined;

@@ -47,6 +47,8 @@ const requestSpecSchema = z.object({
   excluded: z.array(excludedClusterSchema),
   exportedInConsole: z.literal(true).optional(),
   keepClusterInfo: z.literal(true).optional(),
+  /** Lets Moveout start the `firstBackups` of each cluster in the target. */
+  startsFirstBackups: z.literal(true).optional(),
   /** Makes the first migration a canary: the others wait until an operator resumes the request. */
   pauseAfterFirst: z.literal(true).optional(),
 });

@@ -28,9 +28,10 @@ const URGENCY_RANK: Readonly<Record<FollowUp['kind'], number>> = {
   'handoff-task-failed': 2,
   'location-unknown': 3,
   'backups-off': 4,
-  'shared-host': 5,
-  'backups-unknown': 6,
-  'first-backup': 7,
+  'first-backup': 5,
+  'shared-host': 6,
+  'backups-unknown': 7,
+  'backup-pending': 8,
 };
 
 export const FOLLOW_UP_KINDS: readonly string[] = [...Object.keys(URGENCY_RANK), 'credential-import'];

@@ -3,6 +3,7 @@ import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { listCredentialImports } from '../follow-up/credential-import.ts';
+import { isBackupPending } from '../follow-up/follow-up.ts';
 import { findOcpRecord } from '../follow-up/ocp-record.ts';
 import { hasSucceeded, isPending, isUnfinished } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
@@ -58,9 +59,10 @@ export function deriveRequestStatus(
   const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
   // A cluster's first check precedes the event that ends its migration, and nothing is known until it has finished.
   const migrating = request.migrations.filter(isUnfinished).flatMap((migration) => migration.clusters);
-  const followUps = listFollowUpsByUrgency(
+  const allFollowUps = listFollowUpsByUrgency(
     ownClusters.filter(({ cluster }) => !migrating.includes(getClusterKey(cluster))),
   );
+  const followUps = allFollowUps.filter(({ followUp }) => !isBackupPending(followUp));
   const pauses = derivePauses(request);
   const [pause] = pauses;
   const activeMigrationIndex = findActiveMigrationIndex(request);
@@ -109,6 +111,7 @@ export function deriveRequestStatus(
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,
+    pendingBackups: allFollowUps.filter(({ followUp }) => isBackupPending(followUp)),
     credentialImports: listCredentialImports(
       observations.trackedClusters?.map(({ cluster }) => cluster) ?? [],
     ).filter(({ requestId }) => requestId === id),

@@ -1,5 +1,8 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
+
+import { getClusterKey } from '../cluster/cluster.ts';
 import type { CredentialImport } from '../follow-up/credential-import.ts';
+import { areBackupsOff } from '../follow-up/follow-up.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { ActionKind } from '../request/events.ts';
@@ -182,8 +185,10 @@ export interface RequestStatus {
   readonly problems: readonly Problem[];
   /** The target's clock check failed for `failedFor`, and will probably fail for the cluster `next` too. */
   readonly clockCheckRisk?: { readonly failedFor: string; readonly next: string } | undefined;
-  /** The most urgent first. */
+  /** Those that need someone, the most urgent first. */
   readonly followUps: readonly OpenFollowUp[];
+  /** The follow-ups that only wait for a first backup to finish. */
+  readonly pendingBackups: readonly OpenFollowUp[];
   /** These follow-ups are routine, so they do not affect the severity. */
   readonly credentialImports: readonly CredentialImport[];
   readonly manualSteps: readonly ManualStep[];
@@ -226,6 +231,12 @@ export function findActiveStall({
 /** Lists the clusters whose migration has not started. */
 export function listWaitingClusters(status: RequestStatus): readonly ClusterStatus[] {
   return listClustersInPhase(status, 'queued', 'blocked');
+}
+
+/** Lists the keys of the clusters that have a tenant whose backups are off. */
+export function listClustersWithBackupsOff({ followUps }: RequestStatus): string[] {
+  const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
+  return [...new Set(affected.map(({ cluster }) => getClusterKey(cluster)))];
 }
 
 export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {

@@ -2,8 +2,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupReport } from '../../domain/follow-up/backup-strategy.ts';
 import {
   applyObservation,
   hasReturnedUnseen,
@@ -13,10 +11,11 @@ import {
 import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
   deriveFollowUps,
-  type ObservedBackup,
+  mayBackupBePending,
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
+import { toObservedBackups } from '../../domain/follow-up/observed-backup.ts';
 import type { Migration } from '../../domain/migration/migration.ts';
 import { readEach } from '../../domain/observation/snapshot.ts';
 import type { TrackedLocation } from '../../domain/observation/tracked-location.ts';
@@ -157,13 +156,13 @@ export async function recheckClusters(
   await checkClusters(engine, clusters);
   for (const request of new Set(clusters.map((tracked) => tracked.request)))
     engine.scheduler.enqueuePublish(request);
-  scheduleSecondObservations(engine);
+  scheduleRechecks(engine);
 }
 
-/** Enqueues each request, even an archived one, that has an unconfirmed observation, so that it is repeated. */
-function scheduleSecondObservations(engine: EngineContext): void {
-  for (const { cluster: tracked, isUnconfirmed } of listClusterFollowUps(engine))
-    if (isUnconfirmed) engine.scheduler.enqueue(tracked.request);
+/** Enqueues each request, even an archived one, that has an unconfirmed observation or a pending backup to check again. */
+function scheduleRechecks(engine: EngineContext): void {
+  for (const { cluster: tracked, isUnconfirmed, followUps } of listClusterFollowUps(engine))
+    if (isUnconfirmed || followUps.some(mayBackupBePending)) engine.scheduler.enqueue(tracked.request);
 }
 
 /**
@@ -206,31 +205,34 @@ export async function checkFollowUps(
   return hasUnconfirmed();
 }
 
+/**
+ * Checks a request's clusters that have a pending first backup, about once a minute, so that a failure is noticed.
+ *
+ * @returns Whether there are any.
+ */
+export async function checkPendingBackups(engine: EngineContext, requestId: string): Promise<boolean> {
+  const pending = listClusterFollowUps(engine).filter(
+    ({ cluster, followUps }) => cluster.request === requestId && followUps.some(mayBackupBePending),
+  );
+  const isDue = ({ observedAt }: ClusterFollowUps) =>
+    Math.abs(engine.clock.now().getTime() - (observedAt?.getTime() ?? 0)) >= engine.timeouts.debounceMs;
+  if (pending.some(isDue)) {
+    await checkClusters(
+      engine,
+      pending.map(({ cluster }) => cluster),
+    );
+    engine.scheduler.enqueuePublish(requestId);
+  }
+  return pending.length > 0;
+}
+
 async function addBackups(
   engine: EngineContext,
   tracked: TrackedCluster,
   { record, ...location }: TrackedLocation,
 ) {
   const report = record && (await getOcpByName(engine, record.ocp).fetchBackups(record.id, true));
-  return { ...location, backups: report && toObservedBackups(tracked, report) };
-}
-
-function toObservedBackups(
-  { strategies: trackedStrategies }: TrackedCluster,
-  backups: BackupReport,
-): ReadonlyMap<string, ObservedBackup> {
-  const { strategies, unreadable, coversAllTenants, waiting = [] } = backups;
-  const areTenantsUnread = unreadable.includes(ALL_TENANTS_SCOPE);
-  const unreadTenants = areTenantsUnread
-    ? trackedStrategies.map(({ scope }) => scope).filter((key) => !isClusterScope(key))
-    : [];
-  const covered = coversAllTenants ? [CLUSTER_SCOPE, ALL_TENANTS_SCOPE] : [];
-  return new Map<string, ObservedBackup>([
-    ...covered.map((scope) => [scope, 'on'] as const),
-    ...strategies.map(({ scope }) => [scope, 'on'] as const),
-    ...waiting.map(({ scope, newest }) => [scope, newest] as const),
-    ...[...unreadable, ...unreadTenants].map((scope) => [scope, 'unreadable'] as const),
-  ]);
+  return { ...location, backups: report && toObservedBackups(tracked, report, engine.clock.now()) };
 }
 
 /** Checks all tracked clusters and refreshes the cards. Prunes obsolete records once their request is archived. */
@@ -259,5 +261,5 @@ export async function checkAllClusters(engine: EngineContext): Promise<void> {
     if (pruned === undefined) engine.followUpCache.delete(tracked.id);
   }
   for (const id of activeIds) engine.scheduler.enqueuePublish(id);
-  scheduleSecondObservations(engine);
+  scheduleRechecks(engine);
 }

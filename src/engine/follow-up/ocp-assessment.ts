@@ -5,11 +5,7 @@ import { partitionByEligibility } from '../../domain/cluster/selection.ts';
 import { isMetadataCluster, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
-import {
-  assessDecommission,
-  listRemainingResources,
-  mayReturnToOcp,
-} from '../../domain/follow-up/decommission.ts';
+import { assessDecommission, listRemainingResources } from '../../domain/follow-up/decommission.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import type { Snapshot } from '../../domain/observation/snapshot.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';
@@ -63,7 +59,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
         : entry;
     })
     .filter(({ cluster }) => cluster.source === ocp.name);
-  const returningClusters = formerClusters.filter(mayReturnToOcp);
+  const clustersWithFollowUps = formerClusters.filter(({ followUps }) => followUps.length > 0);
   const credentialImports = listCredentialImports(engine.trackedClusters.list()).filter(
     ({ source }) => source === ocp.name,
   );
@@ -78,10 +74,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
     metadataCluster: metadataKey,
     isArbitrationUnknown: resources.arbitration === undefined,
     openRequests,
-    returningClusters,
-    clustersWithoutBackups: formerClusters
-      .filter(({ followUps }) => followUps.some((followUp) => 'strategy' in followUp))
-      .map(({ cluster }) => getClusterKey(cluster)),
+    clustersWithFollowUps,
     credentialImports,
     hasSkippedRecords: engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords(),
     eligibleCount: eligible.flat().length,

@@ -78,13 +78,13 @@ async function execute(
     case 'save-backups':
       await trackCluster(engine, request, command.clusterSpec, command.backups);
       return pass;
-    case 'explain-strategies': {
-      const explain = (strategy: TrackedStrategy) => ({ ...strategy, ...command.reasons[strategy.scope] });
+    case 'update-strategies': {
+      const update = (strategy: TrackedStrategy) => ({ ...strategy, ...command.changes[strategy.scope] });
       await engine.trackedClusters.update(
         command.trackedId,
-        (tracked) => tracked && { ...tracked, strategies: tracked.strategies.map(explain) },
+        (tracked) => tracked && { ...tracked, strategies: tracked.strategies.map(update) },
       );
-      return pass;
+      return { ...pass, result: undefined };
     }
     case 'discard-secret':
       await deleteRejectedSecret(engine.secretStore, request.id, command.sent, command.failure);
@@ -140,6 +140,8 @@ async function callOcp(
       return void (await recoverTask(ocp, write));
     case 'create-strategy':
       return { strategy: await ocp.createBackupStrategy(write.clusterId, write.strategy) };
+    case 'start-backup':
+      return void (await ocp.startBackup(write.clusterId, write.tenantId, write.strategy));
   }
 }
 

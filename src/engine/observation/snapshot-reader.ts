@@ -37,6 +37,7 @@ function createReaders(engine: EngineContext, { scope }: Snapshot): Readers {
     cluster: ({ ocp, id }) => getOcp(ocp).fetchCluster(id, scope),
     tasks: async ({ ocp, id }) => (await ignoreRejection(getOcp(ocp).listTasks(id))) ?? [],
     backups: ({ ocp, id }) => getOcp(ocp).fetchBackups(id),
+    'first-backups': ({ ocp, id }) => getOcp(ocp).fetchBackups(id, true),
     task: ({ ocp, id }) => ignoreReportedFailure(getOcp(ocp).fetchTask(id)),
     async 'subtask-failure'({ ocp, id, taskId, requestId, cluster }) {
       const stored = await loadRequestSecrets(engine.secretStore, requestId);

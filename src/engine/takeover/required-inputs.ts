@@ -58,5 +58,5 @@ export async function fetchTargetRequirements(
     proxied: await findProvidedProxyroPasswords(engine, clusters),
     arePasswordsProvided: engine.readPassword !== undefined,
   });
-  return { takeoverRequirements, hasTenantStrategyApi: await ocp.hasTenantStrategyApi() };
+  return { takeoverRequirements, backupSupport: await ocp.fetchBackupSupport() };
 }

@@ -43,6 +43,8 @@ const apiStrategySchema = backupSettingsSchema.extend({
   secondaryBackupEnabled: z.boolean().optional(),
 });
 
+const storageIdSchema = z.object({ obBackupServiceStorageConfig: z.object({ storageId: z.int() }) });
+
 /**
  * Matches a response that means "no strategy": either no record, or a disabled one without an ID (seen in
  * V4.4.1).
@@ -66,11 +68,19 @@ export function parseBackupStrategy(data: unknown, scope = CLUSTER_SCOPE): Backu
   const isKeyMissing = !hasStorageKey(storage);
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
   const summary = formatStrategySummary(settings, logStorage);
+  const storageId = storageIdSchema.safeParse(data).data?.obBackupServiceStorageConfig.storageId;
   // OCP does not expose the settings of a secondary backup.
   const unreadable = secondaryBackupEnabled === true ? [getSecondCopyScope(scope)] : [];
   return {
     strategies: [
-      { scope, settings, isKeyMissing, summary, ...(logStorage && { hasSeparateLogStorage: true }) },
+      {
+        scope,
+        settings,
+        storageId,
+        isKeyMissing,
+        summary,
+        ...(logStorage && { hasSeparateLogStorage: true }),
+      },
     ],
     unreadable,
   };

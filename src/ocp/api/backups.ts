@@ -4,8 +4,14 @@ import PQueue from 'p-queue';
 import * as z from 'zod';
 import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupOutcome, BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
+import type {
+  BackupOutcome,
+  BackupReport,
+  BackupStrategy,
+  BackupSupport,
+} from '../../domain/follow-up/backup-strategy.ts';
 import { createMasker } from '../../lib/redaction.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import { toErrorMessage } from '../../ports/errors.ts';
 import {
   ignoreReportedFailure,
@@ -19,6 +25,7 @@ import { extractSecrets, lenientStringSchema } from '../http/response.ts';
 import { fetchAllPages } from '../pagination.ts';
 import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
+  backupSettingsSchema,
   createUnreadableBackups,
   isSameStrategy,
   mergeBackups,
@@ -32,44 +39,53 @@ const MANUAL_FIRST_BACKUP_VERSION = 4_003_005;
 const READ_CONCURRENCY = 5;
 
 /**
- * Creates the `OcpClient` methods that list tenants, and that read and create backup strategies.
+ * Creates the `OcpClient` methods that list tenants, read and create backup strategies, and start backups.
  *
  * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
  */
 export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<number>) {
-  const hasTenantStrategyApi = async () => (await fetchVersion()) >= MIN_TENANT_STRATEGY_VERSION;
+  async function fetchBackupSupport(): Promise<BackupSupport> {
+    const version = await fetchVersion();
+    return {
+      hasTenantStrategyApi: version >= MIN_TENANT_STRATEGY_VERSION,
+      needsFirstBackups: version === MANUAL_FIRST_BACKUP_VERSION,
+    };
+  }
 
   async function fetchTenantBackups(clusterId: number, includeLatestBackup: boolean): Promise<BackupReport> {
     const allTenants = await fetchTenants(api, clusterId);
     const tenants = allTenants.filter(canHaveOwnStrategy);
-    const version = await fetchVersion();
+    const { hasTenantStrategyApi, needsFirstBackups } = await fetchBackupSupport();
     const queue = new PQueue({ concurrency: READ_CONCURRENCY });
     const fetchTenantStrategy = async ({ id, name }: ApiTenant) =>
-      version < MIN_TENANT_STRATEGY_VERSION
-        ? createUnreadableBackups(name)
-        : fetchStrategy(api, getBackupPath(clusterId, id), name);
+      hasTenantStrategyApi
+        ? fetchStrategy(api, getBackupPath(clusterId, id), name)
+        : createUnreadableBackups(name);
     const report = mergeBackups(
       await queue.addAll(tenants.map((tenant) => () => fetchTenantStrategy(tenant))),
     );
     const tenantsWithStrategy = tenants.filter(({ name }) =>
       report.strategies.some(({ scope }) => scope === name),
     );
-    const tenantsToCheck =
-      includeLatestBackup && version === MANUAL_FIRST_BACKUP_VERSION ? tenantsWithStrategy : [];
+    const tenantsToCheck = includeLatestBackup && needsFirstBackups ? tenantsWithStrategy : [];
     return {
       ...report,
       tenantNames: allTenants.map(({ name }) => name),
       standbyTenants: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
-      waiting: await queue.addAll(
-        tenantsToCheck.map((tenant) => () => fetchLatestBackup(api, clusterId, tenant)),
+      firstBackups: await queue.addAll(
+        tenantsToCheck.map(({ id, name }) => async () => ({
+          scope: name,
+          tenantId: id,
+          activity: await fetchBackupActivity(api, getBackupPath(clusterId, id)),
+        })),
       ),
     };
   }
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { scope } = strategy;
-    const obstacle = findPermanentObstacle(strategy, await hasTenantStrategyApi());
+    const obstacle = findPermanentObstacle(strategy, (await fetchBackupSupport()).hasTenantStrategyApi);
     if (obstacle !== undefined) return { obstacle };
     if (isClusterScope(scope)) return postStrategy(api, getBackupPath(clusterId), strategy);
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === scope);
@@ -80,7 +96,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   return {
     listTenantNames: async (clusterId: number) =>
       (await fetchTenants(api, clusterId)).map(({ name }) => name),
-    hasTenantStrategyApi,
+    fetchBackupSupport,
     async fetchBackups(clusterId: number, includeLatestBackup = false) {
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
         createUnreadableBackups(ALL_TENANTS_SCOPE, toErrorMessage(requireReportedFailure(error))),
@@ -95,6 +111,15 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
       createStrategy(clusterId, strategy).catch((error: unknown) => ({
         rejected: toErrorMessage(requireRejection(error)),
       })),
+    async startBackup(clusterId: number, tenantId: number, { settings, storageId }: BackupStrategy) {
+      const { backupMode, obBackupServiceStorageConfig: storage } = backupSettingsSchema.parse(settings);
+      await postBackupOperation(api, `${getBackupPath(clusterId, tenantId)}/backupNow`, {
+        obBackupObject: { clusterId, tenantId, backupDimension: 'TENANT' },
+        backupMode,
+        dataBackupMode: 'FULL_BACKUP',
+        obBackupServiceStorageConfig: { ...storage, storageId },
+      });
+    },
   };
 }
 
@@ -114,16 +139,20 @@ function getBackupPath(clusterId: number, tenantId?: number): string {
 const backupTaskSchema = z.object({ status: z.string(), finishTime: z.coerce.date().optional() });
 const backupTaskListSchema = z.object({ contents: z.array(backupTaskSchema) });
 
-/** Fetches the time at which a tenant's latest successful data backup finished, if there is one. */
-async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, name }: ApiTenant) {
-  const path = `${getBackupPath(clusterId, id)}/task/dataBackupTasks`;
+const RUNNING_BACKUP_STATUSES = ['BEGINNING', 'INITIALIZING', 'DOING', 'CANCELING'];
+
+async function fetchBackupActivity(api: OcpHttpClient, backupPath: string) {
+  const path = `${backupPath}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
   const parsed = backupTaskListSchema.safeParse(await ignoreReportedFailure(api.get(path, query)));
-  if (!parsed.success) return { scope: name, newest: 'unreadable' as const };
-  const completed = parsed.data.contents.filter(({ status }) => status === 'DONE');
-  const finishTimes = completed.flatMap(({ finishTime }) => finishTime ?? []);
-  finishTimes.sort((a, b) => b.getTime() - a.getTime());
-  return { scope: name, newest: { newest: finishTimes[0] } };
+  if (!parsed.success) return 'unreadable' as const;
+  const tasks = sortBy(parsed.data.contents, ({ finishTime }) => finishTime?.getTime() ?? 0);
+  const ended = tasks.filter(({ status }) => !RUNNING_BACKUP_STATUSES.includes(status));
+  return {
+    succeededAt: ended.findLast(({ status }) => status === 'DONE')?.finishTime,
+    failedAt: ended.findLast(({ status }) => status !== 'DONE')?.finishTime,
+    isRunning: ended.length < tasks.length,
+  };
 }
 
 const STRATEGY_PATH = 'config/backupStrategy';
@@ -147,9 +176,31 @@ const operationResultSchema = z.object({
   errorCode: lenientStringSchema,
   hint: lenientStringSchema,
 });
-const createStrategyResponseSchema = z.object({
+const operationResponseSchema = z.object({
   backupObjectOpsResultList: z.array(operationResultSchema).min(1),
 });
+
+/**
+ * Sends a backup operation, which OCP can also reject with HTTP 200.
+ *
+ * @param malformedAs What a response without a result counts as.
+ */
+async function postBackupOperation(
+  api: OcpHttpClient,
+  path: string,
+  body: object,
+  malformedAs: 'rejected' | 'unknown' = 'unknown',
+) {
+  const response = operationResponseSchema.safeParse(await api.post(path, body));
+  const result = response.data?.backupObjectOpsResultList[0];
+  if (result?.beSuccessful === true) return { taskId: result.taskIdList[0] };
+  const reasons = result === undefined ? [] : [result.hint, result.errorCode];
+  const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(body))) };
+  throw new OcpError(
+    { ...describeRejection(api.connection, { method: 'POST', path }, rejection), ocp: api.connection.name },
+    { outcome: result === undefined ? malformedAs : 'rejected' },
+  );
+}
 
 /**
  * Sends a strategy once. After a rejection or a lost response, it still counts as created if OCP now lists
@@ -157,18 +208,8 @@ const createStrategyResponseSchema = z.object({
  */
 async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
-  const request = { method: 'POST', path: `${path}/${STRATEGY_PATH}` } as const;
   try {
-    const response = createStrategyResponseSchema.safeParse(await api.post(request.path, settings));
-    const result = response.data?.backupObjectOpsResultList[0];
-    if (result?.beSuccessful === true) return { set: { taskId: result.taskIdList[0] } };
-    // OCP can also reject a strategy with HTTP 200.
-    const reasons = result === undefined ? [] : [result.hint, result.errorCode];
-    const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(settings))) };
-    throw new OcpError(
-      { ...describeRejection(api.connection, request, rejection), ocp: api.connection.name },
-      { outcome: 'rejected' },
-    );
+    return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, settings, 'rejected') };
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
     const { strategies } = await fetchStrategy(api, path, scope);

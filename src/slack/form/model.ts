@@ -12,6 +12,8 @@ import {
   runPreflight,
 } from '../../domain/cluster/preflight.ts';
 import type { Preselection } from '../../domain/cluster/selection.ts';
+import { countFirstBackups, createBackupSpec } from '../../domain/follow-up/backup-forecast.ts';
+import type { BackupSupport } from '../../domain/follow-up/backup-strategy.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
@@ -65,6 +67,8 @@ export function isStartComplete(start: StartChoice): start is StartPolicy {
 export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'keepClusterInfo'>> {
   readonly start?: StartChoice;
   readonly pauseAfterFirst?: boolean;
+  /** Absent until the user has changed or submitted the box, which is checked by default. */
+  readonly startsFirstBackups?: boolean;
   /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
   /** The first target that the modal showed. Absent until the user has changed or submitted it. */
@@ -108,8 +112,8 @@ export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly targetOcpNames: readonly string[];
   /** What the target OCP needs for the takeover. Absent without a target, or if `targetError` is set. */
   readonly takeoverRequirements?: TakeoverRequirements | undefined;
-  /** Whether the target OCP's API can create the backup strategies of tenants. Set with `takeoverRequirements`. */
-  readonly hasTenantStrategyApi?: boolean;
+  /** What the target OCP supports. Set with `takeoverRequirements`. */
+  readonly backupSupport?: BackupSupport;
   /** Secrets from an earlier submission that proved correct. They never include the encryption key. */
   readonly enteredSecrets?: RequestSecrets | undefined;
   /** Why the target OCP cannot take the clusters over, as a message for the user. */
@@ -171,6 +175,7 @@ export function toFormValues(spec: RequestSpec, now: Date): FormValues {
     target: target ?? MANUAL_TAKEOVER,
     keepClusterInfo,
     pauseAfterFirst,
+    ...(countFirstBackups(spec) > 0 && { startsFirstBackups: spec.startsFirstBackups === true }),
     ...(isFutureStart && { start }),
   };
 }
@@ -215,6 +220,13 @@ export function hasCanary({ migrations, values }: FormModel): boolean {
   );
 }
 
+/** Whether the target needs a first backup of any tenant in the form. */
+export function needsFirstBackups({ migrations, values: { target }, backupSupport }: FormModel): boolean {
+  return migrations
+    .flat()
+    .some((facts) => createBackupSpec(facts, { target, backupSupport }).firstBackups.length > 0);
+}
+
 /**
  * Converts the form to the spec that is submitted for approval.
  *
@@ -239,13 +251,14 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     keepClusterInfo,
     ...(ocp.manualExportInstructions !== undefined && { exportedInConsole: true }),
     ...(hasCanary(form) && { pauseAfterFirst: true }),
+    ...(needsFirstBackups(form) && values.startsFirstBackups !== false && { startsFirstBackups: true }),
     hours: { timezone, offPeak },
     migrations: migrations.map((migration) =>
       migration.map((facts) => {
         const clusterSpec = createClusterSpec(facts, hostIds, {
           hasSourceSshCredential: form.hasSourceSshCredential,
           ...toPreflightPlan(migration, prompts?.ocp, migrations),
-          hasTenantStrategyApi: form.hasTenantStrategyApi,
+          backupSupport: form.backupSupport,
         });
         const isNewHost = ({ address }: Host) => prompts?.newHosts.includes(address);
         return facts.cluster.hosts.some(isNewHost) ? { ...clusterSpec, addsHosts: true } : clusterSpec;

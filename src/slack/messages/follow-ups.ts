@@ -8,7 +8,7 @@ import type {
   TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
-import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
+import { areBackupsOff, type FollowUp, isBackupPending } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
@@ -17,6 +17,7 @@ import type { ManualStep } from '../../domain/status/manual-steps.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
+import { formatFailure } from './failures.ts';
 import { FOLLOW_UP_ACTION_TEXTS, formatScopeOf } from './follow-up-actions.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import {
@@ -78,6 +79,8 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
     `Moveout cannot tell whether backups are on for ${scopes}. Check them in ${ocp} under Backup & Recovery.`,
   'first-backup': ({ scopes, ocp }) =>
     `A first backup is needed for ${scopes} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+  'backup-pending': ({ scopes, ocp }) =>
+    `Moveout is waiting for ${ocp} to finish the first backup of ${scopes}. This needs no action.`,
 };
 
 /** Groups follow-ups that can share a line, keeping their order. */
@@ -120,8 +123,15 @@ export function formatFollowUpLines(followUps: readonly OpenFollowUp[], context:
   return groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, context));
 }
 
-/** Returns the icon of a follow-up: critical if two OCPs manage the cluster, and otherwise a warning. */
+/** Formats a request's pending first backups as lines with their icon. */
+export function formatPendingBackups(view: RequestView): string[] {
+  return formatFollowUpLines(view.status.pendingBackups, view).map(
+    (line) => `${PHASE_ICONS.running} ${line}`,
+  );
+}
+
 export function getFollowUpIcon({ followUp }: OpenFollowUp): string {
+  if (isBackupPending(followUp)) return PHASE_ICONS.running;
   return SEVERITY_ICONS[followUp.kind === 'managed-twice' ? 'critical' : 'warning'];
 }
 
@@ -179,15 +189,16 @@ export function formatPreviousStrategy(
 }
 
 /**
- * Formats the full checklist of a request: all follow-ups, and then the manual steps.
+ * Formats the full checklist of a request: the follow-ups, the manual steps, and then the pending backups.
  * Items have no bullet. An item's details, such as previous backup strategies, follow it on further lines.
  */
 export function formatChecklistLines(view: RequestView): string[] {
-  const { followUps, credentialImports, manualSteps } = view.status;
+  const { followUps, pendingBackups, credentialImports, manualSteps } = view.status;
   return [
     ...groupFollowUps(followUps).map((group) => formatChecklistItem(group, view)),
     ...credentialImports.map((item) => formatImportItem(item, view)),
     ...manualSteps.map((step) => formatManualStep(step, view)),
+    ...formatFollowUpLines(pendingBackups, view),
   ];
 }
 
@@ -205,9 +216,11 @@ function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): strin
       return cluster.strategies.map((strategy) => formatPreviousStrategy(cluster, strategy, context));
     if (!('strategy' in followUp)) return [];
     if (followUp.kind !== 'first-backup') return formatPreviousStrategy(cluster, followUp.strategy, context);
-    return group.length > MAX_NAMED_TENANTS
-      ? `Back up ${formatBackupScope(cluster, followUp.strategy.scope, context)}.`
-      : [];
+    const { scope, firstBackup } = followUp.strategy;
+    const tenant = formatBackupScope(cluster, scope, context);
+    if (firstBackup === undefined) return group.length > MAX_NAMED_TENANTS ? `Back up ${tenant}.` : [];
+    const result = formatFailure(firstBackup.rejection) || 'OCP lists none as running or successful.';
+    return `Moveout tried to start a backup of ${tenant}. ${result}`;
   });
 }
 
@@ -254,6 +267,19 @@ export function formatManagedTwiceAlert(
 export function formatManagedTwiceEnd(clusters: readonly NamedCluster[], view: RequestView): string {
   const names = formatNames(clusters.map((cluster) => getLabel(cluster, view)));
   return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, names)}`;
+}
+
+/** Formats the mention about the clusters whose backups are off. */
+export function formatBackupsOffAlert(view: RequestView, mentions: string): string {
+  const { followUps, pendingBackups, endedAt } = view.status;
+  const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
+  const mayFindMore = endedAt === undefined || pendingBackups.length > 0;
+  return compact([
+    `${SEVERITY_ICONS.warning} ${mentions} ${formatFollowUpLines(affected, view).join('\n')}`,
+    'The details are under *Follow-ups* in this thread.',
+    mayFindMore &&
+      'If more backups turn out to be off in the next 12 hours, they are added there without a mention.',
+  ]).join('\n');
 }
 
 /** The most lines that a reminder repeats. The checklist in the same thread has all of them. */

@@ -1,7 +1,11 @@
 /** The wording of the thread's progress message: a line for each result, and the steps of one migration. */
 import type { ProgressStep } from '../../domain/status/progress-steps.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
-import { type ClusterStatus, listMigrationClusters } from '../../domain/status/status.ts';
+import {
+  type ClusterStatus,
+  listClustersWithBackupsOff,
+  listMigrationClusters,
+} from '../../domain/status/status.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatElapsed } from './dates.ts';
 import { formatFailure } from './failures.ts';
@@ -62,19 +66,29 @@ function formatResults(view: RequestView, results: readonly number[]): string[] 
     .map((cluster) => formatResult(cluster, view));
 }
 
-function formatResult(cluster: ClusterStatus, { status }: RequestView): string {
-  const { phase, startedAt, endedAt, reason, lastProblem } = cluster;
-  const name = formatCode(cluster.label);
+function formatResult(cluster: ClusterStatus, view: RequestView): string {
+  const { phase, key, label, reason, lastProblem } = cluster;
+  const name = formatCode(label);
+  if (phase === 'not-migrated')
+    return compact([
+      `${SEVERITY_ICONS.warning} ${name} was not migrated.`,
+      formatFailure(reason ?? lastProblem?.failure),
+    ]).join(' ');
+  const [icon, outcome] = describeOutcome(cluster, view);
+  return listClustersWithBackupsOff(view.status).includes(key)
+    ? `${SEVERITY_ICONS.warning} ${name} ${outcome} · *Backups are off*`
+    : `${icon} ${name} ${outcome}`;
+}
+
+function describeOutcome(
+  { phase, startedAt, endedAt }: ClusterStatus,
+  { status }: RequestView,
+): readonly [icon: string, text: string] {
   const duration = startedAt && endedAt ? ` in ${formatElapsed(startedAt, endedAt)}` : '';
-  if (phase === 'migrated') return `✓ ${name} migrated${duration}`;
-  if (phase === 'moved-out') return `✓ ${name} moved out${duration}`;
-  if (phase === 'rolled-back')
-    return `${PHASE_ICONS['rolled-back']} ${name} rolled back to OCP ${status.source}`;
-  if (phase === 'handed-off') return `${SEVERITY_ICONS.warning} ${name} left to be finished manually`;
-  return compact([
-    `${SEVERITY_ICONS.warning} ${name} was not migrated.`,
-    formatFailure(reason ?? lastProblem?.failure),
-  ]).join(' ');
+  if (phase === 'migrated') return ['✓', `migrated${duration}`];
+  if (phase === 'moved-out') return ['✓', `moved out${duration}`];
+  if (phase === 'rolled-back') return [PHASE_ICONS['rolled-back'], `rolled back to OCP ${status.source}`];
+  return [SEVERITY_ICONS.warning, 'left to be finished manually'];
 }
 
 function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): string {

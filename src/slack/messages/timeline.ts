@@ -42,7 +42,7 @@ export type ReplyTopic =
   | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
   /** The alert and the all-clear for clusters that two OCPs manage after their migration has ended. */
   | { readonly kind: 'managed-twice' | 'managed-once' }
-  | { readonly kind: 'checklist' | 'daily-reminder' };
+  | { readonly kind: 'backups-off' | 'checklist' | 'daily-reminder' };
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {

@@ -23,7 +23,7 @@ export function planDailyReminder(
   trackedClusters: readonly ClusterFollowUps[],
   { lastCheckedAt, admins }: { readonly lastCheckedAt: string; readonly admins: readonly string[] },
 ): { readonly isLast: boolean; readonly text?: string | undefined } | undefined {
-  const { id, followUps, credentialImports, endedAt = '' } = view.status;
+  const { id, followUps, pendingBackups, credentialImports, endedAt = '' } = view.status;
   const morning = getLastMorning(view.now, view.timezone);
   if (morning <= new Date(lastCheckedAt)) return undefined;
   // A cluster that a later request has migrated is reported in that request's thread.
@@ -39,6 +39,7 @@ export function planDailyReminder(
   // The OCPs have not been observed since startup.
   if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
   const importReminder = imports.length > 0 ? { text: formatImportReminder(view) } : undefined;
+  if (pendingBackups.length > 0) return { isLast: false, ...importReminder };
   // The migration was handed off, and the source OCP still manages the cluster.
   if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
     return { isLast: false, ...importReminder };

@@ -1,5 +1,9 @@
 /** Keeps the thread's progress messages up to date, so that each result is listed once and the newest is last. */
-import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import {
+  listClustersWithBackupsOff,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import {
@@ -15,7 +19,7 @@ const MAX_CLUSTERS_PER_MESSAGE = 20;
 
 type ProgressRecord = NonNullable<Cursor['progress']>;
 
-const EMPTY_RECORD: ProgressRecord = { earlierResults: [], results: [], isBuried: false };
+const EMPTY_RECORD: ProgressRecord = { earlier: [], results: [], backupsOff: [], isBuried: false };
 
 /**
  * Edits the current progress message, or starts a new one if it is full, cannot be edited, or is no longer
@@ -47,6 +51,26 @@ export async function syncProgress(thread: Thread, view: RequestView): Promise<v
   if (remaining.results.length > 0 || remaining.active !== progress.active) await syncProgress(thread, view);
 }
 
+/** Edits the results of the clusters whose backups have turned out to be off, or no longer are, however long ago they ended. */
+export async function syncResults(thread: Thread, view: RequestView): Promise<void> {
+  const { progressTs, progress } = thread.getCursor();
+  if (progress === undefined) return;
+  const backupsOff = listClustersWithBackupsOff(view.status);
+  const changed = view.status.clusters.filter(
+    ({ key }) => backupsOff.includes(key) !== progress.backupsOff.includes(key),
+  );
+  // A message that shows a migration in progress is kept up to date anyway.
+  for (const message of listResultMessages(progress, progress.active === undefined ? progressTs : undefined))
+    if (changed.some(({ migrationIndex }) => message.results.includes(migrationIndex)))
+      await thread.edit(message.ts, formatProgressMessage(view, message));
+  await thread.save({ progress: { ...progress, backupsOff } });
+}
+
+/** Lists the earlier messages that have results, and the newest one if its `ts` is given. */
+function listResultMessages({ earlier, results }: ProgressRecord, ts: string | undefined) {
+  return ts === undefined || results.length === 0 ? earlier : [...earlier, { ts, results }];
+}
+
 /** Removes the steps from the current message, because they will not be updated there anymore. */
 async function retireMessage(thread: Thread, view: RequestView): Promise<void> {
   const { progressTs, progress } = thread.getCursor();
@@ -61,11 +85,11 @@ async function startMessage(
   view: RequestView,
   { isLost }: { isLost: boolean },
 ): Promise<void> {
-  const { progress: record = EMPTY_RECORD } = thread.getCursor();
+  const { progress: record = EMPTY_RECORD, progressTs: previousTs } = thread.getCursor();
   const content = fillMessage(view.status, isLost ? record.results : [], findNews(view.status, record));
-  const earlierResults = isLost ? record.earlierResults : [...record.earlierResults, ...record.results];
+  const earlier = listResultMessages(record, isLost ? undefined : previousTs);
   const progressTs = await thread.post(formatProgressMessage(view, content));
-  await thread.save({ progressTs, progress: { ...content, earlierResults, isBuried: false } });
+  await thread.save({ progressTs, progress: { ...record, ...content, earlier, isBuried: false } });
 }
 
 /** Returns the results that no message lists yet, in the order of their ends, and the migration in progress. */
@@ -74,7 +98,7 @@ function findNews({ clusters, steps }: RequestStatus, record: ProgressRecord): P
   const ended = sortBy(finished, ({ endedAt = '' }) => Date.parse(endedAt)).map(
     ({ migrationIndex }) => migrationIndex,
   );
-  const listed = [...record.earlierResults, ...record.results];
+  const listed = [...record.earlier, record].flatMap(({ results }) => results);
   // A migration is still in progress after its last step, while its backup strategies are recreated.
   const active = steps.findIndex(
     (migrationSteps, index) => migrationSteps.length > 0 && !ended.includes(index),

@@ -175,8 +175,9 @@ export function createPublisher(
     if (hasEnded(request)) await postDailyReminder(request, thread);
     await thread.save({ isRedirected: undefined });
     if (!hasEnded(request)) return;
-    const { progressTs = '', checklistTs = '' } = thread.getCursor();
+    const { progressTs = '', checklistTs = '', progress } = thread.getCursor();
     for (const ts of [card.ts, progressTs, checklistTs]) lastEdits.delete(ts);
+    for (const { ts } of progress?.earlier ?? []) lastEdits.delete(ts);
   }
 
   function openThread(request: MigrationRequest, card: MessageRef, initialCursor: Cursor): Thread {

@@ -2,7 +2,7 @@
 import type { Cursor } from '../../ports/storage.ts';
 import { formatChecklist, type Reply } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
-import { syncProgress } from './progress.ts';
+import { syncProgress, syncResults } from './progress.ts';
 import type { Thread } from './thread.ts';
 import type { TimelineEntry } from './timeline.ts';
 
@@ -28,6 +28,7 @@ export async function syncReplies(
   await syncChecklist(thread, view);
   // The progress of an ended request was completed before its final message.
   if (view.status.endedAt === undefined) await syncProgress(thread, view);
+  await syncResults(thread, view);
 }
 
 /** Posts a reply, and notes that the progress message is no longer the last one. Resolves to its `ts`. */

@@ -22,6 +22,7 @@ import {
   planReminder,
   planStallAlert,
 } from './alerts.ts';
+import { planBackupsOffReplies } from './backups-off.ts';
 import { planManagedTwiceReplies } from './managed-twice.ts';
 
 /** One step of a thread: replies to post, and what to record in the cursor afterward. */
@@ -29,7 +30,9 @@ export interface TimelineEntry {
   /** If set, the progress message must show this state before the replies are posted. */
   readonly progress?: RequestView | undefined;
   readonly replies: readonly Reply[];
-  readonly cursor: Partial<Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice'>>;
+  readonly cursor: Partial<
+    Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice' | 'backupsOff'>
+  >;
 }
 
 /** What planning needs besides the request. */
@@ -122,6 +125,7 @@ export function planTimeline(
     add({ ...plan, replies }, { postedSeq: seq }, followsProgress && replies.length > 0 ? view : undefined);
   }
   const view = createView(request);
+  entries.push(planBackupsOffReplies(view, cursor.backupsOff));
   add(planAllClears(view, episodes, view.now));
   add(planDelayAlerts(view, episodes, admins));
   const reminder = planReminder(view, { ...cursor, episodes }, admins);

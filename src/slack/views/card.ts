@@ -16,6 +16,7 @@ import {
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatCardActionLabel } from '../messages/actions.ts';
+import { formatBackupForecast } from '../messages/backups.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
 import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';
@@ -23,6 +24,7 @@ import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.
 import {
   type FollowUpGroup,
   formatFollowUpGroup,
+  formatPendingBackups,
   getFollowUpIcon,
   groupFollowUps,
 } from '../messages/follow-ups.ts';
@@ -149,6 +151,7 @@ function describeApproval(view: RequestView): CardBody {
       status.clusters.length > 1 && formatMigrationOrder(view),
       retained.length > 0 &&
         `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
+      ...formatBackupForecast(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),
       ...formatSpecWarnings(spec),
@@ -213,7 +216,7 @@ function describePause(view: RequestView): CardBody {
       queued.length > 0 && [`Queued, still in OCP ${source}`, formatClusters(queued)],
     ]),
     lines,
-    notes: formatOpenNotes(view),
+    notes: [...formatOpenNotes(view), ...formatPendingBackups(view)],
   };
 }
 
@@ -252,7 +255,12 @@ function describeEnded(view: RequestView): CardBody {
   return {
     ...describeOpenWork(view),
     imports: renderCardImports(view),
-    remarks: [...formatClusterNotes(view), formatClosure(view), ...formatSkippedClusters(view.spec)],
+    remarks: [
+      ...formatPendingBackups(view),
+      ...formatClusterNotes(view),
+      formatClosure(view),
+      ...formatSkippedClusters(view.spec),
+    ],
   };
 }
 

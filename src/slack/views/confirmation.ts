@@ -14,6 +14,7 @@ import {
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from '../messages/actions.ts';
+import { formatBackupForecast } from '../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
@@ -124,6 +125,7 @@ function describeApproval(view: RequestView): TextParts {
     `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
     formatDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
+    ...formatBackupForecast(spec),
     hostCount > 0 &&
       `*Hosts:* Moveout deletes ${formatCount(hostCount, 'host')} from OCP ${source}'s inventory. The servers keep running.`,
     spec.exportedInConsole

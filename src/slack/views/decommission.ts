@@ -4,6 +4,7 @@ import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
 import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
+import { isBackupPending } from '../../domain/follow-up/follow-up.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
@@ -33,7 +34,7 @@ export function renderDecommissionReport(
       buildSection(`${icon} *${headline}*\n${detail}`),
       ...steps,
       ...buildSections(
-        [...formatWarnings(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
+        [...formatStaleRecords(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
         { maxBlocks: 3 },
       ),
     ],
@@ -74,7 +75,7 @@ function describeVerdict({
 }
 
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
-  const { remaining, metadataCluster, returningClusters, credentialImports } = report;
+  const { remaining, metadataCluster, clustersWithFollowUps, credentialImports } = report;
   const preparations = formatPreparations(report);
   const blocks: KnownBlock[] = buildSections(
     preparations.map((text, index) => `${index + 1}. ${text}`),
@@ -104,14 +105,10 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
         `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. Leave the cluster that does, and migrate any other.`,
       ),
     );
-  const followUpStep =
-    returningClusters.length > 0
-      ? `Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${report.ocp}.`
-      : `Import the credentials below, and then click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`;
-  if (returningClusters.length + credentialImports.length > 0)
+  if (clustersWithFollowUps.length + credentialImports.length > 0)
     blocks.push(
-      buildSection(`${++stepNumber}. ${followUpStep}`),
-      ...renderFollowUps(returningClusters, report, credentialImports),
+      buildSection(`${++stepNumber}. ${formatFollowUpStep(report)}`),
+      ...renderFollowUps(clustersWithFollowUps, report, credentialImports),
     );
   return blocks;
 }
@@ -141,16 +138,18 @@ function formatPreparations({
   ]);
 }
 
-function formatWarnings({
-  ocp,
-  clustersWithoutBackups,
-  remaining: { staleRecords },
-}: DecommissionReport): string[] {
+function formatFollowUpStep({ ocp, clustersWithFollowUps, credentialImports }: DecommissionReport): string {
+  if (!clustersWithFollowUps.every(({ followUps }) => followUps.every(isBackupPending)))
+    return `Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${ocp}.`;
   return compact([
-    clustersWithoutBackups.length > 0 &&
-      `${SEVERITY_ICONS.warning} Backups still need attention for ${formatNames(clustersWithoutBackups)}. Run ${formatCode('/moveout status')} for the details.`,
-    staleRecords.length > 0 && formatStaleRecordAdvice(ocp, staleRecords),
-  ]);
+    credentialImports.length > 0 &&
+      `Import the credentials below, and then click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`,
+    clustersWithFollowUps.length > 0 && 'Wait for the first backups to finish.',
+  ]).join(' ');
+}
+
+function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {
+  return staleRecords.length > 0 ? [formatStaleRecordAdvice(ocp, staleRecords)] : [];
 }
 
 function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {

@@ -2,6 +2,7 @@
 import { formatHostName, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { formatBackupForecast } from '../messages/backups.ts';
 import { formatFullTime } from '../messages/dates.ts';
 import { formatOcpConstant } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
@@ -17,6 +18,7 @@ export function formatDetails(view: RequestView): string[] {
     spec.exportedInConsole && "The requester exported the credentials in OCP's console.",
     spec.keepClusterInfo &&
       `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
+    ...formatBackupForecast(spec, Number.POSITIVE_INFINITY),
     ...formatSpecWarnings(spec),
     ...formatSkippedClusters(spec),
     `Deleting a host only removes it from OCP ${spec.source}'s inventory. The server keeps running.`,

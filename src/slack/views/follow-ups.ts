@@ -3,6 +3,7 @@ import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
+import { isBackupPending } from '../../domain/follow-up/follow-up.ts';
 import type { FollowUpAction } from '../../domain/follow-up/follow-up-action.ts';
 import type { FollowUpActionKind } from '../../domain/request/events.ts';
 import {
@@ -35,7 +36,7 @@ const BLOCKS_PER_IMPORT_ROW = 2;
 /** Splits open follow-ups into rows with a button and groups without one. `count` is the number of lines. */
 export function arrangeFollowUps(clusters: readonly ClusterFollowUps[]) {
   const followUps = listFollowUpsByUrgency(clusters);
-  const rows = followUps.filter(({ followUp }) => followUp.kind !== 'first-backup').slice(0, MAX_ROWS);
+  const rows = followUps.filter(({ followUp }) => !isBackupPending(followUp)).slice(0, MAX_ROWS);
   const groups = groupFollowUps(followUps.filter((item) => !rows.includes(item)));
   return { rows, groups, count: rows.length + groups.length };
 }

@@ -81,11 +81,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
 
   // 7. Resolve the follow-ups
   await waitForResponse('/moveout status hz', (text) => text.includes('loyalty:1007'));
-  const backupActions = [
-    'set-up-backups/sh/loyalty:1007',
-    'set-up-backups/sh/billing:1010',
-    'back-up-now/sh/orders:1002',
-  ];
+  const backupActions = ['set-up-backups/sh/loyalty:1007', 'set-up-backups/sh/billing:1010'];
   expect((await controls.listConsoleActions()).toSorted()).toEqual(backupActions.toSorted());
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));

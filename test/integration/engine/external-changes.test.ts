@@ -97,13 +97,13 @@ it('keeps the source for a canceled cluster that has left it since the last chec
   await moveInConsoles();
   // The harness reuses an OCP's responses for a moment.
   harness.advanceClock(60_000);
-  expect((await assessSource()).returningClusters).toMatchObject([
+  expect((await assessSource()).clustersWithFollowUps).toMatchObject([
     { followUps: [{ kind: 'location-unknown' }] },
   ]);
 
   harness.advanceClock(60_000);
   expect(await assessSource()).toMatchObject({
-    returningClusters: [],
+    clustersWithFollowUps: [{ followUps: [{ kind: 'backups-off' }] }],
     credentialImports: [{ ocp: 'sh', clusters: [{ name: 'payments' }] }],
   });
 });

@@ -39,6 +39,7 @@ const CLUSTER_STRATEGY = `${CLUSTER}${STRATEGY}`;
 const TENANT_STRATEGY = `${CLUSTER}/tenants/9${STRATEGY}`;
 const WEB_PAGE: StubHandler = (response) => response.end('<html>');
 const NO_STRATEGY = replyWithError(400, 'BAK21006', 'no strategy');
+const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
 const replyWithVersion = (buildVersion: string) => replyWithJson(200, { buildVersion });
 
 let server: StubOcpServer;
@@ -100,7 +101,7 @@ describe('fetchBackups', () => {
   const backupTask = (status: string, finishTime?: string) => ({ status, finishTime });
   it.each<[string, StubHandler, unknown]>([
     [
-      'the newest successful backup',
+      'the newest backups',
       replyWithData({
         contents: [
           backupTask('DOING'),
@@ -109,16 +110,24 @@ describe('fetchBackups', () => {
           backupTask('FAILED', '2026-01-07T02:00:00.000+0800'),
         ],
       }),
-      { newest: new Date('2026-01-05T18:00:00Z') },
+      {
+        succeededAt: new Date('2026-01-05T18:00:00Z'),
+        failedAt: new Date('2026-01-06T18:00:00Z'),
+        isRunning: true,
+      },
     ],
-    ['that there is no backup', replyWithData({ contents: [] }), { newest: undefined }],
+    [
+      'that there is no backup',
+      replyWithData({ contents: [] }),
+      { succeededAt: undefined, isRunning: false },
+    ],
     ['unreadable without permission', replyWithError(403, 'IAM11000', 'no'), 'unreadable'],
     ['unreadable for a malformed response', replyWithData([1]), 'unreadable'],
-  ])('reports %s for a strategy that needs a manual backup', async (_name, handler, newest) => {
+  ])('reports %s for a strategy that needs a manual backup', async (_name, handler, activity) => {
     const ocp = await createStubClient({ [TENANT_STRATEGY]: replyWithData(RECORD), [TASKS]: handler });
     expect(await ocp.fetchBackups(5, true)).toMatchObject({
       coversAllTenants: true,
-      waiting: [{ scope: 'pay', newest }],
+      firstBackups: [{ scope: 'pay', tenantId: 9, activity }],
     });
   });
 
@@ -149,7 +158,6 @@ describe('createBackupStrategy', () => {
     scope: 'the cluster',
     summary: parsed?.summary ?? '',
   };
-  const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
 
   it('sends the strategy and its keys to the tenant with the same name, and returns the task ID', async () => {
     const ocp = await createStubClient({
@@ -230,5 +238,44 @@ describe('createBackupStrategy', () => {
     const ocp = await createStubClient(handlers);
     expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual(outcome);
     expect(server.requests.join()).not.toContain('POST');
+  });
+});
+
+describe('startBackup', () => {
+  const storage = { ...RECORD.obBackupServiceStorageConfig, storageId: 26 };
+  const [strategy] = parseBackupStrategy(
+    { ...RECORD, obBackupServiceStorageConfig: storage },
+    'pay',
+  ).strategies;
+  if (strategy === undefined) throw new Error('The strategy cannot be read.');
+  const CALL = `POST ${CLUSTER}/tenants/9/backup/backupNow`;
+
+  it("asks for a full backup to the strategy's storage", async () => {
+    const ocp = await createStubClient({ [CALL]: replyWithResult({ beSuccessful: true }) });
+    await ocp.startBackup(5, 9, strategy);
+    expect(server.requestBodies).toEqual([
+      {
+        obBackupObject: { clusterId: 5, tenantId: 9, backupDimension: 'TENANT' },
+        backupMode: 'PHYSICAL_BACKUP',
+        dataBackupMode: 'FULL_BACKUP',
+        obBackupServiceStorageConfig: storage,
+      },
+    ]);
+  });
+
+  it.each<[string, string, StubHandler]>([
+    [
+      'a failure with HTTP 200',
+      'rejected',
+      replyWithResult({ beSuccessful: false, hint: KEY.accessKeySecret }),
+    ],
+    ['a malformed response', 'unknown', replyWithData([KEY])],
+    ['a lost response', 'unknown', (response) => response.destroy()],
+  ])('reports %s as %s, without revealing keys or calling again', async (_name, outcome, handler) => {
+    const ocp = await createStubClient({ [CALL]: handler });
+    const error = await captureOcpError(ocp.startBackup(5, 9, strategy));
+    expect(error.outcome).toBe(outcome);
+    expect(JSON.stringify(error.failure)).not.toMatch(SECRETS);
+    expect(server.requests).toHaveLength(1);
   });
 });

@@ -181,11 +181,12 @@ it('copies backup strategies to the target by tenant name', async () => {
   });
   const unknownTenantStrategy = { ...invoices, scope: 'nobody' };
   expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toEqual({ obstacle: 'not-ready' });
-  const waiting = [{ scope: 'invoices', newest: { newest: undefined } }];
+  const firstBackups = [{ scope: 'invoices', activity: { succeededAt: undefined, isRunning: false } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
-    strategies: [clusterStrategy, invoices],
+    // The source's storage ID means nothing in the target.
+    strategies: [clusterStrategy, invoices].map((strategy) => ({ ...strategy, storageId: undefined })),
     unreadable: [],
-    waiting,
+    firstBackups,
   });
 });
 

@@ -4,6 +4,7 @@ import { findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.t
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
+import type { BackupSupport } from '../../../src/domain/follow-up/backup-strategy.ts';
 import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
@@ -37,6 +38,7 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
   const target = form.hasNoTarget ? undefined : 'sh';
   const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
   const { timezone, offPeak = [] } = calendar;
+  const { backupSupport } = await engine.fetchTargetRequirements('sh', []);
   const spec: RequestSpec = {
     requester: REQUESTER,
     reason: 'OCP hz is being retired',
@@ -47,11 +49,12 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
     source: 'hz',
     target,
     migrations: await Promise.all(
-      form.migrations.map((name) => planMigration(engine, MIGRATIONS[name], form)),
+      form.migrations.map((name) => planMigration(engine, MIGRATIONS[name], form, backupSupport)),
     ),
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
+    startsFirstBackups: !form.skipsFirstBackups || undefined,
     ...(form.isProxied && { proxied: keys, keepClusterInfo: true }),
   };
   const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;
@@ -79,6 +82,7 @@ function planMigration(
   engine: Engine,
   together: readonly string[],
   { hasNoTarget, keepsHost }: RequestSetup,
+  backupSupport: BackupSupport,
 ): Promise<ClusterSpec[]> {
   const target = hasNoTarget ? undefined : 'sh';
   const planCluster = async (key: string) => {
@@ -88,7 +92,7 @@ function planMigration(
     const hostIds = facts.cluster.hosts
       .filter((host) => !isOffline(host) && (!keepsHost || host.address !== getEndpoint(key).address))
       .map((host) => host.id);
-    return createClusterSpec(facts, hostIds, { together, target });
+    return createClusterSpec(facts, hostIds, { together, target, backupSupport });
   };
   return Promise.all(together.map(planCluster));
 }

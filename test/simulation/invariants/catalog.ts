@@ -6,6 +6,7 @@ import type { World } from '../world/world.ts';
 import * as backups from './backups.ts';
 import * as decisions from './decisions.ts';
 import * as edits from './edits.ts';
+import * as firstBackups from './first-backups.ts';
 import * as followUps from './follow-ups.ts';
 import * as operations from './operations.ts';
 import * as progress from './progress.ts';
@@ -54,6 +55,8 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     backups.sendsEachStrategyOnce,
     backups.recreatesOnlyCurrentStrategies,
     backups.restoresTenantsFirst,
+    firstBackups.startsEachBackupOnce,
+    firstBackups.startsOnlyApprovedBackups,
   ],
   event: [
     operations.confirmsOnlyFinishedOperations,
@@ -83,6 +86,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     stalls.stallsOnlyForTrueReasons,
     stalls.clearsOnlyEndedOutages,
     stalls.abandonsOnlyEndedTasks,
+    firstBackups.startsApprovedBackups,
   ],
   post: [
     status.blamesOnlyFailingOcps,
@@ -105,9 +109,10 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     status.locatesClustersOfClosedRequests,
     followUps.remindsOnlyInTheMorning,
     followUps.alertsOnceAboutTwoManagers,
+    firstBackups.mentionsBackupsOnceANight,
   ],
   click: [decisions.storesAcceptedClicks, decisions.enforcesPermissions, decisions.namesUnreachableOcps],
-  verdict: [backups.keepsSourceWhileNeeded],
+  verdict: [backups.keepsSourceWhileNeeded, firstBackups.keepsSourceUntilBackedUp],
   log: [status.hasNoInternalError],
 };
 
@@ -137,6 +142,9 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [timing.followsConsoleChanges, 3 * MINUTE],
   [status.showsOnlyLastingDelays, 0],
   [followUps.showsTrueFollowUps, MINUTE],
+  [firstBackups.showsDueBackups, MINUTE],
+  [firstBackups.followsStartedBackups, 2 * MINUTE],
+  [firstBackups.mentionsBackupsOff, 2 * MINUTE],
   [followUps.showsHandedOffTasks, MINUTE],
   [followUps.alertsAboutTwoManagers, 2 * MINUTE],
   [followUps.remembersRecurringProblems, MINUTE],
@@ -160,6 +168,8 @@ export const MORNING_INVARIANTS: readonly StateInvariant[] = [
   backups.showsLostBackups,
   backups.showsOnlyLostBackups,
   backups.showsMissingManager,
+  firstBackups.showsMissingFirstBackups,
+  firstBackups.forecastsBackupsTruly,
   backups.opensCredentialImport,
   secrets.revealsNoSecret,
   thread.announcesEvents,

@@ -9,7 +9,7 @@ import { formatMentions } from '../../../src/slack/messages/timeline.ts';
 import { HOUR } from '../virtual-time.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
-import { getOwnerKey, listOcpsWith, listTasks } from '../world/presence.ts';
+import { listOcpsWith, listTasks } from '../world/presence.ts';
 import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { listFollowUps, showsLostBackups } from './backups.ts';
@@ -46,18 +46,11 @@ export function showsTrueFollowUps(subject: ShownSubject, world: World): boolean
   const sharesHost = request.migrations.some(
     ({ outcome, clusters }) => outcome !== undefined && clusters.some(isLeftBehind),
   );
-  const awaitsFirstBackup =
-    world.setup.targetVersion === undefined &&
-    states
-      .get('sh')
-      ?.backups.some((backup) => getOwnerKey(backup) === key && backup.tenantName && !backup.newestBackup) ===
-      true;
   const isReported = (kind: (typeof kinds)[number], isTrue: boolean) => kinds.includes(kind) === isTrue;
   const isOnlyRequest = world.setup.requests.length === 1;
   const areAllReported = world.setup.sourceVersion !== '4.2.2' && world.setup.targetVersion !== '4.2.2';
   return (
     showsLostBackups(subject, world) &&
-    isReported('first-backup', awaitsFirstBackup) &&
     (!isOnlyRequest || isReported('shared-host', sharesHost)) &&
     (!areAllReported || isReported('backups-unknown', false))
   );

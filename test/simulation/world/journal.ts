@@ -13,6 +13,7 @@ export type WriteCall =
   | 'takeOver'
   | 'batchDelete'
   | 'backupStrategy'
+  | 'backupNow'
   | 'retry'
   | 'rollback'
   | 'abort'

@@ -9,6 +9,7 @@ import { createInventories } from './inventory.ts';
 import type { OcpStates } from './presence.ts';
 
 const SUBTASK_MS = 3 * SECOND;
+const BACKUP_MS = 90 * SECOND;
 
 export type Ocps = Awaited<ReturnType<typeof openOcps>>;
 
@@ -29,7 +30,8 @@ export async function openOcps(setup: Setup) {
       name,
       file: name,
       adapter: new Memory(),
-      inventory: async () => inventory,
+      inventory: async () => ({ ...inventory, behavior: { failsBackups: setup.hasFailingBackups } }),
+      backupDurationMs: BACKUP_MS,
       subtaskDurationMs: takeSubtaskDuration,
       clock: { now: () => new Date(Date.parse(START_TIME) + now()) },
       getPeers: () => [...backends.values()].filter((peer) => peer.name !== name).map(toPeer),

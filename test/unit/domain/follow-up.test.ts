@@ -1,5 +1,6 @@
 /** Deriving follow-ups from tracked clusters, and merging and pruning those records. */
 import { expect, it } from 'vitest';
+import type { BackupActivity } from '../../../src/domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
   markMovedOut,
@@ -9,11 +10,11 @@ import {
 } from '../../../src/domain/follow-up/cluster-record.ts';
 import {
   deriveFollowUps,
-  type ObservedBackup,
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../../src/domain/follow-up/follow-up.ts';
 import { applyFollowUpAction } from '../../../src/domain/follow-up/follow-up-action.ts';
+import { type ObservedBackup, toObservedBackups } from '../../../src/domain/follow-up/observed-backup.ts';
 import {
   buildRequest,
   buildTrackedClusters,
@@ -80,9 +81,9 @@ it.each<[string, TrackedStrategy, ObservedBackup | undefined, readonly string[]]
   ['the target has no strategy', WEEKLY, undefined, ['backups-off']],
   ['the original strategy is unknown', UNREAD, undefined, ['backups-unknown']],
   ['the strategy in the target is unreadable', WEEKLY, 'unreadable', ['backups-unknown']],
-  ['the target waits for a first backup', WEEKLY, { newest: undefined }, ['first-backup']],
-  ['the last backup predates the move-out', WEEKLY, { newest: atMinute(0) }, ['first-backup']],
-  ['there is a new backup', UNREAD, { newest: atMinute(2) }, []],
+  ['the target waits for a first backup', WEEKLY, 'first-backup-due', ['first-backup']],
+  ['the first backup has been started', WEEKLY, 'first-backup-pending', ['backup-pending']],
+  ['the target runs a strategy that the source did not report', UNREAD, 'on', []],
 ])('derives the backup follow-ups of a tenant when %s', (_, strategy, backup, expected) => {
   const backups = new Map(backup && [['pay', backup]]);
   const followUps = deriveFollowUps(
@@ -90,6 +91,27 @@ it.each<[string, TrackedStrategy, ObservedBackup | undefined, readonly string[]]
     { ...observeIn(['sh']), backups },
   );
   expect(followUps.map(({ kind }) => kind)).toEqual(expected);
+});
+
+const requestAt = (minute: number) => ({ requestedAt: atMinute(minute).toISOString() });
+const rejected = { ...requestAt(15), rejection: { message: 'No.' } };
+it.each<[string, TrackedStrategy['firstBackup'], Partial<BackupActivity>, ObservedBackup]>([
+  ['no one has started one', undefined, {}, 'first-backup-due'],
+  ['the last one predates the move-out', undefined, { succeededAt: atMinute(0) }, 'first-backup-due'],
+  ['one has succeeded since', undefined, { succeededAt: atMinute(2), isRunning: true }, 'on'],
+  ['someone has started one in the console', undefined, { isRunning: true }, 'first-backup-pending'],
+  ['OCP does not list the requested one yet', requestAt(15), {}, 'first-backup-pending'],
+  ['OCP has not listed it for ten minutes', requestAt(10), {}, 'first-backup-due'],
+  ['the clock was set back since the request', requestAt(90), {}, 'first-backup-due'],
+  ['it has failed', requestAt(15), { failedAt: atMinute(16) }, 'first-backup-due'],
+  ['only an earlier one has failed', requestAt(15), { failedAt: atMinute(0) }, 'first-backup-pending'],
+  ['OCP has rejected it', rejected, {}, 'first-backup-due'],
+  ['OCP has rejected only a duplicate of the call', rejected, { isRunning: true }, 'first-backup-pending'],
+])('classifies a first backup when %s', (_, firstBackup, activity, expected) => {
+  const tracked = { ...MOVED_OUT, strategies: [{ ...WEEKLY, firstBackup }] };
+  const firstBackups = [{ scope: 'pay', tenantId: 9, activity: { isRunning: false, ...activity } }];
+  const report = { strategies: [], unreadable: [], firstBackups };
+  expect(toObservedBackups(tracked, report, atMinute(20)).get('pay')).toBe(expected);
 });
 
 it('reports backups as unknown until they are read or dismissed', () => {

@@ -108,7 +108,10 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[
 const withStrategy = (traits: object) => ({
   backupStrategies: [{ scope: 'pay', isKeyMissing: false, ...traits }],
 });
-const oldTarget = { ...WITH_TARGET, hasTenantStrategyApi: false };
+const oldTarget = {
+  ...WITH_TARGET,
+  backupSupport: { hasTenantStrategyApi: false, needsFirstBackups: false },
+};
 const noSkip = { hasMoveOutOptions: false };
 it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object | undefined]>([
   ['a healthy cluster', {}, {}, ALONE, undefined],

@@ -63,8 +63,42 @@ it('leaves no running step in a message that a newer one replaces', async () => 
 
 it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
   const { story, thread } = startThread('single');
-  await thread.sync(story.migrate().track(() => [{ kind: 'backups-off', strategy: { scope: 'points' } }]));
+  await thread.sync(
+    story.migrate().track(() => [{ kind: 'backups-unknown', strategy: { scope: 'points' } }]),
+  );
   expect(thread.texts.filter((text) => text.includes('points'))).toEqual([thread.texts.at(-1)]);
   expect(await thread.sync(story.track(() => []))).toEqual([]);
   expect(thread.texts.join()).not.toContain('points');
+});
+
+const BACKUPS_OFF = { kind: 'first-backup', strategy: { scope: 'points' } } as const;
+
+it('marks the result in an earlier message for as long as its backups are off', async () => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
+  await thread.sync(story.migrate().track(() => [{ ...BACKUPS_OFF, kind: 'backup-pending' }]));
+  expect(listResultCounts(thread)).toEqual([1, 1]);
+  await thread.sync(story.track(() => [BACKUPS_OFF]));
+  expect(listResultCounts(thread)).toEqual([]);
+  await thread.sync(story.track(() => []));
+  expect(listResultCounts(thread)).toEqual([1, 1]);
+});
+
+it('mentions the operators for the first cluster of each night whose backups are off', async () => {
+  const { story, thread } = startThread('batch');
+  const countMentions = async () => {
+    await thread.sync(story.track(() => [BACKUPS_OFF]));
+    return thread.replies.filter(({ topic }) => topic?.kind === 'backups-off').length;
+  };
+  story.migrate().next();
+  expect(await countMentions()).toBe(1);
+  story
+    .wait(8 * 60)
+    .migrate()
+    .next();
+  expect(await countMentions()).toBe(1);
+  story.wait(16 * 60);
+  expect(await countMentions()).toBe(1);
+  story.migrate();
+  expect(await countMentions()).toBe(2);
 });

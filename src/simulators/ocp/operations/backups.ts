@@ -1,4 +1,4 @@
-/** Reads and creates the backup strategies of a simulated OCP. */
+/** The backup strategies and data backups of a simulated OCP. */
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { backupSettingsSchema } from '../../../ocp/api/backup-strategy.ts';
@@ -47,6 +47,35 @@ export function withBackupStrategy(
     );
   const { name: clusterName, obClusterId } = cluster;
   return { ...state, backups: [...state.backups, { clusterName, obClusterId, tenantName, ...data }] };
+}
+
+/** Lists the data backups under a strategy, in OCP's shape. */
+export function listBackupTasks(backup: StoredBackup | undefined, now: Date) {
+  const finishTimes = { DONE: backup?.newestBackup, FAILED: backup?.failedBackup };
+  return Object.entries(finishTimes).flatMap(
+    ([status, finishTime]): { status: string; finishTime?: string }[] => {
+      if (finishTime == null) return [];
+      return [new Date(finishTime) > now ? { status: 'DOING' } : { status, finishTime }];
+    },
+  );
+}
+
+/**
+ * Starts a data backup of a tenant.
+ *
+ * @throws `OcpError` if the tenant has no strategy, or is being backed up.
+ */
+export function withStartedBackup(
+  state: OcpSimulatorState,
+  backup: StoredBackup | undefined,
+  { now, durationMs }: { readonly now: Date; readonly durationMs: number },
+): OcpSimulatorState {
+  if (backup === undefined) throw createOcpRejection('noBackup', 'There is no backup strategy.');
+  if (listBackupTasks(backup, now).some(({ status }) => status === 'DOING'))
+    throw createOcpRejection('illegalArgument', `A backup of ${backup.tenantName} is running.`);
+  const finishTime = new Date(now.getTime() + durationMs).toISOString();
+  const started = { ...backup, [state.behavior.failsBackups ? 'failedBackup' : 'newestBackup']: finishTime };
+  return { ...state, backups: state.backups.map((other) => (other === backup ? started : other)) };
 }
 
 type BackupOwner = Pick<StoredBackup, 'clusterName' | 'obClusterId' | 'tenantName'>;

@@ -31,8 +31,10 @@ export const storedBackupSchema = z.looseObject({
   obClusterId: z.int(),
   /** Absent for the cluster's own strategy. */
   tenantName: z.string().nullish(),
-  /** When the latest backup under this strategy finished. */
+  /** When the latest successful backup under this strategy finished. One that is still running has a future time. */
   newestBackup: z.string().nullish(),
+  /** The same for a backup that fails. */
+  failedBackup: z.string().nullish(),
 });
 export type StoredBackup = z.infer<typeof storedBackupSchema>;
 
@@ -55,6 +57,8 @@ const behaviorSchema = z.object({
    * Fails the takeover of new hosts, as `ocp.host.check.clock-diff.enable` does when a firewall drops ICMP.
    */
   checksClocks: z.boolean().default(false),
+  /** Makes the backups that start from now on end in a failure. */
+  failsBackups: z.boolean().default(false),
   /** Makes the OCP unreachable. */
   isOff: z.boolean().default(false),
   /** Takes down the next host that a task works on. */

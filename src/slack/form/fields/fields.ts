@@ -12,6 +12,7 @@ import {
 } from '../../modals/view-state.ts';
 import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from '../model.ts';
 import { APPROVERS_FIELD } from './approvers.ts';
+import { FIRST_BACKUPS_FIELD } from './first-backups.ts';
 import { HOSTS_BLOCK_ID, parseRetainedHosts, renderHostsField, validateHosts } from './hosts.ts';
 import { OBPROXY_FIELD } from './obproxy.ts';
 import { START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
@@ -59,6 +60,7 @@ const FORM_FIELDS: readonly FormField[] = [
     validate: validateHosts,
   },
   OBPROXY_FIELD,
+  FIRST_BACKUPS_FIELD,
   {
     id: EXPORTED_BLOCK_ID,
     isVisible: ({ ocp }) => ocp.manualExportInstructions !== undefined,
@@ -127,11 +129,12 @@ export function listVisibleFields(form: FormModel): readonly FormField[] {
   );
 }
 
-/** The fields whose value determines which other fields are shown. */
+/** The fields whose value changes other parts of the form. */
 export const DYNAMIC_FIELD_IDS: readonly string[] = [
   TARGET_OCP_BLOCK_ID,
   START_BLOCK_ID,
   CONNECTION_MODE_BLOCK_ID,
+  FIRST_BACKUPS_FIELD.id,
 ];
 
 /** Returns the form with its values updated from the modal's state, optionally only for the given block IDs. */

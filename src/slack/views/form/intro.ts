@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
+import { formatBackupForecast } from '../../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
 import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
@@ -33,6 +34,7 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
     ...formatSkippedClusters(spec),
     ...formatFacts(preview, clusters),
     formatEstimate(preview),
+    ...formatBackupForecast(spec),
     // The form shows the off-peak warning at its Start field.
     ...formatSpecWarnings({ ...spec, hours: undefined }),
     formatClockCheckRisk(preview.status),

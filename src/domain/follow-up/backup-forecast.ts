@@ -1,0 +1,38 @@
+/** Predicts what a migration does to each cluster's backups, for those who request and approve it. */
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { ClusterFacts, MigrationPlan } from '../cluster/preflight.ts';
+import type { RequestSpec } from '../request/events.ts';
+import { findPermanentObstacle } from './backup-obstacle.ts';
+import { isClusterScope } from './backup-scope.ts';
+
+/** Determines which of a cluster's strategies must be set up manually, and which need a first backup. */
+export function createBackupSpec(
+  { backupStrategies = [], unreadBackups, lostBackups = [], coversAllTenants }: ClusterFacts,
+  { target, backupSupport }: Pick<MigrationPlan, 'target' | 'backupSupport'>,
+): ClusterSpec['backups'] {
+  const { hasTenantStrategyApi = true, needsFirstBackups = false } = backupSupport ?? {};
+  const recreated = backupStrategies
+    .filter((strategy) => target !== undefined && !findPermanentObstacle(strategy, hasTenantStrategyApi))
+    .map(({ scope }) => scope);
+  const scopes = new Set([...backupStrategies.map(({ scope }) => scope), ...unreadBackups, ...lostBackups]);
+  const isUnused = (scope: string) => coversAllTenants && isClusterScope(scope);
+  return {
+    recreated,
+    manual: [...scopes].filter((scope) => !recreated.includes(scope) && !isUnused(scope)),
+    firstBackups: recreated.filter((scope) => needsFirstBackups && !isClusterScope(scope)),
+  };
+}
+
+/** Whether a cluster keeps its backups, needs `manual` work in the console, or has `none`. OCP may still reject a strategy. */
+export function forecastBackups(
+  { backups: { recreated, manual, firstBackups } }: ClusterSpec,
+  { startsFirstBackups }: Pick<RequestSpec, 'startsFirstBackups'>,
+): 'kept' | 'manual' | 'none' {
+  if (manual.length > 0 || (firstBackups.length > 0 && !startsFirstBackups)) return 'manual';
+  return recreated.length > 0 ? 'kept' : 'none';
+}
+
+/** Counts the first backups that the target needs, whoever starts them. */
+export function countFirstBackups({ migrations }: Pick<RequestSpec, 'migrations'>): number {
+  return migrations.flat().flatMap(({ backups }) => backups.firstBackups).length;
+}

@@ -1,0 +1,101 @@
+/** Starts the first backups that a target needs before it runs the recreated strategies of tenants. */
+
+import type { ClusterSummary } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
+import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
+import { toObservedBackups } from '../follow-up/observed-backup.ts';
+import { getFailureDescription } from '../migration/failure.ts';
+import { read } from '../observation/snapshot.ts';
+import type { Command, Plan, PlannerContext, Write, WriteResult } from './plan.ts';
+
+/** A cluster that has been taken over. `listed` is its record in the OCP that manages it now. */
+export interface ArrivedCluster {
+  readonly clusterSpec: ClusterSpec;
+  readonly tracked: TrackedCluster;
+  readonly listed: ClusterSummary;
+}
+
+/** The next commands for a cluster's backups, or else whether there is anything to wait for. */
+export type BackupStep = Command[] | 'waiting' | 'done';
+
+type BackupWrite = Extract<Write, { kind: 'start-backup' }>;
+
+/**
+ * Plans each approved first backup that Moveout has not asked for yet. The approval covers only the target, so a
+ * rollback starts none.
+ *
+ * @param getOutcome Returns what became of the last attempt to recreate a strategy, if that is remembered.
+ */
+export function planFirstBackups(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  getOutcome: (scope: string) => BackupOutcome | undefined,
+): BackupStep[] {
+  const { startsFirstBackups, target } = context.request.spec;
+  const { clusterSpec, tracked, listed } = cluster;
+  if (!startsFirstBackups || listed.ocp !== target) return [];
+  return tracked.strategies
+    .filter(({ scope, firstBackup }) => !firstBackup && clusterSpec.backups.firstBackups.includes(scope))
+    .map(({ scope }) => planFirstBackup(context, cluster, scope, getOutcome(scope)));
+}
+
+function planFirstBackup(
+  { snapshot, memory: { backoff }, now, wallClock }: PlannerContext,
+  { tracked, listed: { ocp, id } }: ArrivedCluster,
+  scope: string,
+  outcome: BackupOutcome | undefined,
+): BackupStep {
+  if (backoff !== undefined && now <= backoff.until) return 'waiting';
+  const setup = outcome !== undefined && 'set' in outcome ? outcome.set : undefined;
+  if (setup?.taskId && read(snapshot, { kind: 'task', ocp, id: setup.taskId })?.state === 'running')
+    return 'waiting';
+
+  const report = read(snapshot, { kind: 'first-backups', ocp, id });
+  const state = toObservedBackups(tracked, report, wallClock).get(scope);
+  if (state === 'unreadable' || (state === undefined && setup !== undefined)) return 'waiting';
+  const hasScope = (item: { readonly scope: string }) => item.scope === scope;
+  const [tenant, current] = [report.firstBackups?.find(hasScope), report.strategies.find(hasScope)];
+  // The target may mask a storage key that the source has revealed.
+  const withKeys = current?.isKeyMissing
+    ? read(snapshot, { kind: 'saved-strategies', id: tracked.id }).find(hasScope)
+    : current;
+  if (state !== 'first-backup-due' || tenant === undefined || withKeys === undefined) return 'done';
+
+  const write: BackupWrite = {
+    kind: 'start-backup',
+    ocp,
+    clusterId: id,
+    tenantId: tenant.tenantId,
+    trackedId: tracked.id,
+    strategy: { ...withKeys, storageId: current?.storageId },
+  };
+  return [storeIntent(write, { requestedAt: wallClock.toISOString() }), { kind: 'send', write }];
+}
+
+/** Withdraws the intent of a call that was not sent, or notes a rejection. Any other result shows in OCP's list of backups. */
+export function planAfterFirstBackup(
+  context: PlannerContext,
+  write: BackupWrite,
+  result: WriteResult,
+): Plan | undefined {
+  if (result.outcome === 'not-sent') {
+    // The interval does not grow, because the migration waits for only five minutes.
+    const {
+      now,
+      timeouts: { stalledPollMs: intervalMs },
+    } = context;
+    const backoff = { failure: result.failure, since: now, intervalMs, until: now + intervalMs };
+    return { commands: [storeIntent(write, undefined)], memory: { backoff } };
+  }
+  if (result.outcome !== 'rejected') return undefined;
+  const rejection = getFailureDescription(result.failure);
+  return { commands: [storeIntent(write, { requestedAt: context.wallClock.toISOString(), rejection })] };
+}
+
+function storeIntent(
+  { trackedId, strategy }: BackupWrite,
+  firstBackup: TrackedStrategy['firstBackup'],
+): Command {
+  return { kind: 'update-strategies', trackedId, changes: { [strategy.scope]: { firstBackup } } };
+}

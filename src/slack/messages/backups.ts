@@ -1,0 +1,39 @@
+/** What the requester and the approvers are told about the backups. */
+import { countFirstBackups, forecastBackups } from '../../domain/follow-up/backup-forecast.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import { getClusterLabel } from '../../domain/status/cluster-status.ts';
+import { compact } from '../blocks/mrkdwn.ts';
+import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts';
+
+export const FIRST_BACKUP_LOAD =
+  'First backups are full backups and may overlap, which adds load to the databases and the backup storage.';
+
+/** Says how many clusters keep their backups, how many need manual work, and who starts first backups, as mrkdwn lines. */
+export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
+  const clusters = spec.migrations.flat();
+  const select = (forecast: ReturnType<typeof forecastBackups>) =>
+    clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
+  const [kept, manual, none] = [select('kept'), select('manual'), select('none')];
+  const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
+    `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
+  const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
+  const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
+  const sentences = compact([
+    kept.length > 0 && `${formatClause(kept, 'keeps its', 'keep their')} backups.`,
+    kept.length > 0 && manual.length === 0 && 'No manual work is expected.',
+    manual.length > 0 &&
+      `${formatClause(manual, 'needs', 'need')} manual work in ${formatTarget(spec)}${names}.`,
+    none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,
+  ]);
+  return compact([`*Backups:* ${sentences.join(' ')}`, formatFirstBackups(spec)]);
+}
+
+function formatFirstBackups(spec: RequestSpec): string | undefined {
+  const count = countFirstBackups(spec);
+  if (count === 0) return undefined;
+  const need = `${formatTarget(spec)} needs a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
+  const object = selectPlural(count, 'this backup', 'these backups');
+  return spec.startsFirstBackups
+    ? `${need} Moveout starts ${object} right after the takeover. ${FIRST_BACKUP_LOAD}`
+    : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
+}
