@@ -37,7 +37,7 @@ groups:
           description: Act now. Run `/moveout status` in Slack, and follow the instruction on the card.
 
       - alert: MoveoutFollowUpOverdue
-        expr: max by (job, kind) (moveout_follow_ups{kind=~"unmanaged|backups-off"}) > 0
+        expr: max by (job, kind) (moveout_follow_ups{kind=~"unmanaged|backups-off|first-backup"}) > 0
         for: 1d
         labels: { severity: warning }
         annotations:
