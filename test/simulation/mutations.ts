@@ -163,6 +163,13 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: 'if (idleSince !== undefined) {',
     replacement: 'if (false) {',
   },
+  {
+    title: 'reads no list while the task is unreadable',
+    regression: 93,
+    file: 'domain/planner/observation.ts',
+    search: 'isStalled || areListsDue(context)',
+    replacement: 'isStalled',
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [

@@ -731,4 +731,12 @@ export const REGRESSIONS = {
       { on: 'approved', after: 30, do: 'console', ocp: 'sh', action: 'takeover' },
     ],
   },
+  'a takeover in a third OCP is noticed while the task is unreadable': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
+      { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -74,9 +74,8 @@ export function observeMigration(context: PlannerContext): ObservationResult {
   // While the migration is stalled, someone may take the cluster over elsewhere, so all OCPs are asked.
   const isStalled = stallReason !== undefined;
   if (!isForAction && 'failure' in result) {
-    const { observation, memory }: ObservationResult = isStalled
-      ? debounce(context, locateClusters(context))
-      : unlocated;
+    const { observation, memory }: ObservationResult =
+      isStalled || areListsDue(context) ? debounce(context, locateClusters(context)) : unlocated;
     const explanation = { ...getFailureDescription(result.failure), ocp };
     const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
     return {
