@@ -170,6 +170,13 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: 'isStalled || areListsDue(context)',
     replacement: 'isStalled',
   },
+  {
+    title: 'closes a request with an unconfirmed location while an alert is open',
+    regression: 94,
+    file: 'slack/thread/publisher.ts',
+    search: 'await syncCard(stored, current);',
+    replacement: 'if (cursor.episodes?.length) return false;',
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [

@@ -739,4 +739,12 @@ export const REGRESSIONS = {
       { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
     ],
   },
+  'the closing message waits for the true location while an alert is open': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 50, do: 'click', button: 'cancel' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -157,8 +157,6 @@ export function createPublisher(
     // The card must lose its buttons without waiting for an OCP.
     const current = await syncCard(stored, cursor);
     if ((await engine.checkLocations(request)) === 'checked') return false;
-    // The answer to an open alert does not wait for a second check.
-    if (cursor.episodes?.length) return false;
     await syncCard(stored, current);
     return true;
   }

@@ -231,7 +231,7 @@ export function locatesClustersOfClosedRequests(
   if (topic?.kind !== 'event' || topic.seq !== end?.request.seq || managers.length > 0) return true;
   // The message waits for a confirmation for at most ten minutes, and the morning may come before that.
   if (hasReached(world, 'morning')) return true;
-  if (!hadOnly(world, 'console') || wasConsoleUsed([key], world, end.at - 30_000)) return true;
+  if (!hadOnly(world, 'console', 'change') || wasConsoleUsed([key], world, end.at - 30_000)) return true;
   return (
     getStatus(world, request)?.clusters.find((cluster) => cluster.key === key)?.management.kind !== 'managed'
   );

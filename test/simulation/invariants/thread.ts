@@ -402,8 +402,17 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
     alert === undefined ||
     isStillSlow(alert, world) ||
     wasForgotten(alert, world) ||
+    isClosingMessageWaiting(subject, world) ||
     isAnsweredByDecision(alert, subject, world)
   );
+}
+
+/** Whether the closing message, and any all-clear with it, waits for a location to be confirmed, which may take ten minutes. */
+function isClosingMessageWaiting(subject: Subject, world: World): boolean {
+  const { id, closed, endedAt } = subject.request;
+  if (closed === undefined || endedAt === undefined || getIdleMs(subject, world) > 10 * MINUTE) return false;
+  const { trackedClusters = [] } = world.bot.getEngine()?.listFollowUps() ?? {};
+  return trackedClusters.some(({ cluster, isUnconfirmed }) => cluster.request === id && isUnconfirmed);
 }
 
 /** Goes by the order in the thread, because replies are posted late after a Slack outage. */
