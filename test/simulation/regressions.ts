@@ -747,4 +747,11 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 50, do: 'click', button: 'cancel' },
     ],
   },
+  'the card shows a delay that begins right after another has ended': {
+    setup: { requests: [{ migrations: ['logistics', 'billing'] }], sourceVersion: '4.2.2' },
+    steps: [
+      { on: 'takeover-succeeded', do: 'slack', mode: 'rate-limited', seconds: 200 },
+      { on: 'move-out-succeeded', do: 'ocp', ocp: 'hz', mode: 'timeout', scope: 'task-list', seconds: 500 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

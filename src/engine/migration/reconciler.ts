@@ -60,18 +60,19 @@ export async function reconcileMigrations(
 async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
   let pass = initial;
   let tracked: Migration | undefined;
-  const shownBefore = summarize(getMemory(engine, pass.request.id, index));
+  let hasNews = false;
   for (;;) {
     const context = createPlannerContext(engine, pass, index);
     const { request, migration } = context;
     const plan = planMigration(context, lane);
     saveMemory(engine, request, index, plan.memory ?? {});
+    // The publisher may run between two plans, so a change counts even if a later plan reverses it.
+    hasNews ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
     if (migration !== tracked && findLane(context) === lane)
       await updateTrackedClusters(engine, request, migration);
     tracked = migration;
     if (plan.commands === undefined) {
-      if (!isDeepStrictEqual(summarize(plan.memory), shownBefore))
-        engine.scheduler.enqueuePublish(request.id);
+      if (hasNews) engine.scheduler.enqueuePublish(request.id);
       return { pass, plan };
     }
     pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
@@ -87,8 +88,8 @@ async function reload(engine: EngineContext, pass: Pass, index: number): Promise
 }
 
 /** Returns the part of a memory whose change Slack must show even without an event. */
-function summarize({ locations, inconclusiveOcps, delay }: MigrationMemory = {}) {
-  return [locations, inconclusiveOcps, delay?.failure.ocp];
+function summarize({ locations, missingClusters, inconclusiveOcps, delay }: MigrationMemory = {}) {
+  return [locations, missingClusters, inconclusiveOcps, delay?.failure.ocp];
 }
 
 /** Brings the tracked records of a migration's clusters up to date with its events. */
