@@ -41,6 +41,8 @@ export function simulate(scenario: Scenario): Promise<Run> {
     await injectFaults(world, checker, scenario);
     await heal(world);
     await finishRequests(world, checker);
+    // The clock is about to skip the night, in which any task would have finished.
+    await watch(checker, HOUR, () => !hasRunningTask(world));
     await watch(checker, 3 * MINUTE);
     await askForVerdict(world);
     await followUp(world, checker);
@@ -135,6 +137,12 @@ async function awaitMorning(world: World, days = 1): Promise<void> {
   bot.runHourlyCheck();
   await sleep(SAMPLE_INTERVAL_MS);
   await askForVerdict(world);
+}
+
+function hasRunningTask({ ocps }: World): boolean {
+  return [...ocps.getStates().values()].some(({ tasks }) =>
+    tasks.some(({ record }) => record.status === 'RUNNING'),
+  );
 }
 
 /** Whether Moveout is down, or is expected to move a request on soon without an operator. */
