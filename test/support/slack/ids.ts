@@ -23,6 +23,7 @@ export const FIELDS = {
   start: 'start',
   startAt: 'start-at',
   canary: 'canary',
+  firstBackups: 'first-backups',
   approvers: 'approvers',
   phrase: 'phrase',
   otherOcp: 'ocp',
