@@ -862,7 +862,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'does not notice that a first backup has failed',
     seed: 292,
     file: 'engine/follow-up/follow-up-checker.ts',
-    search: 'pending.some(isDue)',
+    search: 'unsettled.some(isDue)',
     replacement: 'false',
   },
   {

@@ -44,10 +44,20 @@ export function isBackupPending({ kind }: FollowUp): boolean {
   return kind === 'backup-pending';
 }
 
-/** Whether a first backup is pending, or one that Moveout has asked for cannot be read at the moment. */
-export function mayBackupBePending(followUp: FollowUp): boolean {
-  const isUnread = followUp.kind === 'backups-unknown' && followUp.strategy.firstBackup !== undefined;
-  return isUnread || isBackupPending(followUp);
+/**
+ * Whether a cluster's backups may turn out to be on or off at any moment: a first backup is pending, or a read has
+ * failed. A day after the move-out, the hourly check is enough.
+ */
+export function areBackupsUnsettled(
+  { cluster, followUps }: { readonly cluster: TrackedCluster; readonly followUps: readonly FollowUp[] },
+  now: Date,
+): boolean {
+  const isRecent = cluster.leftAt !== undefined && now.getTime() - Date.parse(cluster.leftAt) < DAY_MS;
+  const shouldBeReadable = ({ summary, obstacle }: TrackedStrategy) =>
+    summary !== undefined && obstacle !== 'ocp-too-old';
+  const isUnsettled = (followUp: FollowUp) =>
+    followUp.kind === 'backups-unknown' ? shouldBeReadable(followUp.strategy) : isBackupPending(followUp);
+  return isRecent && followUps.some(isUnsettled);
 }
 
 export function deriveFollowUps(

@@ -10,8 +10,8 @@ import {
 } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
+  areBackupsUnsettled,
   deriveFollowUps,
-  mayBackupBePending,
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
@@ -159,10 +159,11 @@ export async function recheckClusters(
   scheduleRechecks(engine);
 }
 
-/** Enqueues each request, even an archived one, that has an unconfirmed observation or a pending backup to check again. */
+/** Enqueues each request, even an archived one, that has an unconfirmed observation or unsettled backups to check again. */
 function scheduleRechecks(engine: EngineContext): void {
-  for (const { cluster: tracked, isUnconfirmed, followUps } of listClusterFollowUps(engine))
-    if (isUnconfirmed || followUps.some(mayBackupBePending)) engine.scheduler.enqueue(tracked.request);
+  for (const entry of listClusterFollowUps(engine))
+    if (entry.isUnconfirmed || areBackupsUnsettled(entry, engine.clock.now()))
+      engine.scheduler.enqueue(entry.cluster.request);
 }
 
 /**
@@ -206,24 +207,26 @@ export async function checkFollowUps(
 }
 
 /**
- * Checks a request's clusters that have a pending first backup, about once a minute, so that a failure is noticed.
+ * Checks a request's clusters whose backups are unsettled, about once a minute, so that a failure is noticed.
  *
  * @returns Whether there are any.
  */
-export async function checkPendingBackups(engine: EngineContext, requestId: string): Promise<boolean> {
-  const pending = listClusterFollowUps(engine).filter(
-    ({ cluster, followUps }) => cluster.request === requestId && followUps.some(mayBackupBePending),
-  );
+export async function checkUnsettledBackups(engine: EngineContext, requestId: string): Promise<boolean> {
+  const now = engine.clock.now();
+  const listOwn = () => listClusterFollowUps(engine).filter(({ cluster }) => cluster.request === requestId);
+  const unsettled = listOwn().filter((entry) => areBackupsUnsettled(entry, now));
   const isDue = ({ observedAt }: ClusterFollowUps) =>
-    Math.abs(engine.clock.now().getTime() - (observedAt?.getTime() ?? 0)) >= engine.timeouts.debounceMs;
-  if (pending.some(isDue)) {
+    Math.abs(now.getTime() - (observedAt?.getTime() ?? 0)) >= engine.timeouts.debounceMs;
+  if (unsettled.some(isDue)) {
+    const summarize = () => listOwn().map(({ observedAt: _, ...entry }) => entry);
+    const before = summarize();
     await checkClusters(
       engine,
-      pending.map(({ cluster }) => cluster),
+      unsettled.map(({ cluster }) => cluster),
     );
-    engine.scheduler.enqueuePublish(requestId);
+    if (!isDeepStrictEqual(summarize(), before)) engine.scheduler.enqueuePublish(requestId);
   }
-  return pending.length > 0;
+  return unsettled.length > 0;
 }
 
 async function addBackups(

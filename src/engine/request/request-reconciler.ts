@@ -8,7 +8,11 @@ import { ignoreDamagedRecord } from '../../ports/errors.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 import { trackApprovedClusters, trackMissingClusters } from '../follow-up/cluster-recorder.ts';
-import { checkFollowUps, checkPendingBackups, listClusterFollowUps } from '../follow-up/follow-up-checker.ts';
+import {
+  checkFollowUps,
+  checkUnsettledBackups,
+  listClusterFollowUps,
+} from '../follow-up/follow-up-checker.ts';
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';
 import { getTimeAfter } from '../time.ts';
 import { appendEvents } from './event-writer.ts';
@@ -28,7 +32,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
   await trackMissingClusters(engine, request);
   for (const migration of request.migrations)
     needsRecheck = (await checkFollowUps(engine, request, migration)) || needsRecheck;
-  needsRecheck = (await checkPendingBackups(engine, requestId)) || needsRecheck;
+  needsRecheck = (await checkUnsettledBackups(engine, requestId)) || needsRecheck;
   const recheckAt = needsRecheck ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
   if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
   const now = engine.clock.now();

@@ -62,10 +62,13 @@ export function startsOnlyApprovedBackups(
   return isApproved && hasStorage && setup.targetVersion === undefined;
 }
 
-/** Each approved backup has started when the migration ends, even if its call could not be sent for a while. */
+/** Each approved backup has started when the migration ends, even if its call could not be sent for almost five minutes. */
 export function startsApprovedBackups({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
   const isUnsent = (action: Action) =>
-    action.do === 'ocp' && action.scope === 'first-backups' && ['refused', 'throttled'].includes(action.mode);
+    action.do === 'ocp' &&
+    action.scope === 'first-backups' &&
+    action.seconds < 280 &&
+    ['refused', 'throttled'].includes(action.mode);
   const isDue =
     event.type === 'ended' && event.outcome === 'migrated' && subject.request.spec.startsFirstBackups;
   return (

@@ -9,7 +9,9 @@ import {
   type TrackedStrategy,
 } from '../../../src/domain/follow-up/cluster-record.ts';
 import {
+  areBackupsUnsettled,
   deriveFollowUps,
+  type FollowUp,
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../../src/domain/follow-up/follow-up.ts';
@@ -231,4 +233,14 @@ it.each<[string, 'not-migrated' | 'rolled-back', string | undefined]>([
     records.map((tracked) => pruneTrackedCluster(tracked, observed, afterDays(days)));
   expect(prune(29)).toEqual(records);
   expect(prune(31)).toEqual([undefined]);
+});
+
+it.each<[string, FollowUp, days: number, expected: boolean]>([
+  ['a pending backup', { kind: 'backup-pending', strategy: WEEKLY }, 0, true],
+  ['a backup that is pending for a day', { kind: 'backup-pending', strategy: WEEKLY }, 1, false],
+  ['a failed read', { kind: 'backups-unknown', strategy: WEEKLY }, 0, true],
+  ['a strategy that was never readable', { kind: 'backups-unknown', strategy: UNREAD }, 0, false],
+  ['a missing strategy', { kind: 'backups-off', strategy: WEEKLY }, 0, false],
+])('decides whether %s is checked every minute', (_, followUp, days, expected) => {
+  expect(areBackupsUnsettled({ cluster: MOVED_OUT, followUps: [followUp] }, afterDays(days))).toBe(expected);
 });
