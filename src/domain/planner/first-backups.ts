@@ -55,10 +55,11 @@ function planFirstBackup(
   const state = toObservedBackups(tracked, report, wallClock).get(scope);
   if (state === 'unreadable' || (state === undefined && setup !== undefined)) return 'waiting';
   const hasScope = (item: { readonly scope: string }) => item.scope === scope;
-  const [tenant, current] = [report.firstBackups?.find(hasScope), report.strategies.find(hasScope)];
-  // The target may mask a storage key that the source has revealed.
+  const tenant = report.firstBackups?.find(hasScope);
+  const current = report.strategies.find(hasScope);
+  // If the target masks the storage key, the saved settings stand in, but only for the strategy that was made from them.
   const withKeys = current?.isKeyMissing
-    ? read(snapshot, { kind: 'saved-strategies', id: tracked.id }).find(hasScope)
+    ? setup && read(snapshot, { kind: 'saved-strategies', id: tracked.id }).find(hasScope)
     : current;
   if (state !== 'first-backup-due' || tenant === undefined || withKeys === undefined) return 'done';
 
