@@ -79,6 +79,7 @@ it('marks the result in an earlier message for as long as its backups are off', 
   await thread.sync(story.migrate().track(() => [{ ...BACKUPS_OFF, kind: 'backup-pending' }]));
   expect(listResultCounts(thread)).toEqual([1, 1]);
   await thread.sync(story.track(() => [BACKUPS_OFF]));
+  await thread.sync(story.track(() => [{ ...BACKUPS_OFF, kind: 'backups-unknown' }]));
   expect(listResultCounts(thread)).toEqual([]);
   await thread.sync(story.track(() => []));
   expect(listResultCounts(thread)).toEqual([1, 1]);
