@@ -3,7 +3,7 @@ import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from './backup-scope
 import type { BackupActivity, BackupReport } from './backup-strategy.ts';
 import type { TrackedCluster } from './cluster-record.ts';
 
-/** The state of a backup strategy in an OCP. If it awaits a first backup, that is `pending` once it has been started. */
+/** The state of a backup strategy in an OCP. A first backup is `due` if someone must start it, and `pending` while it starts or runs. */
 export type ObservedBackup = 'on' | 'unreadable' | 'first-backup-due' | 'first-backup-pending';
 
 /**
@@ -36,16 +36,16 @@ function classifyFirstBackup(
   now: Date,
 ): ObservedBackup {
   if (activity === 'unreadable') return activity;
-  if (isSince(leftAt, activity.succeededAt)) return 'on';
+  if (isAtOrAfter(activity.succeededAt, leftAt)) return 'on';
   const { firstBackup } = strategies.find((strategy) => strategy.scope === scope) ?? {};
   const isStarting =
     firstBackup !== undefined &&
     firstBackup.rejection === undefined &&
-    !isSince(firstBackup.requestedAt, activity.failedAt) &&
+    !isAtOrAfter(activity.failedAt, firstBackup.requestedAt) &&
     Math.abs(now.getTime() - Date.parse(firstBackup.requestedAt)) < BACKUP_START_MS;
   return activity.isRunning || isStarting ? 'first-backup-pending' : 'first-backup-due';
 }
 
-function isSince(start: string | undefined, time: Date | undefined): boolean {
+function isAtOrAfter(time: Date | undefined, start: string | undefined): boolean {
   return start !== undefined && time !== undefined && time >= new Date(start);
 }

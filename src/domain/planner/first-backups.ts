@@ -71,7 +71,7 @@ function planFirstBackup(
     trackedId: tracked.id,
     strategy: { ...withKeys, storageId: current?.storageId },
   };
-  return [storeIntent(write, { requestedAt: wallClock.toISOString() }), { kind: 'send', write }];
+  return [createIntentUpdate(write, { requestedAt: wallClock.toISOString() }), { kind: 'send', write }];
 }
 
 /** Withdraws the intent of a call that was not sent, or notes a rejection. Any other result shows in OCP's list of backups. */
@@ -87,14 +87,16 @@ export function planAfterFirstBackup(
       timeouts: { stalledPollMs: intervalMs },
     } = context;
     const backoff = { failure: result.failure, since: now, intervalMs, until: now + intervalMs };
-    return { commands: [storeIntent(write, undefined)], memory: { backoff } };
+    return { commands: [createIntentUpdate(write, undefined)], memory: { backoff } };
   }
   if (result.outcome !== 'rejected') return undefined;
   const rejection = getFailureDescription(result.failure);
-  return { commands: [storeIntent(write, { requestedAt: context.wallClock.toISOString(), rejection })] };
+  return {
+    commands: [createIntentUpdate(write, { requestedAt: context.wallClock.toISOString(), rejection })],
+  };
 }
 
-function storeIntent(
+function createIntentUpdate(
   { trackedId, strategy }: BackupWrite,
   firstBackup: TrackedStrategy['firstBackup'],
 ): Command {

@@ -84,6 +84,7 @@ async function execute(
         command.trackedId,
         (tracked) => tracked && { ...tracked, strategies: tracked.strategies.map(update) },
       );
+      // The planner must not react to the same result again.
       return { ...pass, result: undefined };
     }
     case 'discard-secret':
