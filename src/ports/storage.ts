@@ -53,8 +53,8 @@ export const cursorSchema = z.object({
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
   /** The IDs of the tracked clusters that the thread has reported as managed twice, until one OCP has released them. */
   managedTwice: z.array(z.string()).readonly().optional(),
-  /** The keys of the clusters whose backups have been found off, and when the thread last mentioned anyone about that. */
-  backupsOff: z.object({ clusters: z.array(z.string()).readonly(), mentionedAt: z.string() }).optional(),
+  /** The strategies that were found off, as `<tracked cluster ID> <scope>`, and when the last mention about one was posted. */
+  backupsOff: z.object({ strategies: z.array(z.string()).readonly(), mentionedAt: z.string() }).optional(),
   /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
   /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */

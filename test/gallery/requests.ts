@@ -380,6 +380,7 @@ const OTHER_SCENARIOS = {
         .next()
         .stall({ reason: 'moved-externally', locations: story.locate('none') }),
   },
+  'awaiting-approval-with-first-backups': { spec: { startsFirstBackups: true }, tell: (story) => story },
   'first-backup-rejected': withFollowUp({
     kind: 'first-backup',
     strategy: {
@@ -477,7 +478,14 @@ export function buildFixture(
   const scenario: CardScenario = SCENARIOS[name];
   const layout = LAYOUTS[size];
   const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
-  const migrations = [...layout.migrations, ...queue];
+  const { target, startsFirstBackups } = { ...EXAMPLE_SPEC, ...scenario.spec, ...overrides };
+  const backups =
+    target === undefined
+      ? { recreated: [], manual: ['points'], firstBackups: [] }
+      : { recreated: ['points'], manual: [], firstBackups: startsFirstBackups ? ['points'] : [] };
+  const migrations = [...layout.migrations, ...queue].map((clusters) =>
+    clusters.map((cluster) => ({ ...cluster, backups })),
+  );
   const spec = {
     ...EXAMPLE_SPEC,
     reason: 'Change 4812: retire OCP hz',

@@ -869,7 +869,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'mentions users for every cluster whose backups are off',
     seed: 290,
     file: 'slack/thread/backups-off.ts',
-    search: '12 * HOUR_MS',
+    search: 'QUIET_HOURS * HOUR_MS',
     replacement: '0',
   },
 ];

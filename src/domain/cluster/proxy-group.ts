@@ -10,7 +10,7 @@ export interface ProxyGroup {
   readonly proxies: OcpResources['proxies'];
   /** The cluster keys of each migration, in order. */
   readonly migrations: readonly (readonly string[])[];
-  /** The keys of served clusters that are left out, because they may store the OCP's own data. */
+  /** The keys of its clusters that are left out, because they may store the OCP's own data. */
   readonly omitted: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export function groupByProxy(
     return {
       proxies,
       migrations: migrations.filter((keys) => keys.some(isMember)),
-      omitted: staying.filter((key) => served.includes(key)),
+      omitted: staying.filter(isMember),
     };
   };
   let groups: ProxyGroup[] = [];

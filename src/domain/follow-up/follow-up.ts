@@ -36,8 +36,10 @@ export type FollowUp =
   | { readonly kind: 'backups-unknown'; readonly strategy: TrackedStrategy };
 
 /** Whether a follow-up means that no backups will run until someone acts. */
-export function areBackupsOff({ kind }: FollowUp): boolean {
-  return kind === 'backups-off' || kind === 'first-backup';
+export function areBackupsOff(
+  followUp: FollowUp,
+): followUp is FollowUp & { readonly kind: 'backups-off' | 'first-backup' } {
+  return followUp.kind === 'backups-off' || followUp.kind === 'first-backup';
 }
 
 export function isBackupPending({ kind }: FollowUp): boolean {

@@ -22,7 +22,7 @@ export function formatBackupForecast(spec: RequestSpec, maxNames?: number): stri
     kept.length > 0 && `${formatClause(kept, 'keeps its', 'keep their')} backups.`,
     kept.length > 0 && manual.length === 0 && 'No manual work is expected.',
     manual.length > 0 &&
-      `${formatClause(manual, 'needs', 'need')} manual work in ${formatTarget(spec)}${names}.`,
+      `${formatClause(manual, 'needs', 'need')} someone to set up or start backups in ${formatTarget(spec)}${names}.`,
     none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,
   ]);
   return compact([`*Backups:* ${sentences.join(' ')}`, formatFirstBackups(spec)]);

@@ -219,7 +219,9 @@ function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): strin
     const { scope, firstBackup } = followUp.strategy;
     const tenant = formatBackupScope(cluster, scope, context);
     if (firstBackup === undefined) return group.length > MAX_NAMED_TENANTS ? `Back up ${tenant}.` : [];
-    const result = formatFailure(firstBackup.rejection) || 'OCP lists none as running or successful.';
+    const result =
+      formatFailure(firstBackup.rejection) ||
+      'OCP lists no running backup, and no successful one since the move-out.';
     return `Moveout tried to start a backup of ${tenant}. ${result}`;
   });
 }
@@ -270,7 +272,7 @@ export function formatManagedTwiceEnd(clusters: readonly NamedCluster[], view: R
 }
 
 /** Formats the mention about the clusters whose backups are off. */
-export function formatBackupsOffAlert(view: RequestView, mentions: string): string {
+export function formatBackupsOffAlert(view: RequestView, mentions: string, quietHours: number): string {
   const { followUps, pendingBackups, endedAt } = view.status;
   const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
   const mayFindMore = endedAt === undefined || pendingBackups.length > 0;
@@ -278,7 +280,7 @@ export function formatBackupsOffAlert(view: RequestView, mentions: string): stri
     `${SEVERITY_ICONS.warning} ${mentions} ${formatFollowUpLines(affected, view).join('\n')}`,
     'The details are under *Follow-ups* in this thread.',
     mayFindMore &&
-      'If more backups turn out to be off in the next 12 hours, they are added there without a mention.',
+      `For the next ${quietHours} hours, Moveout adds further clusters there without notifying you.`,
   ]).join('\n');
 }
 

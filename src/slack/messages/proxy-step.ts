@@ -24,13 +24,13 @@ export function formatProxyStep(ocp: string, { proxies, migrations, omitted }: P
   return compact([
     `Move ${noun} ${names}${clusters}. Choose a quiet hour, because this interrupts connections.`,
     proxies.some(({ areLinksUnknown }) => areLinksUnknown) &&
-      `${SEVERITY_ICONS.warning} OCP ${ocp} did not report the linked clusters. Look them up under OBProxy first, and migrate them in one request before the takeover.`,
+      `${SEVERITY_ICONS.warning} OCP ${ocp} did not report the linked clusters. Look them up under OBProxy first, and migrate them in one request before the new OCP takes over the ${noun}.`,
     omitted.length > 0 &&
-      `${SEVERITY_ICONS.warning} Linked but left out: ${formatNames(omitted)}, which may store OCP ${ocp}'s own data. If OCP ${ocp} connects through the ${noun}, do this step after all other migrations.`,
+      `${SEVERITY_ICONS.warning} This step does not migrate ${formatNames(omitted)}, which may store OCP ${ocp}'s own data. If OCP ${ocp} connects through the ${noun}, do this step after all other migrations.`,
     hasClusters &&
       `• Save the ${commandNoun} below first. Moveout cannot list these clusters after the move-out of the ${noun}.`,
     ...commands,
-    `• In OCP ${ocp}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} before the takeover.`,
+    `• In OCP ${ocp}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} until the last item of this step is done.`,
     hasClusters && `• Run the saved ${commandNoun} right away, and wait until every cluster is migrated.`,
     `• In the new OCP, open OBProxy, and click Take Over for ${names}.`,
   ]).join('\n');

@@ -90,8 +90,8 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
     .filter((key) => !suspected.includes(key) && !proxied.includes(key));
   const proxyAdvice =
     proxied.length > 0
-      ? 'Finish the OBProxy steps first, or selecting all includes their clusters too.'
-      : 'If an OBProxy is waiting for its takeover, first migrate its clusters with the command that you saved.';
+      ? 'Finish the OBProxy steps first. Until then, the button also selects their clusters.'
+      : 'If you have already moved out an OBProxy, migrate its clusters first.';
   if (keys.length > 0)
     blocks.push({
       ...buildSection(
@@ -140,7 +140,7 @@ function formatPreparations({
 
 function formatFollowUpStep({ ocp, clustersWithFollowUps, credentialImports }: DecommissionReport): string {
   if (!clustersWithFollowUps.every(({ followUps }) => followUps.every(isBackupPending)))
-    return `Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${ocp}.`;
+    return `Resolve the follow-ups below, for the clusters that have left OCP ${ocp}.`;
   return compact([
     credentialImports.length > 0 &&
       `Import the credentials below, and then click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`,
