@@ -581,6 +581,7 @@ const FIRST_BACKUPS = [
   withFirstBackup({ request: { migrations: ['orders', 'billing'], skipsFirstBackups: true }, steps: [] }),
   withFirstBackup({ setup: { hasFailingBackups: true }, steps: [{ on: 'ended', do: 'wait', seconds: 400 }] }),
   withFirstBackup({
+    request: BILLING,
     steps: [REJECT_TAKEOVER, { on: 'stalled', after: 5, do: 'click', button: 'roll-back' }],
   }),
   ...(['refused', 'throttled', 'lost-response', 'late', 'duplicated', 'ignored', 'forbidden'] as const).map(

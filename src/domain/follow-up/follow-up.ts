@@ -56,7 +56,7 @@ export function areBackupsUnsettled(
 ): boolean {
   const isRecent = cluster.leftAt !== undefined && now.getTime() - Date.parse(cluster.leftAt) < DAY_MS;
   const shouldBeReadable = ({ summary, obstacle }: TrackedStrategy) =>
-    summary !== undefined && obstacle !== 'ocp-too-old';
+    summary !== undefined && (obstacle === undefined || obstacle === 'not-ready');
   const isUnsettled = (followUp: FollowUp) =>
     followUp.kind === 'backups-unknown' ? shouldBeReadable(followUp.strategy) : isBackupPending(followUp);
   return isRecent && followUps.some(isUnsettled);

@@ -34,7 +34,11 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
     needsRecheck = (await checkFollowUps(engine, request, migration)) || needsRecheck;
   needsRecheck = (await checkUnsettledBackups(engine, requestId)) || needsRecheck;
   const recheckAt = needsRecheck ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
-  if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
+  if (hasEnded(request)) {
+    engine.memories.delete(requestId);
+    engine.durationHistory.record(request);
+    return recheckAt ?? archiveWhenDone(engine, request);
+  }
   const now = engine.clock.now();
   const { approvalTtlMs } = engine.schedulePolicy;
   await appendEvents(engine, request, {
@@ -49,8 +53,6 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
 /** Archives an ended request once its card and thread are up to date and its daily reminders have ended. */
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   const { id } = request;
-  engine.memories.delete(id);
-  engine.durationHistory.record(request);
   const cursor = await engine.requestStore.loadCursor(id);
   if (!isPublished(request, cursor)) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
   if (awaitsReminder(engine, request, cursor)) return getTimeAfter(engine, HOUR_MS);
