@@ -32,7 +32,7 @@ async function startRehearsal(clusterCount: number) {
   async function migrate(form: ModalDriver): Promise<number> {
     const [forecast = 'no forecast'] = /Backups:.*/.exec(form.text()) ?? [];
     await submitMigrationForm(ada);
-    const card = await waitForCardAction(ada, 'approve', 'shop', PATIENT);
+    const card = await waitForCardAction(ada, 'approve', 'OCP sh', PATIENT);
     expect(getMessageText(card)).toContain(forecast);
     await clickCardAction(grace, card, 'approve');
     if (form.hasField(FIELDS.canary) && form.listChecked(FIELDS.canary).length > 0)

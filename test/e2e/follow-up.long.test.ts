@@ -49,13 +49,14 @@ it('reports a disabled backup after a migration and its reversal, until the back
   expect((await ada.openHome()).text()).toMatch(backupOffPattern);
 
   await waitForClosingMessage(ada, card);
+  const checklist = await ada.waitForReply(card, /^☐ .*points/m);
   const initialReplyCount = (await ada.fetchReplies(CHANNEL, card.ts)).length;
-  // The review request, the approval, a single progress message, the final message and the checklist.
-  expect(initialReplyCount).toBe(5);
+  // The review request, the approval, a single progress message, the final message, the mention and the checklist.
+  expect(initialReplyCount).toBe(6);
   await app.advanceToNextMorning();
   const reminder = await ada.waitForReply(
     card,
-    (_, text) => text.includes('@U0ADA @U0GRACE') && backupOffPattern.test(text),
+    ({ ts }, text) => ts > checklist.ts && text.includes('@U0ADA @U0GRACE') && backupOffPattern.test(text),
   );
   expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
   await app.controls.runConsoleActions('set-up-backups/hz/loyalty:1007');

@@ -48,9 +48,9 @@ it('migrates five clusters in sequence', async () => {
   const finishedCard = await waitForCardAction(ada, 'summary', card, { timeoutMs: 60_000 });
   const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
   for (const expected of ['@U0GRACE', '5 clusters']) expect(closingMessage).toContain(expected);
-  // One backup strategy was rejected and one needs a first backup. The status command refreshes the list.
-  await ada.waitForReply(card, /unmounted.points.*Back Up Now.*obproxy_orders/s);
-  await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007', 'back-up-now/sh/orders:1002');
+  // One backup strategy was rejected. The status command refreshes the list.
+  await ada.waitForReply(card, /unmounted.points.*obproxy_orders/s);
+  await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007');
   await ada.runCommand('/moveout status');
   // Only coupons is left, which shares a host with loyalty.
   await ada.waitForReply(card, (_, text) => /^☐ .*coupons/m.test(text) && !/points|Back Up Now/.test(text));
