@@ -239,5 +239,5 @@ export function redirectsFinalMessage(subject: ShownSubject, world: World): bool
     ...(view.status.followUps.length > 0 ? [formatChecklist(view)] : []),
   ];
   const direct = listPosts(subject, world).filter(({ place }) => place === 'direct');
-  return expected.every(({ text }) => direct.some((post) => post.text.includes(text.split('\n')[0] ?? '')));
+  return expected.every(({ text }) => direct.some((post) => post.text.includes(`${text.split('\n')[0]}\n`)));
 }
