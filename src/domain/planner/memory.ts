@@ -110,11 +110,11 @@ export function toMigrationObservation(
   const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, surprises = [], delay } = memory;
   const { runningSubtask, watchedSince, underControlAt } = memory;
   const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
-  const isLasting = ({ since, isStorage }: Delay) =>
+  const isLasting = ({ failure, since, isStorage }: Delay) =>
     isStorage
       ? now - since >= timeouts.stallAfterMs
       : // An unexpected observation must be confirmed before users are warned.
-        now - since >= timeouts.warnAfterMs && surprises.length === 0;
+        now - since >= timeouts.warnAfterMs && failure.cause?.code !== 'unexpected-location';
   const subtask = findCurrentSubtask(task);
   const subtaskLimitMs = (subtask?.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_SECONDS) * 1_000;
   return {
