@@ -1,13 +1,16 @@
+import type { OcpConsole } from '../../domain/cluster/ocp-resources.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 
-/** What a view needs to format times. */
+/** What a view needs to format times and links. */
 export interface ViewContext {
   readonly now: Date;
   /** An IANA name, such as `Asia/Shanghai`. */
   readonly timezone: string;
   /** Gives every time its full date, for text that is read much later. */
   readonly hasFullDates?: boolean;
+  /** By OCP name. An OCP without one is named, but not linked. */
+  readonly consoles?: Readonly<Record<string, OcpConsole | undefined>>;
 }
 
 /** Everything that a view of one request renders from. */
