@@ -4,7 +4,7 @@ import { foldRequest, type MigrationRequest } from '../../src/domain/request/req
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../src/ports/storage.ts';
-import type { Reply } from '../../src/slack/messages/timeline.ts';
+import type { Reply } from '../../src/slack/messages/reply.ts';
 import { syncReplies } from '../../src/slack/thread/replies.ts';
 import type { EditResult, Thread } from '../../src/slack/thread/thread.ts';
 import { planTimeline } from '../../src/slack/thread/timeline.ts';

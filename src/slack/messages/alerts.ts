@@ -7,7 +7,8 @@ import { compact } from '../blocks/mrkdwn.ts';
 import { PHASE_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
 import { formatProblem, formatProblemEnd } from './problems.ts';
-import { formatFactLines, formatHeadlineReply, type Reply } from './timeline.ts';
+import type { Reply } from './reply.ts';
+import { formatFactLines, formatHeadlineReply } from './timeline.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Formats an alert: the severity icon, `mentions`, a headline, the facts, the problem and the next step. */

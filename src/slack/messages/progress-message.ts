@@ -11,7 +11,7 @@ import { formatElapsed } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatNames, formatOnHost } from './lists.ts';
-import type { Reply } from './timeline.ts';
+import type { Reply } from './reply.ts';
 import type { RequestView } from './view-context.ts';
 
 /** What one progress message shows, by migration index. */

@@ -1,5 +1,4 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
-import type { Problem } from '../../domain/status/problem.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
@@ -16,33 +15,8 @@ import { formatHeadline } from './headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from './lists.ts';
 import { formatPauseText } from './pause.ts';
+import type { Reply } from './reply.ts';
 import type { RequestView } from './view-context.ts';
-
-/** A reply in a request's thread. */
-export interface Reply {
-  /** In mrkdwn. */
-  readonly text: string;
-  /** The text of its notification, without markup. Defaults to `text`. */
-  readonly notification?: string;
-  readonly topic?: ReplyTopic;
-}
-
-/**
- * What a reply is about. It is sent as the ID of the first block, so that a program can recognize the message
- * whatever its wording. Numbers other than `seq` are migration indexes.
- */
-export type ReplyTopic =
-  /** Reports the event with this sequence number. */
-  | { readonly kind: 'event'; readonly seq: number }
-  | ({ readonly kind: 'alert'; readonly ocp?: string | undefined } & Pick<
-      Problem,
-      'migrationIndex' | 'state' | 'code'
-    >)
-  | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
-  | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
-  /** The alert and the all-clear for clusters that two OCPs manage after their migration has ended. */
-  | { readonly kind: 'managed-twice' | 'managed-once' }
-  | { readonly kind: 'backups-off' | 'checklist' | 'daily-reminder' };
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {

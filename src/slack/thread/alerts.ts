@@ -14,7 +14,8 @@ import { findMainProblem, getProblemSeverity } from '../../domain/status/request
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import type { AlertEpisode, Cursor } from '../../ports/storage.ts';
 import { formatAlert, formatAllClear } from '../messages/alerts.ts';
-import { formatOperatorMentions, formatPauseNotice, type Reply } from '../messages/timeline.ts';
+import type { Reply } from '../messages/reply.ts';
+import { formatOperatorMentions, formatPauseNotice } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** How long a problem must be gone before the thread says so. */

@@ -2,7 +2,8 @@ import { areBackupsOff } from '../../domain/follow-up/follow-up.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import { formatBackupsOffAlert } from '../messages/follow-ups.ts';
-import { formatOperatorMentions, type Reply } from '../messages/timeline.ts';
+import type { Reply } from '../messages/reply.ts';
+import { formatOperatorMentions } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** Longer than a night's work, and shorter than the time until the next night. */

@@ -2,7 +2,8 @@
 import { type ClusterFollowUps, mayBeManagedTwice } from '../../domain/status/follow-up-status.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import { formatManagedTwiceAlert, formatManagedTwiceEnd } from '../messages/follow-ups.ts';
-import { formatOperatorMentions, type Reply } from '../messages/timeline.ts';
+import type { Reply } from '../messages/reply.ts';
+import { formatOperatorMentions } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /**

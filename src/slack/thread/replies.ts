@@ -1,6 +1,7 @@
 /** Brings a thread's replies up to date: the timeline, the checklist and the progress message. */
 import type { Cursor } from '../../ports/storage.ts';
-import { formatChecklist, type Reply } from '../messages/timeline.ts';
+import type { Reply } from '../messages/reply.ts';
+import { formatChecklist } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { syncProgress, syncResults } from './progress.ts';
 import type { Thread } from './thread.ts';

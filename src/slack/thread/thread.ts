@@ -1,5 +1,5 @@
 import type { Cursor } from '../../ports/storage.ts';
-import type { Reply } from '../messages/timeline.ts';
+import type { Reply } from '../messages/reply.ts';
 
 /** `deleted`: the message is gone. `locked`: the workspace no longer allows editing it. */
 export type EditResult = 'updated' | 'deleted' | 'locked';

@@ -4,6 +4,7 @@ import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/req
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
 import { compact } from '../blocks/mrkdwn.ts';
+import type { Reply } from '../messages/reply.ts';
 import {
   formatFinalMessage,
   formatLatestDecision,
@@ -11,7 +12,6 @@ import {
   formatRetainedHosts,
   formatReviewRequest,
   formatScheduledStart,
-  type Reply,
 } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import {

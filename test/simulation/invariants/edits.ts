@@ -2,11 +2,8 @@
 
 import { isInProgress } from '../../../src/domain/migration/migration.ts';
 import { formatProgressMessage } from '../../../src/slack/messages/progress-message.ts';
-import {
-  formatChecklist,
-  formatFinalMessage,
-  type ReplyTopic,
-} from '../../../src/slack/messages/timeline.ts';
+import type { ReplyTopic } from '../../../src/slack/messages/reply.ts';
+import { formatChecklist, formatFinalMessage } from '../../../src/slack/messages/timeline.ts';
 import type { RequestView } from '../../../src/slack/messages/view-context.ts';
 import { renderCard } from '../../../src/slack/views/card.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';

@@ -1,7 +1,7 @@
 /** The record of everything that happened in a run. Invariants judge it, and the trace prints it. */
 import type { ActionKind, RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import type { ReplyTopic } from '../../../src/slack/messages/timeline.ts';
+import type { ReplyTopic } from '../../../src/slack/messages/reply.ts';
 import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
 import type { OcpStates } from './presence.ts';
