@@ -32,6 +32,17 @@ const alertEpisodeSchema = z.object({
 /** A problem that the thread has alerted, and that awaits an all-clear or a decision. Times are ISO 8601. */
 export type AlertEpisode = Readonly<z.infer<typeof alertEpisodeSchema>>;
 
+const openAlertSchema = alertEpisodeSchema.pick({ migrationIndex: true, code: true, state: true }).extend({
+  ts: z.string(),
+  /** Formatted, like `record`, which is what the message will say once it is out of date. */
+  mentions: z.string(),
+  record: z.string(),
+  isBroadcast: z.boolean(),
+});
+
+/** An alert's message, for as long as Moveout still has to edit it. */
+export type OpenAlert = Readonly<z.infer<typeof openAlertSchema>>;
+
 export const cursorSchema = z.object({
   /** The sequence number of the last event that was posted to the thread; initially 0. */
   postedSeq: z.number().int().min(0),
@@ -51,6 +62,8 @@ export const cursorSchema = z.object({
     })
     .optional(),
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
+  /** The oldest first. */
+  alerts: z.array(openAlertSchema).readonly().optional(),
   /** The IDs of the tracked clusters that the thread has reported as managed twice, until one OCP has released them. */
   managedTwice: z.array(z.string()).readonly().optional(),
   /** The strategies that were found off, as `<tracked cluster ID> <scope>`, and when the last mention about one was posted. */

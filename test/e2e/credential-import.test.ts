@@ -48,7 +48,7 @@ it('shows the import of an archived request after a restart, until an operator m
   await runSubcommand('status');
   await waitForCardIcon(ada, PHASE_ICONS.completed, card);
   await app.advanceToNextMorning();
-  await ada.waitForReply(card, /@U0ADA.*Mark as Done/);
+  await ada.waitForReply(card, /@U0ADA.*Mark as Imported/);
   await app.restart();
   await waitUntilArchived();
   await app.restart();
@@ -92,7 +92,7 @@ it('dismisses an import after a confirmation', async () => {
 it('posts a decision about an archived request after a restart, if Slack did not accept it before', async () => {
   const card = await migratePayments();
   await app.advanceToNextMorning();
-  await ada.waitForReply(card, /@U0ADA.*Mark as Done/);
+  await ada.waitForReply(card, /@U0ADA.*Mark as Imported/);
   await app.restart();
   await waitUntilArchived();
   const outage = { method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1_000 } as const;

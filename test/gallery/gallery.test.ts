@@ -32,6 +32,13 @@ describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
     expect(samples.flatMap(listViolations)).toEqual([]);
   });
 
+  it('has no links or date tokens in the text of a notification', () => {
+    const notifications = samples
+      .map(toPayload)
+      .flatMap(({ blocks, text }) => (blocks && text ? String(text) : []));
+    expect(notifications.filter((text) => /<!date|<https:..\w+.example/.test(text))).toEqual([]);
+  });
+
   it('gives each sample its own name', () => {
     const names = samples.map(({ name }) => name);
     expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);

@@ -20,7 +20,7 @@ import {
 } from '../fixtures/requests.ts';
 import { Story } from './story.ts';
 
-/** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names. */
+/** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them Chinese. */
 const SIZES = ['single', 'pair', 'batch', 'large'] as const;
 /** One of {@link SIZES}. */
 export type Size = (typeof SIZES)[number];
@@ -47,7 +47,9 @@ function buildCluster(name: string, id: number, type = 'PRIMARY'): ClusterSpec {
 
 const toMigrations = (names: readonly string[]) =>
   names.map((name, index) => [buildCluster(name, index + 1)]);
-const LONG_NAMES = Array.from({ length: 50 }, (_, index) => `bank-${index + 1}-`.padEnd(60, 'x'));
+const LONG_NAMES = Array.from({ length: 50 }, (_, index) =>
+  `bank-${index + 1}-`.padEnd(60, index % 2 === 0 ? 'x' : '银'),
+);
 
 const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: number }>> = {
   single: { migrations: toMigrations(['payments']), leadCount: 0 },
@@ -66,6 +68,12 @@ interface CardScenario {
   readonly needsQueue?: true;
 }
 
+const CONSOLES = Object.fromEntries(
+  ['hz', 'sh'].map((ocp) => [
+    ocp,
+    { url: `https://${ocp}.example`, taskUrlPrefix: `https://${ocp}.example/task/` },
+  ]),
+);
 const NO_TARGET = { target: undefined };
 const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
 const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
@@ -345,6 +353,24 @@ const OTHER_SCENARIOS = {
         delay: { failure: TIMEOUT, since: story.now, isStorage: false, isLasting: true },
       }),
   },
+  'brief-outage-before-start': {
+    tell: (story) =>
+      story.begin().observe({ delay: { failure: TIMEOUT, since: story.now, isLasting: true } }),
+  },
+  'blocked-by-password': {
+    tell: (story) =>
+      story
+        .begin()
+        .stall({ reason: 'blocked', failure: { detail: 'Access denied.', kind: 'wrong-password' } }),
+  },
+  'source-down-during-move-out': {
+    tell: (story) => movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
+  },
+  'paused-after-hand-off': {
+    needsQueue: true,
+    tell: (story) =>
+      handOff(failedTakeover(story)).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
+  },
   'failed-again': {
     tell: (story) =>
       failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
@@ -500,7 +526,7 @@ export function buildFixture(
     : story.track(() => []);
   const context = { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, observations, context);
-  const view = { spec, status, now: context.now, timezone: context.calendar.timezone };
+  const view = { spec, status, now: context.now, timezone: context.calendar.timezone, consoles: CONSOLES };
   return { name, size, title: `${name} (${size})`, events, request, observations, view };
 }
 

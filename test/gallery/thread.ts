@@ -1,5 +1,10 @@
 /** Threads, alerts and direct messages. */
-import { formatAlert, formatAllClear } from '../../src/slack/messages/alerts.ts';
+import {
+  formatAlert,
+  formatAllClear,
+  formatOutdatedAlert,
+  formatReplacedAlert,
+} from '../../src/slack/messages/alerts.ts';
 import {
   formatChannelFallback,
   formatCredentialComment,
@@ -63,6 +68,7 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
 ];
 
 const threads = await Promise.all(THREADS.map(([name, size]) => renderThread(buildFixture(name, size))));
+const stalled = buildFixture('problem-task-failed').view;
 const { spec } = buildFixture('running').request;
 
 /** The samples of the thread and of direct messages. */
@@ -71,6 +77,11 @@ export const THREAD_SAMPLES: readonly Sample[] = [
   ...listFixtures()
     .filter(({ name }) => name.startsWith('problem-'))
     .flatMap(renderAlerts),
+  ...stalled.status.problems.map((problem) => ({
+    name: 'an alert in the channel that a reminder has replaced',
+    content: renderReply(formatReplacedAlert(stalled, problem, formatOperatorMentions(stalled))),
+  })),
+  { name: 'a click on an earlier alert', content: formatOutdatedAlert(stalled, 'MO-3QF0T1').join('\n') },
   { name: 'publishing failed', content: formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text },
   { name: 'credential file', content: formatCredentialComment(spec, 'payments:1001', '(How to import it.)') },
   { name: 'credential files of several clusters', content: formatCredentialThreadIntro('hz', 5) },

@@ -164,7 +164,7 @@ describe('the documentation', () => {
 describe('the checks', () => {
   it.each([
     ['Click **Finish by Hand**.', ['Finish by Hand']],
-    ['Choose **Retry**, and then\n**Send Again**. It is **not** safe.', ['Send Again']],
+    ['Choose **Approve**, and then\n**Send Again**. It is **not** safe.', ['Send Again']],
     ['| Button | Effect |\n| --- | --- |\n| **Ask Again** | **Nothing** |', ['Ask Again']],
     ['Select **Back to OCP hz** or **Resume 9 Hosts**.', ['Back to OCP hz', 'Resume 9 Hosts']],
     ['Click **Return billing to OCP hz**, **Resume 39 Clusters** or **Pause After *name***.', []],

@@ -31,6 +31,8 @@ function createSnapshotView(request: MigrationRequest, snapshot: RequestSnapshot
 /** Holds only the replies and the cursor as it would be stored, so every sync is like one after a restart. */
 export class MemoryThread implements Thread {
   readonly replies: Reply[] = [];
+  /** The replies as they were posted, before any edit. */
+  readonly posts: Reply[] = [];
   /** How Slack responds to edits. */
   editResult: EditResult = 'updated';
   #cursor: Cursor = { postedSeq: 0 };
@@ -48,6 +50,7 @@ export class MemoryThread implements Thread {
   }
 
   async post(reply: Reply): Promise<string> {
+    this.posts.push(reply);
     return String(this.replies.push(reply) - 1);
   }
 
@@ -56,7 +59,7 @@ export class MemoryThread implements Thread {
     return this.editResult;
   }
 
-  /** Brings the thread up to date, and resolves to the texts of the new replies. */
+  /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */
   async sync(snapshot: RequestSnapshot): Promise<string[]> {
     const { events } = snapshot;
     const request = foldRequest('MO-3QF0T1', events);
@@ -69,6 +72,6 @@ export class MemoryThread implements Thread {
       admins: [ADMIN],
     });
     await syncReplies(this, entries, () => createView(request));
-    return this.texts.slice(previousCount);
+    return this.posts.slice(previousCount).map(({ text }) => text);
   }
 }

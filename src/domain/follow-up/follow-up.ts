@@ -42,6 +42,11 @@ export function areBackupsOff(
   return followUp.kind === 'backups-off' || followUp.kind === 'first-backup';
 }
 
+/** Whether a follow-up is work on a cluster that has safely arrived in one OCP. */
+export function isChore(followUp: FollowUp): boolean {
+  return 'strategy' in followUp || followUp.kind === 'shared-host';
+}
+
 export function isBackupPending({ kind }: FollowUp): boolean {
   return kind === 'backup-pending';
 }

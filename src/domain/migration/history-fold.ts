@@ -92,14 +92,12 @@ function foldEventDetails(
 ): Partial<MigrationHistory> {
   const { history, operation } = before;
   const { at, actor: by } = event;
-  const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
-  const cluster = operation.kind === 'none' ? undefined : operation.intent.cluster;
   const state = {
     operation: after.operation,
     knownLocations: after.knownLocations,
     destination: after.destination,
   };
-  const circumstances = { seq, at, ocp, cluster, state };
+  const circumstances = { seq, at, attempt: operation, state };
   switch (event.type) {
     case 'scheduled':
       // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
@@ -170,6 +168,11 @@ function foldEventDetails(
         isMoveOutUnconfirmed:
           history.isMoveOutUnconfirmed ||
           (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
+        isTakeoverUnconfirmed:
+          history.isTakeoverUnconfirmed ||
+          (operation.kind !== 'none' &&
+            operation.intent.kind === 'takeover' &&
+            after.operation.kind === 'none'),
         // A migration that has not left the source goes through the preflight checks again.
         startedAt: mayHaveLeftSource(before) ? history.startedAt : undefined,
       };

@@ -1,6 +1,11 @@
 import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../request/events.ts';
 import type { Failure } from './failure.ts';
 
+type OperationRecord =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'sent' | 'succeeded'; readonly intent: Operation }
+  | { readonly kind: 'task'; readonly intent: Operation; readonly id: number };
+
 /** Why and when a migration stalled. */
 export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
   /** The event's sequence number. Buttons carry it, so a click is denied if a newer failure has occurred. */
@@ -9,14 +14,11 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
   readonly at: string;
   /** The migration had already failed to start since the last operator decision. */
   readonly isRepeat?: true;
-  readonly ocp?: OcpRole | undefined;
-  /** The key of the cluster whose operation was open. */
-  readonly cluster?: string | undefined;
+  /** The operation that was open before the stall. */
+  readonly attempt: OperationRecord;
   /** The migration as the stall left it. Descriptions use this, so that later events do not change them. */
   readonly state: {
-    readonly operation:
-      | { readonly kind: 'none' }
-      | { readonly kind: 'sent' | 'task' | 'succeeded'; readonly intent: Operation };
+    readonly operation: OperationRecord;
     readonly knownLocations: Readonly<Record<string, ClusterLocation>>;
     readonly destination: OcpRole | 'none';
   };
@@ -55,6 +57,8 @@ export interface MigrationHistory {
   readonly clustersWithDeletedHosts: readonly string[];
   /** Whether an operator continued without the source after it became unreachable during a move-out. */
   readonly isMoveOutUnconfirmed?: boolean | undefined;
+  /** Whether an operator has ever dropped a takeover whose end Moveout had not seen. */
+  readonly isTakeoverUnconfirmed?: boolean | undefined;
   /** The most recent OCP task. */
   readonly task?: { readonly intent: Operation; readonly id: number };
   /** The ID of the cluster's newest task before the last operation was sent. */

@@ -54,3 +54,8 @@ export function findProblemRule(code: string): ProblemRule | undefined {
 export function isBriefOutage({ state, code }: Problem): boolean {
   return state === 'delayed' && PROBLEMS[code].fault === 'outage';
 }
+
+/** Whether a blocked migration starts without a click once its cause is gone. Only a user can enter credentials. */
+export function isRetriedAutomatically({ retryUntil, code }: Problem): boolean {
+  return retryUntil !== undefined && code !== 'credentials-rejected';
+}

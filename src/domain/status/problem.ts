@@ -57,6 +57,8 @@ export type Problem = ProblemCause & {
   readonly since?: string | undefined;
   /** The underlying failure, with OCP's own words. */
   readonly failure?: Failure | undefined;
+  /** The OCP task that it concerns. `ocp` is the OCP's name. */
+  readonly task?: { readonly ocp: string; readonly id: number } | undefined;
   /** When Moveout gives up on a blocked migration. */
   readonly retryUntil?: string | undefined;
   /** When an operator last clicked Retry, if the migration has failed again since. */
@@ -82,6 +84,7 @@ export function describeLastStall(
     state: isBlocked ? 'blocked' : 'stalled',
     since: stall.at,
     failure: stall.failure,
+    task: findTask(route, stall.attempt, stall.failure),
     retryUntil: isPending(migration)
       ? new Date(Date.parse(stall.at) + MAX_START_DELAY_MS).toISOString()
       : undefined,
@@ -89,13 +92,21 @@ export function describeLastStall(
   };
 }
 
+function findTask(route: Route, operation: StallRecord['attempt'], { cause }: Failure = {}): Problem['task'] {
+  if (cause?.code === 'other-task-failed') return { ocp: cause.ocp, id: cause.taskId };
+  return operation.kind === 'task'
+    ? { ocp: getOcpName(route, operation.intent.ocp), id: operation.id }
+    : undefined;
+}
+
 function classifyStall(route: Route, stall: StallRecord): ProblemCause {
   const { reason, failure, task, state, hosts = [] } = stall;
-  const { kind, ocp: role } = getAttemptedOperation(state, stall.ocp);
+  const intent = stall.attempt.kind === 'none' ? undefined : stall.attempt.intent;
+  const { kind, ocp: role } = getAttemptedOperation(state, intent?.ocp);
   const attempt = {
     ocp: failure?.ocp ?? getOcpName(route, role),
     operation: kind,
-    cluster: stall.cluster,
+    cluster: intent?.cluster,
     isReturning: state.destination === 'source',
   };
   switch (reason) {
@@ -176,7 +187,7 @@ export function listMigrationProblems(
     return stall === undefined ? [] : [stall];
   }
   const ocp = getOcpName(route, getAttemptedOperation(migration, undefined).ocp);
-  const delayed = { migrationIndex, state: 'delayed' } as const;
+  const delayed = { migrationIndex, state: 'delayed', task: findTask(route, migration.operation) } as const;
   const { delay, slowSubtask } = observation;
   const idleSince = findIdleSince(migration, observation, now);
   if (idleSince !== undefined) {

@@ -15,6 +15,8 @@ export interface RecoveryStatus {
     | undefined;
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
+  /** Whether a takeover may have reached an OCP, so that only its response shows that it lacks the clusters. */
+  readonly mayBeTakenOver: boolean;
   readonly skippableSubtasks: readonly FailedSubtask[];
   /** The names of the hosts that the migration last stalled on. */
   readonly undeletedHosts: readonly string[];
@@ -33,7 +35,7 @@ export function deriveRecoveryStatus(
 ): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
-  const { operation, destination } = migration;
+  const { operation, destination, history, sightings = [] } = migration;
   const unsavedBackups = trackedClusters
     .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
     .filter(({ cluster }) => migration.clusters.includes(getClusterKey(cluster)))
@@ -43,8 +45,12 @@ export function deriveRecoveryStatus(
   const facts = {
     unsavedBackups,
     isReturning: destination === 'source',
+    mayBeTakenOver:
+      (operation.kind !== 'none' && operation.intent.kind === 'takeover') ||
+      history.isTakeoverUnconfirmed === true ||
+      sightings.length > 0,
     skippableSubtasks: listSkippableSubtasks(migration),
-    undeletedHosts: migration.history.stall?.hosts ?? [],
+    undeletedHosts: history.stall?.hosts ?? [],
   };
   if (operation.kind === 'none') return facts;
   const { kind, ocp: role } = operation.intent;

@@ -29,13 +29,14 @@ import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
 import { findStall, listMigrationProblems, type Problem } from './problem.ts';
-import { isBriefOutage, PROBLEMS } from './problem-rules.ts';
+import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
 import { deriveRecoveryStatus } from './recovery-status.ts';
 import {
   type ClusterStatus,
   type Estimate,
   findActiveStall,
+  isAtRisk,
   isManagedTwice,
   isUnmanaged,
   listMigrationClusters,
@@ -119,7 +120,7 @@ export function deriveRequestStatus(
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed
       ? undefined
-      : recommendAction(actions, findActiveStall({ problems, activeMigrationIndex }), pause),
+      : recommendAction(actions, { problems, activeMigrationIndex, pause }),
   };
 }
 
@@ -168,15 +169,15 @@ export const SEVERITY_RANK: Readonly<Record<Severity, number>> = {
 /** Returns how urgent a problem is, given who manages the clusters of its migration. */
 export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
   const clusters = listMigrationClusters(status, problem.migrationIndex);
-  // OCP is still working, so these are the normal unmanaged minutes, although more of them.
-  if (problem.code === 'slow-subtask') return 'warning';
   if (
     problem.code === 'managed-twice' ||
     problem.code === 'no-progress' ||
-    clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster))
+    clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster)) ||
+    // Before a stall, the watchdog decides when an unknown location has lasted too long.
+    (problem.state === 'stalled' && clusters.some(isAtRisk))
   )
     return 'critical';
-  return isBriefOutage(problem) ? 'warning' : 'error';
+  return isBriefOutage(problem) || problem.code === 'slow-subtask' ? 'warning' : 'error';
 }
 
 function listProblems(
@@ -323,14 +324,15 @@ function findClockCheckRisk(
 
 function recommendAction(
   available: readonly ActionKind[],
-  stall: Problem | undefined,
-  pause: Pause | undefined,
+  status: Pick<RequestStatus, 'problems' | 'activeMigrationIndex' | 'pause'>,
 ): ActionKind | undefined {
+  const findAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
+  const stall = findActiveStall(status);
+  if (stall !== undefined) return findAvailable(PROBLEMS[stall.code].recommended);
   // After downtime, only a user can tell whether the request is still wanted.
-  if (stall === undefined && pause?.reason === 'downtime') return undefined;
-  const candidates =
-    stall === undefined
-      ? (['approve', 'resume', 'retry-blocked'] as const)
-      : PROBLEMS[stall.code].recommended;
-  return candidates.find((kind) => available.includes(kind));
+  if (status.pause?.reason === 'downtime') return undefined;
+  const needsRetry = status.problems.some(
+    (problem) => problem.state === 'blocked' && !isRetriedAutomatically(problem),
+  );
+  return findAvailable(needsRetry ? ['resume', 'retry-blocked'] : ['approve', 'resume']);
 }

@@ -2,7 +2,7 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { CredentialImport } from '../follow-up/credential-import.ts';
-import { areBackupsOff } from '../follow-up/follow-up.ts';
+import { areBackupsOff, isChore } from '../follow-up/follow-up.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { ActionKind } from '../request/events.ts';
@@ -37,9 +37,9 @@ export type RequestPhase =
 
 /** How urgent a request or problem is. */
 export type Severity =
-  /** A migration has left a cluster unmanaged, or two OCPs manage it. */
+  /** A migration has or may have left a cluster unmanaged, or two OCPs manage it. */
   | 'critical'
-  /** A migration needs attention, and its cluster is not known to be unmanaged. */
+  /** A migration needs attention, but has not put its cluster at risk. */
   | 'error'
   /** Moveout is still retrying, or follow-ups are open. */
   | 'warning'
@@ -245,4 +245,17 @@ export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): 
 
 export function isManagedTwice({ management }: Pick<ClusterStatus, 'management'>): boolean {
   return management.kind === 'managed' && management.ocps.length > 1;
+}
+
+/** Whether a cluster is unmanaged, may be, or is managed twice. */
+export function isAtRisk(cluster: Pick<ClusterStatus, 'management'>): boolean {
+  return isUnmanaged(cluster) || isManagedTwice(cluster) || cluster.management.kind === 'unknown';
+}
+
+/** Lists the clusters whose migration has ended, but that someone must still bring into exactly one OCP. */
+export function listUnsettledClusters({ clusters, followUps }: RequestStatus): readonly ClusterStatus[] {
+  const keys = followUps
+    .filter(({ followUp }) => !isChore(followUp))
+    .map(({ cluster }) => getClusterKey(cluster));
+  return clusters.filter(({ key }) => keys.includes(key));
 }

@@ -1,4 +1,4 @@
-/** Handles the actions on follow-ups: Mark as Done, Dismiss, Mark as Taken Over and Undo. */
+/** Handles the actions on follow-ups: Mark as Imported, Dismiss, Already in Another OCP and Undo. */
 
 import { checkOperatorPermission } from '../../domain/actions/permissions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';

@@ -82,8 +82,8 @@ export async function enqueueUnfinishedThreads(engine: EngineContext): Promise<v
   }
 }
 
-function isPublished({ seq }: MigrationRequest, { postedSeq, isRedirected }: Cursor): boolean {
-  return postedSeq >= seq && !isRedirected;
+function isPublished({ seq }: MigrationRequest, { postedSeq, isRedirected, alerts }: Cursor): boolean {
+  return postedSeq >= seq && !isRedirected && alerts === undefined;
 }
 
 function awaitsReminder(engine: EngineContext, request: MigrationRequest, cursor: Cursor): boolean {

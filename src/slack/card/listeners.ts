@@ -1,4 +1,4 @@
-/** Handles clicks on a card, and the submissions of the modals that they open. */
+/** Handles clicks on a card or an alert, and the submissions of the modals that they open. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import { isRequestAction } from '../../domain/request/events.ts';
@@ -12,10 +12,12 @@ import { handleFollowUpClick, registerFollowUpListeners } from '../follow-up/lis
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
 import { formatSubmitLabel } from '../messages/actions.ts';
+import { formatOutdatedAlert } from '../messages/alerts.ts';
 import { formatOutdatedCard } from '../messages/errors.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
 import { createRequestView } from '../request-view.ts';
+import { isAlertReplaced } from '../thread/open-alerts.ts';
 import { authorizeViewer } from '../users/view-access.ts';
 import { formatDetails } from '../views/details.ts';
 import { formatSummary } from '../views/summary.ts';
@@ -49,8 +51,11 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
       if (value === undefined || body.view !== undefined) return;
       await withRequestId(value.id, async () => {
         const request = await slack.engine.requireRequest(value.id);
-        if (!(await redirectStaleCard(slack, body, value.id)))
-          await handleCardClick(slack, body, request, value);
+        const isRedirected =
+          findParentTs(body) === undefined
+            ? await redirectStaleCard(slack, body, value.id)
+            : await redirectStaleAlert(slack, body, request, value);
+        if (!isRedirected) await handleCardClick(slack, body, request, value);
       });
     },
   );
@@ -147,10 +152,41 @@ async function redirectStaleCard(slack: SlackContext, click: CardClick, id: stri
   return true;
 }
 
-function replyPrivately(
+/** Points to the current state if the clicked alert is out of date, and returns whether it did. */
+async function redirectStaleAlert(
+  slack: SlackContext,
+  click: CardClick,
+  request: MigrationRequest,
+  { action, id, versionToken }: CardButtonValue,
+): Promise<boolean> {
+  if (!isRequestAction(action)) return false;
+  const view = createRequestView(slack, request);
+  const isOffered = view.status.actions.some(
+    (offer) => offer.kind === action && offer.versionToken === versionToken,
+  );
+  if (isOffered && !isAlertReplaced(click.message?.ts ?? '', await slack.cursors.loadCursor(id)))
+    return false;
+  await openModal(
+    slack,
+    click.trigger_id,
+    { title: 'Earlier Alert', callbackId: toCardActionId(action) },
+    async () => formatOutdatedAlert(view, formatLink(await slack.fetchCardLink(id), id)),
+  );
+  return true;
+}
+
+/** Finds the card's `ts` if the click was on a reply. A card with replies names itself as their parent. */
+function findParentTs({ message }: CardClick): string | undefined {
+  return message?.thread_ts === message?.ts ? undefined : message?.thread_ts;
+}
+
+/** Replies wherever the clicked message appears. Slack does not say on which copy of a broadcast the user clicked. */
+async function replyPrivately(
   { clients }: Pick<SlackContext, 'clients'>,
-  { user, channel }: CardClick,
+  click: CardClick,
   text: string,
 ): Promise<void> {
-  return sendPrivateMessage(clients, { userId: user.id, channel: channel?.id }, text);
+  const recipient = { userId: click.user.id, channel: click.channel?.id };
+  await sendPrivateMessage(clients, { ...recipient, threadTs: findParentTs(click) }, text);
+  if (click.message?.subtype === 'thread_broadcast') await sendPrivateMessage(clients, recipient, text);
 }

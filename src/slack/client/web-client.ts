@@ -92,12 +92,20 @@ export async function updateView({ interactive }: SlackClients, viewId: string, 
 /** Sends an ephemeral message in `channel`, or a direct message if there is no channel or Slack rejects it. */
 export async function sendPrivateMessage(
   { interactive }: SlackClients,
-  { userId, channel }: { readonly userId: string; readonly channel?: string | undefined },
+  {
+    userId,
+    channel,
+    threadTs,
+  }: {
+    readonly userId: string;
+    readonly channel?: string | undefined;
+    readonly threadTs?: string | undefined;
+  },
   text: string,
 ): Promise<void> {
   if (channel !== undefined) {
     const response = await interactive.chat
-      .postEphemeral({ channel, user: userId, text })
+      .postEphemeral({ channel, user: userId, text, ...(threadTs && { thread_ts: threadTs }) })
       .catch((error: unknown) => {
         // If Slack rejects the ephemeral message, the direct message below replaces it.
         if (getPlatformErrorCode(error) === undefined) throw error;

@@ -1,4 +1,4 @@
-/** Handles the buttons of follow-ups: Mark as Done, Dismiss, Mark as Taken Over and Undo. */
+/** Handles the buttons of follow-ups: Mark as Imported, Dismiss, Already in Another OCP and Undo. */
 
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';

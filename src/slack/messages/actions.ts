@@ -31,6 +31,8 @@ interface ActionText {
   namedLabel?(name: string, status: RequestStatus): string;
   /** Replaces a label that is too long for a modal. */
   shortLabel?(status: RequestStatus): string;
+  /** Completes a sentence that begins with the label, for when the button is red. */
+  risk?(status: RequestStatus): string;
   /** Completes a sentence that begins with the user, in mrkdwn. `names` are the clusters that it concerns. */
   report(decision: Decision & { readonly names: string }, status: RequestStatus): string;
 }
@@ -45,7 +47,11 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     report: ({ detail }) =>
       detail ? `rejected the request: ${escapeText(detail, 500)}` : 'rejected the request.',
   },
-  retry: { label: 'Retry', namedLabel: (name) => `Retry ${name}`, report: reportRetry },
+  retry: {
+    label: formatRetryLabel,
+    namedLabel: (name, status) => `${formatRetryLabel(status)} of ${name}`,
+    report: reportRetry,
+  },
   resend: {
     label: formatResendLabel,
     namedLabel: (name, status) => `${formatResendLabel(status)} of ${name}`,
@@ -54,15 +60,18 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   'take-over-anyway': {
     label: 'Take Over Anyway',
     namedLabel: (name) => `Take Over ${name} Anyway`,
+    risk: () => 'skips the check of the hosts, so two OCPs could then manage the same hosts.',
     report: ({ names }, { source }) =>
       `chose to take over ${names} although OCP ${source}'s inventory may still list the hosts.`,
   },
   'retry-blocked': {
     label(status) {
       const blocked = listClustersInPhase(status, 'blocked');
-      return status.clusters.length === 1 ? 'Retry' : formatScopedLabel(blocked, (name) => `Retry ${name}`);
+      return status.clusters.length === 1
+        ? 'Retry Migration'
+        : formatScopedLabel(blocked, (name) => `Retry Migration of ${name}`);
     },
-    shortLabel: () => 'Retry',
+    shortLabel: () => 'Retry Migration',
     report: reportRetry,
   },
   skip: {
@@ -79,6 +88,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
           : `Keep ${name} in OCP ${status.source}`,
       ),
     shortLabel: (status) => (isActiveUnmanaged(status) ? 'Return to Source OCP' : 'Keep in Source OCP'),
+    risk: () =>
+      'is not safe now: a takeover may have reached the other OCP, so two OCPs could then manage the cluster.',
     report: ({ names }, { source }) => `chose to roll back the migration of ${names} to OCP ${source}.`,
   },
   'roll-forward': {
@@ -86,6 +97,10 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     namedLabel: (name, { target }) =>
       target === undefined ? `Move Out ${name} Anyway` : `Continue Migrating ${name} to OCP ${target}`,
     shortLabel: () => 'Continue to Target OCP',
+    risk: ({ source, target }) =>
+      target === undefined
+        ? 'leaves the cluster without monitoring or backups until someone takes it over.'
+        : `is not safe now: OCP ${source} may have the cluster, so two OCPs could then manage it.`,
     report: ({ names }, { source, target }) =>
       target === undefined
         ? `chose to move ${names} out of OCP ${source} anyway.`
@@ -118,8 +133,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
         : 'canceled the request.',
   },
   'hand-off': {
-    label: 'Finish Manually',
-    namedLabel: (name) => `Finish ${name} Manually`,
+    label: 'Stop and Finish Manually',
+    namedLabel: (name) => `Stop and Finish ${name} Manually`,
     report: ({ names }) => `chose to finish the migration of ${names} manually.`,
   },
 };
@@ -160,6 +175,16 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
     (candidate) => getTextLength(candidate) <= SLACK_LIMITS.viewButton,
   );
   return fitting ?? ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
+}
+
+function formatRetryLabel(status: RequestStatus): string {
+  const { recovery, target } = status;
+  if (recovery?.isReturning) return 'Retry Rollback';
+  const kind = recovery?.operation?.kind;
+  if (kind !== undefined) return kind === 'move-out' ? 'Retry Move-Out' : 'Retry Takeover';
+  return target !== undefined && listActiveClusters(status).every(isUnmanaged)
+    ? 'Retry Takeover'
+    : 'Retry Migration';
 }
 
 function formatResendLabel({ recovery }: RequestStatus): string {

@@ -3,8 +3,9 @@ import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters } from '../../domain/status/status.ts';
-import { compact } from '../blocks/mrkdwn.ts';
-import { PHASE_ICONS } from './icons.ts';
+import { compact, type TextParts } from '../blocks/mrkdwn.ts';
+import { formatHeadline } from './headline.ts';
+import { getStatusIcon, PHASE_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
 import { formatProblem, formatProblemEnd } from './problems.ts';
 import type { Reply } from './reply.ts';
@@ -14,25 +15,71 @@ import type { RequestView } from './view-context.ts';
 /** Formats an alert: the severity icon, `mentions`, a headline, the facts, the problem and the next step. */
 export function formatAlert(view: RequestView, problem: Problem, mentions: string): Reply {
   const { status } = view;
-  const clusters = listMigrationClusters(status, problem.migrationIndex);
   const text = formatProblem(problem, view);
-  // The request's own headline may be about another migration.
-  const severity = getProblemSeverity(problem, status);
-  const ownStatus = { ...status, phase: 'needs-attention', severity, clusters, problems: [problem] } as const;
   const otherBlocked = status.clusters.filter(
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
-  const reply = formatHeadlineReply({ ...view, status: ownStatus }, mentions, [
-    ...formatFactLines(clusters, view),
+  const reply = formatProblemReply(view, problem, mentions, [
+    ...formatFactLines(listMigrationClusters(status, problem.migrationIndex), view),
     `*Problem:* ${text.problem}`,
-    text.nextStep && `*Next step:* ${text.nextStep}`,
+    `*Next step:* ${text.nextStep}`,
     problem.state === 'blocked' &&
       otherBlocked.length > 0 &&
       `*Also blocked:* ${formatClusters(otherBlocked)}`,
   ]);
-  const { migrationIndex, state, code } = problem;
+  return { ...reply, alert: { view, problem, mentions } };
+}
 
-  return { ...reply, topic: { kind: 'alert', migrationIndex, state, code, ocp: getProblemOcp(problem) } };
+/** Formats the line about a blocked migration that shares the alert of a similar one. */
+export function formatSharedAlert(view: RequestView, problem: Problem): Reply {
+  return formatProblemReply(view, problem, '', [
+    `*Problem:* ${formatProblem(problem, view).problem}`,
+    'The next step in the alert above also applies here.',
+  ]);
+}
+
+/** Formats an alert in the channel whose problem has a newer alert in the thread. */
+export function formatReplacedAlert(view: RequestView, problem: Problem, mentions: string): Reply {
+  return formatProblemReply(view, problem, mentions, [
+    'This is *still open*. The newest alert in the thread has the next step.',
+  ]);
+}
+
+/** Formats what remains of an alert once it is out of date: a record without an icon or instructions. */
+export function formatAlertRecord(view: RequestView, problem: Problem, mentions: string): string {
+  const dated = { ...view, hasFullDates: true };
+  return [
+    `*Earlier alert* for ${mentions}. The request's card has the current state.`,
+    `> ${formatHeadline(focusOnProblem(dated, problem))}. ${formatProblem(problem, dated).problem}`,
+  ].join('\n');
+}
+
+/** Formats the response to a click on an alert that is out of date. `cardLink` is mrkdwn. */
+export function formatOutdatedAlert(view: RequestView, cardLink: string): string[] {
+  return [
+    'This alert is out of date, so your click had no effect. The current state is:',
+    `${getStatusIcon(view.status)} *${formatHeadline(view)}*`,
+    `Use the card of ${cardLink}.`,
+  ];
+}
+
+function formatProblemReply(view: RequestView, problem: Problem, mentions: string, lines: TextParts): Reply {
+  const { migrationIndex, state, code } = problem;
+  return {
+    ...formatHeadlineReply(focusOnProblem(view, problem), mentions, lines),
+    topic: { kind: 'alert', migrationIndex, state, code, ocp: getProblemOcp(problem) },
+  };
+}
+
+/** Narrows a view to one problem, because the request's own headline may be about another migration. */
+function focusOnProblem(view: RequestView, problem: Problem): RequestView {
+  const { status } = view;
+  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  const severity = getProblemSeverity(problem, status);
+  return {
+    ...view,
+    status: { ...status, phase: 'needs-attention', severity, clusters, problems: [problem] },
+  };
 }
 
 /** A problem that was alerted and is over. */

@@ -1,15 +1,19 @@
 /** Lines about the clusters of a request that are not simply queued, in progress or migrated. */
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { Problem } from '../../domain/status/problem.ts';
+import { isRetriedAutomatically } from '../../domain/status/problem-rules.ts';
 import { findMainProblem, isAtDestination } from '../../domain/status/request-status.ts';
-import { type ClusterStatus, findSetbackIndex, type RequestStatus } from '../../domain/status/status.ts';
+import {
+  type ClusterStatus,
+  findSetbackIndex,
+  listUnsettledClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
-import { formatTime } from './dates.ts';
 import { formatManagement } from './facts.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
-import { formatProblem } from './problems.ts';
+import { formatProblem, formatWaitingCost } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Clusters with an equal note share a line. */
@@ -101,11 +105,7 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 
 function describeBlocked(problem: Problem, view: RequestView): Note {
   const text = formatProblem(problem, view);
-  // Waiting does not fix a wrong password.
-  const outlook =
-    problem.code === 'credentials-rejected' || problem.retryUntil === undefined
-      ? text.nextStep
-      : `Moveout retries until ${formatTime(problem.retryUntil, view)}.`;
+  const outlook = isRetriedAutomatically(problem) ? formatWaitingCost(problem, view) : text.nextStep;
   return { kind: 'blocked', detail: `${text.problem} ${outlook}` };
 }
 
@@ -117,10 +117,8 @@ function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): 
 }
 
 function describeHandOff(cluster: ClusterStatus, status: RequestStatus): Note | undefined {
-  // That follow-up already says who is finishing the migration.
-  const hasFollowUp = status.followUps.some(
-    (item) => item.followUp.kind === 'handoff-task-failed' && getClusterKey(item.cluster) === cluster.key,
-  );
+  // The next step already says who is finishing the migration.
+  const hasFollowUp = listUnsettledClusters(status).includes(cluster);
   if (hasFollowUp) return undefined;
   return {
     kind: isAtDestination(cluster, status) ? 'finished-manually' : 'finishing-manually',

@@ -18,6 +18,13 @@ export function formatTime(date: Date | string, { now, timezone, hasFullDates }:
   return formatInZone(time, daysAway > 6 ? 'cccc, MMMM d, HH:mm' : 'cccc HH:mm');
 }
 
+/** Formats a time in an open problem as mrkdwn, such as `21:14 UTC (5 minutes ago)`. Slack keeps the age up to date. */
+export function formatTimeAgo(date: Date | string, context: ViewContext): string {
+  const time = formatTime(date, context);
+  const seconds = Math.floor(new Date(date).getTime() / 1_000);
+  return context.hasFullDates ? time : `<!date^${seconds}^${time} ({ago})|${time}>`;
+}
+
 /** Formats a time with its full date, for text that is read much later: `2026-11-02 21:14 UTC`. */
 export function formatFullTime(date: Date | string, { timezone }: Pick<ViewContext, 'timezone'>): string {
   return formatInZone(toDateTime(date, timezone), 'yyyy-MM-dd HH:mm');

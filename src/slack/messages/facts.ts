@@ -4,7 +4,7 @@ import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention, truncate } from '../blocks/mrkdwn.ts';
-import { formatEstimatedDuration, formatTime } from './dates.ts';
+import { formatEstimatedDuration, formatTimeAgo } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
@@ -14,11 +14,11 @@ export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 
   return style === 'plain' ? words : escapeText(words);
 }
 
-/** Formats the value of the Database field, such as `Running as of 21:14 UTC`. */
+/** Formats the value of the Database field, such as `Last seen running at 21:14 UTC`. */
 export function formatDatabase({ database: { state, asOf } }: ClusterStatus, context: ViewContext): string {
   if (state === undefined) return 'Unknown';
   const text = formatOcpConstant(state);
-  return asOf === undefined ? text : `${text} as of ${formatTime(asOf, context)}`;
+  return asOf === undefined ? text : `Last seen ${text.toLowerCase()} at ${formatTimeAgo(asOf, context)}`;
 }
 
 /** Formats the value of the Managed by field, such as `OCP hz` or `No OCP`. */

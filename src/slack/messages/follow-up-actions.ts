@@ -24,7 +24,7 @@ const IMPORT_RESOLVED =
 
 export const FOLLOW_UP_ACTION_TEXTS: Readonly<Record<FollowUpActionKind, FollowUpActionText>> = {
   'complete-import': {
-    label: 'Mark as Done',
+    label: 'Mark as Imported',
     report: (clusters, ocp) =>
       `marked the credential import for ${formatNameOrCount(clusters)} in OCP ${ocp} as done.`,
     lateReply: IMPORT_RESOLVED,
@@ -42,7 +42,7 @@ export const FOLLOW_UP_ACTION_TEXTS: Readonly<Record<FollowUpActionKind, FollowU
     lateReply: NO_LONGER_OPEN,
   },
   'mark-taken-over': {
-    label: 'Mark as Taken Over',
+    label: 'Already in Another OCP',
     report: (clusters, ocp) => `marked ${formatNames(clusters)} as taken over by ${escapeText(ocp, 100)}.`,
     lateReply: NO_LONGER_OPEN,
   },

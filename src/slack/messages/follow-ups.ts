@@ -8,29 +8,46 @@ import type {
   TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
-import { areBackupsOff, type FollowUp, isBackupPending } from '../../domain/follow-up/follow-up.ts';
+import { areBackupsOff, type FollowUp, isBackupPending, isChore } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
+import { isAtRisk, listUnsettledClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
-import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
-import { formatTime } from './dates.ts';
+import {
+  compact,
+  escapeText,
+  formatCode,
+  formatMention,
+  formatPlainName,
+  type TextParts,
+} from '../blocks/mrkdwn.ts';
+import { formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { FOLLOW_UP_ACTION_TEXTS, formatScopeOf } from './follow-up-actions.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import {
   formatCount,
   formatNameOrCount,
   formatNames,
   formatOcps,
-  formatTarget,
   joinItems,
   MAX_LIST_LENGTH,
   selectPlural,
 } from './lists.ts';
-import { formatProblemEnd, MANAGED_TWICE_ADVICE } from './problems.ts';
+import {
+  DELETE_WARNING,
+  formatActNow,
+  formatCanWait,
+  formatManualOwner,
+  formatSteps,
+  listReleaseSteps,
+} from './next-step.ts';
+import { formatProblemEnd } from './problems.ts';
+import type { Reply } from './reply.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
 /** With a `spec`, clusters are named as on that request's card. Without one, they are named by their keys. */
@@ -57,18 +74,21 @@ interface GroupFacts<K extends Kind> {
 }
 
 const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
-  'managed-twice': ({ followUp, names, count }) =>
-    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}. ${MANAGED_TWICE_ADVICE}`,
-  unmanaged: ({ cluster: { leftAt }, names, count, context }) =>
-    count === 1 && leftAt !== undefined
-      ? `${names} has had no monitoring or backups since ${formatTime(leftAt, context)}. In the new OCP's console, open Clusters and click Take Over.`
-      : `${names} ${selectPlural(count, 'has', 'have')} no monitoring or backups. In the new OCP's console, open Clusters and click Take Over.`,
-  'handoff-task-failed': ({ cluster: { handoff, source }, names }) => {
-    const task = handoff?.task === undefined ? 'an unfinished task' : `failed task ${handoff.task}`;
-    return `${formatMention(handoff?.by ?? '')} is finishing the migration of ${names} manually, and ${task} still blocks the cluster. Retry or roll back that task in OCP ${source}'s Task Center.`;
+  'managed-twice': ({ followUp, names, count, context }) =>
+    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}.\n${formatSteps(listReleaseSteps(followUp.ocps, context))}\n${DELETE_WARNING}`,
+  unmanaged({ cluster: { leftAt }, names, count, context }) {
+    const impact =
+      count === 1 && leftAt !== undefined
+        ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
+        : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
+    return `${names} ${impact}. In ${formatOcpLink(context.spec?.target, context)}, open Clusters and click Take Over.`;
   },
-  'location-unknown': ({ names }) =>
-    `Moveout cannot tell whether an OCP manages ${names}. Open Clusters in each OCP's console to check.`,
+  'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
+    `A failed task still blocks ${names}. Retry or roll back ${formatTaskLink({ ocp: source, id: handoff?.task }, context)}.`,
+  'location-unknown'({ names, context }) {
+    const links = Object.keys(context.consoles ?? {}).map((ocp) => formatOcpLink(ocp, context));
+    return `Moveout cannot tell whether an OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
+  },
   'backups-off': ({ scopes, ocp }) =>
     `Backups are off for ${scopes}. Set them up in ${ocp} under Backup & Recovery.`,
   'shared-host': ({ followUp, cluster, names, context }) => {
@@ -103,15 +123,18 @@ export function formatFollowUpGroup(
   const [{ followUp, cluster, ocp }] = group;
   const labels = [...new Set(group.map((item) => getLabel(item.cluster, context)))];
   const names = formatNames(labels, maxNames);
-  return applyCatalog(followUp.kind, {
+  const line = applyCatalog(followUp.kind, {
     followUp,
     cluster,
     names,
     count: labels.length,
     scopes: formatScopes(group, names, context),
-    ocp: ocp === undefined ? 'the managing OCP' : `OCP ${ocp}`,
+    ocp: ocp === undefined ? 'the managing OCP' : formatOcpLink(ocp, context),
     context,
   });
+  // A request's own messages name the owner in their next step.
+  const owner = context.spec === undefined && group.length === 1 && !isChore(followUp) && cluster.handoff?.by;
+  return owner ? `${formatMention(owner)} is finishing this migration manually. ${line}` : line;
 }
 
 function applyCatalog<K extends Kind>(kind: K, facts: GroupFacts<K>): string {
@@ -227,8 +250,10 @@ function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): strin
 }
 
 function formatManualStep(step: ManualStep, view: RequestView): string {
-  const source = `OCP ${view.status.source}`;
-  const target = formatTarget(view.status);
+  const source = formatOcpLink(view.status.source, view);
+  const target = formatOcpLink(view.status.target, view);
+  const nameHosts = (hosts: readonly string[]) =>
+    `${selectPlural(hosts.length, 'host', 'hosts')} ${formatHosts(hosts, view.spec.migrations.flat())}`;
   switch (step.kind) {
     case 'verify-backup-storage':
       return appendDetails(
@@ -240,10 +265,10 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
     case 'delete-record':
       return formatStaleRecordAdvice(step.ocp, [step.cluster]);
     case 'delete-hosts':
-      return `Before the takeover, open Hosts in ${source} and delete ${formatHosts(step.hosts)} from the inventory. The servers keep running.`;
+      return `Before the takeover, open Hosts in ${source} and delete ${nameHosts(step.hosts)} from the inventory. The servers keep running.`;
     case 'retain-hosts': {
       const pronoun = selectPlural(step.hosts.length, 'this host', 'these hosts');
-      return `${source} ${step.isUncertain ? 'may still list' : 'still lists'} ${formatHosts(step.hosts)}. Do not delete ${pronoun} from ${source}'s inventory, because ${target} could then lose its connection to ${pronoun}.`;
+      return `${source} ${step.isUncertain ? 'may still list' : 'still lists'} ${nameHosts(step.hosts)}. Do not delete ${pronoun} from ${source}'s inventory, because ${target} could then lose its connection to ${pronoun}.`;
     }
   }
 }
@@ -253,16 +278,56 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
   return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Deleting only that record does not affect the database.`;
 }
 
-const formatHosts = (hosts: readonly string[]) =>
-  `${selectPlural(hosts.length, 'host', 'hosts')} ${formatNames(hosts, hosts.length)}`;
+/** Opens the next step for a request's follow-ups: who must act, and when. */
+export function formatFollowUpOwner(view: RequestView): string {
+  const unsettled = listUnsettledClusters(view.status);
+  const isUrgent = unsettled.some(isAtRisk);
+  const owner = formatManualOwner(unsettled, view);
+  if (owner !== undefined)
+    return `${owner} ${isUrgent ? '*Ask them now*, and do the following yourself if they do not answer.' : 'This *can wait* for them.'}`;
+  if (isUrgent) return formatActNow(view);
+  const cost = view.status.followUps.some(({ followUp }) => areBackupsOff(followUp))
+    ? 'Until then, *these backups do not run*.'
+    : `Until then, OCP ${view.status.source} cannot be shut down.`;
+  return formatCanWait(view, cost);
+}
+
+/** Formats the next step for the clusters that are not safely in one OCP after their migration; empty if all are. */
+export function formatUnsettledLines(view: RequestView): string[] {
+  const followUps = view.status.followUps.filter(({ followUp }) => !isChore(followUp));
+  return followUps.length === 0
+    ? []
+    : [`*Next step:* ${formatFollowUpOwner(view)}`, ...formatFollowUpLines(followUps, view)];
+}
+
+/** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */
+function formatFollowUpAlert(
+  followUps: readonly OpenFollowUp[],
+  view: RequestView,
+  { prefix, impact, remarks = [] }: { prefix: string; impact: string; remarks?: TextParts },
+): Reply {
+  const labels = [...new Set(followUps.map(({ cluster }) => getLabel(cluster, view)))];
+  return {
+    text: compact([
+      `${prefix} *${impact} ${formatNames(labels, 3)}*`,
+      `*Next step:* ${formatFollowUpOwner({ ...view, status: { ...view.status, followUps } })}`,
+      ...formatFollowUpLines(followUps, view),
+      ...remarks,
+    ]).join('\n'),
+    notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
+  };
+}
 
 /** Formats the alert about `managed-twice` follow-ups, addressed to the formatted `mentions`. */
 export function formatManagedTwiceAlert(
   followUps: readonly OpenFollowUp[],
   view: RequestView,
   mentions: string,
-): string {
-  return `${SEVERITY_ICONS.critical} ${mentions} ${formatFollowUpLines(followUps, view).join('\n')}`;
+): Reply {
+  return formatFollowUpAlert(followUps, view, {
+    prefix: `${SEVERITY_ICONS.critical} ${mentions}`,
+    impact: 'Two OCPs manage',
+  });
 }
 
 /** Formats the all-clear for {@link formatManagedTwiceAlert}. */
@@ -272,16 +337,19 @@ export function formatManagedTwiceEnd(clusters: readonly NamedCluster[], view: R
 }
 
 /** Formats the mention about the clusters whose backups are off. */
-export function formatBackupsOffAlert(view: RequestView, mentions: string, quietHours: number): string {
+export function formatBackupsOffAlert(view: RequestView, mentions: string, quietHours: number): Reply {
   const { followUps, pendingBackups, endedAt } = view.status;
   const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
   const mayFindMore = endedAt === undefined || pendingBackups.length > 0;
-  return compact([
-    `${SEVERITY_ICONS.warning} ${mentions} ${formatFollowUpLines(affected, view).join('\n')}`,
-    'The details are under *Follow-ups* in this thread.',
-    mayFindMore &&
-      `For the next ${quietHours} hours, Moveout adds further clusters there without notifying you.`,
-  ]).join('\n');
+  return formatFollowUpAlert(affected, view, {
+    prefix: `${SEVERITY_ICONS.warning} ${mentions}`,
+    impact: 'Backups are off in',
+    remarks: [
+      'The details are under *Follow-ups* in this thread.',
+      mayFindMore &&
+        `For the next ${quietHours} hours, Moveout adds further clusters there without notifying you.`,
+    ],
+  });
 }
 
 /** The most lines that a reminder repeats. The checklist in the same thread has all of them. */
@@ -292,27 +360,32 @@ export function formatDailyReminder(
   view: RequestView,
   mentions: string,
   imports: readonly CredentialImport[] = [],
-): string {
+): Reply {
   const { followUps, severity } = view.status;
   const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
   const lines = [
     ...formatFollowUpLines(followUps, view),
     ...imports.map((item) => formatImportInstruction(item, view)),
   ];
-  const count = lines.length;
-  return compact([
-    `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`,
+  const count = followUps.length + imports.length;
+  const notification = `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`;
+  const text = compact([
+    notification,
+    `*Next step:* ${formatFollowUpOwner(view)}`,
     ...lines.slice(0, MAX_REMINDER_LINES).map((line) => `☐ ${line}`),
     lines.length > MAX_REMINDER_LINES && 'Run `/moveout status` to see the rest.',
   ]).join('\n');
+  return { text, notification };
 }
 
 /** Formats the only reminder about a request's credential imports, for when nothing else is open. */
-export function formatImportReminder({ spec, status }: RequestView): string {
-  return [
-    `${formatMention(spec.requester)} Only the credential import is left. When you have finished it, click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}* on the card. This is the only reminder.`,
-    ...status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, { spec })}`),
+export function formatImportReminder(view: RequestView): Reply {
+  const notification = `${formatMention(view.spec.requester)} Only the credential import is left.`;
+  const text = [
+    `${notification} When you have finished it, click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}* on the card. This is the only reminder.`,
+    ...view.status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, view)}`),
   ].join('\n');
+  return { text, notification };
 }
 
 /** Formats the all-clear that ends the daily reminders. A credential import may still be open. */
@@ -325,16 +398,16 @@ export function formatFollowUpsResolved(clusters: readonly NamedCluster[], view:
 /** Formats the instruction for a credential import in one sentence. */
 export function formatImportInstruction(
   { clusters, ocp }: CredentialImport,
-  context: Pick<FollowUpContext, 'spec'> = {},
+  context: Pick<FollowUpContext, 'spec' | 'consoles'> = {},
 ): string {
   const names = formatNameOrCount(clusters.map((cluster) => getLabel(cluster, context)));
-  return `Import the credentials of ${names} into OCP ${ocp} under Credential Management.`;
+  return `Import the credentials of ${names} into ${formatOcpLink(ocp, context)} under Credential Management.`;
 }
 
 /** Formats the instruction for a credential import, and says who has the files. */
 export function formatImportItem(
   item: CredentialImport,
-  context: Pick<FollowUpContext, 'spec'> = {},
+  context: Pick<FollowUpContext, 'spec' | 'consoles'> = {},
 ): string {
   const requester = formatMention(item.requester);
   const { files, isExportedInConsole, source } = item;

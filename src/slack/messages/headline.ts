@@ -1,6 +1,8 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
+
+import { isTakeoverInDoubt } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
-import { findMainProblem } from '../../domain/status/request-status.ts';
+import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
@@ -11,8 +13,7 @@ import {
 } from '../../domain/status/status.ts';
 import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatSetback } from './cluster-notes.ts';
-import { formatTime } from './dates.ts';
-import { groupFollowUps } from './follow-ups.ts';
+import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -37,7 +38,8 @@ export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'm
   const managedTwice = subjects.filter(isManagedTwice);
   if (managedTwice.length > 0 && status.severity === 'critical')
     return formatManagedTwice(managedTwice, name);
-  if (problem !== undefined) return formatProblemHeadline(problem, view, name);
+  if (problem !== undefined)
+    return formatProblemHeadline(problem, view, name, style === 'mrkdwn' ? formatTimeAgo : formatTime);
   return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
 }
 
@@ -58,20 +60,28 @@ function formatManagedTwice(clusters: readonly ClusterStatus[], name: ClusterNam
   return `${name(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
 }
 
-function formatProblemHeadline(problem: Problem, view: RequestView, name: ClusterNamer): string {
+function formatProblemHeadline(
+  problem: Problem,
+  view: RequestView,
+  name: ClusterNamer,
+  formatSince: typeof formatTime,
+): string {
   const { status } = view;
   const clusters = listMigrationClusters(status, problem.migrationIndex);
-  if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
   const unmanaged = clusters.filter(isUnmanaged);
   const management = unmanaged[0]?.management;
   // Someone may have deleted it, or taken it over in an OCP that is not configured.
   if (problem.code === 'moved-externally' && unmanaged.length > 0)
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   if (management?.kind === 'unmanaged') {
-    const since = management.since === undefined ? '' : ` since ${formatTime(management.since, view)}`;
-    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
+    const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
+    const isInDoubt = problem.migrationIndex === status.activeMigrationIndex && isTakeoverInDoubt(status);
+    const verb = isInDoubt ? 'may have' : selectPlural(unmanaged.length, 'has', 'have');
+    return `${name(unmanaged)} ${verb} had no monitoring or backups${since}`;
   }
-  if (problem.code === 'no-progress') return `${name(clusters)} may have no monitoring or backups`;
+  if (problem.code !== 'managed-twice' && getProblemSeverity(problem, status) === 'critical')
+    return `${name(clusters)} may have no monitoring or backups`;
+  if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
   if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
@@ -119,7 +129,7 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
     view.status.target === undefined ||
     clusters.some((cluster) => cluster.phase === 'handed-off' && isUnmanaged(cluster));
   if (followUps.length === 0 || (isAwaitingTakeover && isTakeoverManual)) return outcome;
-  return `${outcome} · ${formatCount(groupFollowUps(followUps).length + credentialImports.length, 'follow-up')} open`;
+  return `${outcome} · ${formatCount(followUps.length + credentialImports.length, 'follow-up')} open`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

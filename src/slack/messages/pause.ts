@@ -8,8 +8,11 @@ import {
 import { compact, formatMention } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatLastProblem, formatSetback } from './cluster-notes.ts';
-import { formatTime } from './dates.ts';
+import { formatTimeAgo } from './dates.ts';
+import { formatUnsettledLines } from './follow-ups.ts';
+import { formatOcpLink } from './links.ts';
 import { formatClusters, selectPlural } from './lists.ts';
+import { formatCanWait, formatSteps } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Announces the pause after the canary. */
@@ -22,8 +25,11 @@ export function formatPauseText(view: RequestView): string {
   const [main] = texts;
   if (main === undefined) return '';
   const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
-  const nextStep = compact([...texts.map(({ check }) => check), main.decision]).join(' ');
-  return compact([...causes, `*Next step:* ${nextStep}`]).join('\n');
+  const steps = formatSteps([...texts.map(({ check }) => check), main.decision]);
+  const unsettled = formatUnsettledLines(view);
+  const owner = formatCanWait(view, `The queued clusters stay in OCP ${view.status.source} until then.`);
+  const opening = unsettled.length > 0 ? [...unsettled, '*After that:*'] : [`*Next step:* ${owner}`];
+  return compact([...causes, ...opening, steps]).join('\n');
 }
 
 /** The wording of one reason for a pause, as whole sentences. */
@@ -43,18 +49,18 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   const cancel = formatButtonReference('cancel', status);
   if (pause.reason === 'operator')
     return {
-      cause: `${formatMention(pause.by)} paused the request at ${formatTime(pause.since, view)}.`,
+      cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
       decision: `When the migration should continue, click ${resume}.`,
     };
   if (pause.reason === 'downtime') {
     const downtime =
       pause.downSince === undefined
         ? 'for a long time'
-        : `from ${formatTime(pause.downSince, view)} to ${formatTime(pause.since, view)}`;
+        : `from ${formatTimeAgo(pause.downSince, view)} to ${formatTimeAgo(pause.since, view)}`;
     return {
       cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
       check: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}.`,
-      decision: `Then click ${resume} or ${cancel}.`,
+      decision: `If the request is still wanted, click ${resume}. Otherwise, click ${cancel}.`,
     };
   }
   const clusters = listMigrationClusters(status, pause.migrationIndex);
@@ -66,8 +72,8 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       check:
         status.target === undefined
           ? `Take ${names} over in the new OCP. Check that ${result}.`
-          : `In OCP ${status.target}, check that ${result}.`,
-      decision: `Then click ${resume}.`,
+          : `In ${formatOcpLink(status.target, view)}, check that ${result}.`,
+      decision: `Click ${resume}.`,
     };
   }
   const lastProblem = clusters[0] && formatLastProblem(clusters[0], view);
@@ -75,7 +81,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
     summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
     cause: lastProblem && `*Last problem:* ${lastProblem}`,
     check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
-    decision: `Then click ${resume}, or choose ${cancel} from the menu.`,
+    decision: `Click ${resume}, or choose ${cancel} from the ⋯ menu.`,
   };
 }
 

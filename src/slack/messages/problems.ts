@@ -1,7 +1,9 @@
 /** The wording of each problem code: what is wrong, what to do next, and the all-clear. */
 
 import type { ActionKind } from '../../domain/request/events.ts';
-import type { Problem, ProblemCode } from '../../domain/status/problem.ts';
+import { getUrgency, isOverride, listProblemActions } from '../../domain/status/advice.ts';
+import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
+import { isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';
 import {
   isUnmanaged,
   listActiveClusters,
@@ -10,10 +12,11 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { compact, formatCode, type TextParts } from '../blocks/mrkdwn.ts';
-import { formatButtonReference } from './actions.ts';
-import { formatTime } from './dates.ts';
+import { ACTION_TEXTS, formatButtonReference } from './actions.ts';
+import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import {
   formatClusters,
   formatCount,
@@ -22,15 +25,24 @@ import {
   joinItems,
   selectPlural,
 } from './lists.ts';
+import {
+  DELETE_WARNING,
+  formatActNow,
+  formatCanWait,
+  formatSteps,
+  formatWaitLimit,
+  listReleaseSteps,
+} from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
-/** The wording of a problem, as whole sentences in mrkdwn. */
+/** The wording of a problem, in mrkdwn. `nextStep` has several lines, and the first says who must act and when. */
 export interface ProblemText {
   readonly problem: string;
   readonly nextStep: string;
 }
 
-type Explanation = [description: TextParts, nextStep: TextParts];
+/** The description is in sentences. Each step and each remark gets a line. */
+type Explanation = [description: TextParts, steps: TextParts, remarks?: TextParts];
 type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 type Phrases = ReturnType<typeof createPhrases>;
 
@@ -40,27 +52,19 @@ interface ProblemWording<Code extends ProblemCode = ProblemCode> {
   allClear?(subject: { readonly ocp: string | undefined; readonly names: string }): string;
 }
 
-/** What to do about a cluster that two OCPs manage. */
-export const MANAGED_TWICE_ADVICE =
-  "*Never use Delete, which destroys the data.* Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster, which only releases the cluster from that OCP.";
+const CHECK_MOVEOUT = "Run `/moveout doctor`, and ask Moveout's administrator to check its log.";
 
 const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = {
   'preflight-failed': {
-    describe: (_, { names, detail, retryButton, retry, giveUp, autoRetry }) => [
+    describe: ({ task }, { names, detail, ocpLink, taskLink, retry, giveUp }) => [
       [detail || `A preflight check of ${names} failed.`],
-      autoRetry
-        ? [autoRetry, retryButton && `If the cause is gone before then, click ${retryButton}.`]
-        : ['Fix the cause.', retry, giveUp],
+      [`Open ${task ? taskLink : ocpLink}, and fix what blocks ${names}.`, retry, giveUp],
     ],
   },
   rejected: {
-    describe: ({ ocp, operation }, { names, detail, retryButton, rollBackButton, autoRetry }) => [
+    describe: ({ ocp, operation }, { names, detail, ocpLink, retry, giveUp }) => [
       [`OCP ${ocp} did not accept the ${operation} of ${names}.`, detail],
-      [
-        retryButton && `If the cause can be fixed now, fix it and click ${retryButton}.`,
-        autoRetry,
-        rollBackButton && `Otherwise, click ${rollBackButton}.`,
-      ],
+      [`Fix what ${ocpLink} reported.`, retry, giveUp],
     ],
   },
   'credentials-rejected': {
@@ -71,72 +75,76 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'record-exists': { describe: describeOldRecord },
   'host-offline': {
-    describe(problem, { failedAt, retry }) {
+    describe(problem, { failedAt, hostList, taskLink, retry, giveUp }) {
       const { hosts } = problem;
-      const [hostsAre, object] =
-        hosts.length === 1
-          ? [`Host ${formatNames(hosts)} is`, 'host']
-          : [`Hosts ${formatNames(hosts)} are`, 'hosts'];
+      const subject = selectPlural(hosts.length, 'A host is', `${hosts.length} hosts are`);
       return [
-        [`${hostsAre} offline, so the ${nameTask(problem)} failed${failedAt}.`],
-        [`Start the ${object}.`, retry],
+        [`${subject} offline, so the ${nameTask(problem)} failed${failedAt}. See ${taskLink}.`],
+        [`Start ${hostList(hosts)}.`, retry, giveUp],
       ];
     },
   },
   'clock-skew': {
-    describe: ({ ocp }, { names, detail, retry }) => [
-      [`OCP ${ocp}'s clock check failed for the hosts of ${names}.`, detail],
-      ["Check the hosts' clocks.", formatClockCheckAdvice(ocp), retry],
+    describe: ({ ocp, task }, { names, detail, failedHosts, ocpLink, taskLink, retry, giveUp }) => [
+      [`The clock check of ${task ? taskLink : ocpLink} failed for the hosts of ${names}.`, detail],
+      [`Check the time on ${failedHosts || 'these hosts'}. ${formatClockCheckAdvice(ocp)}`, retry, giveUp],
     ],
   },
   'host-check-failed': {
-    describe: ({ ocp }, { names, detail, retry }) => [
-      [`OCP ${ocp} could not add the hosts of ${names}.`, detail],
+    describe: ({ ocp }, { names, detail, failedHosts, taskLink, retry, giveUp }) => [
+      [`OCP ${ocp} could not add ${failedHosts || 'the hosts'} for ${names}.`, detail],
       [
-        `Read the task's log in OCP ${ocp}. If it names no cause, the network may be blocking OCP's clock check. Fix the cause.`,
+        `Open ${taskLink}, and fix the cause in its log. If it names none, the network may be blocking OCP's clock check.`,
         retry,
+        giveUp,
       ],
     ],
   },
   'task-failed': {
-    describe(problem, { detail, failedAt, retry, giveUp }) {
+    describe(problem, { detail, failedAt, failedHosts, taskLink, retry, giveUp }) {
       const { subtasks, ocp } = problem;
-      const steps = subtasks.length > 0 && `Failed step: ${joinItems(subtasks.map(formatSubtaskName), 3)}.`;
+      const names = [...new Set(subtasks.map(({ name }) => name))].map((name) => formatSubtaskName({ name }));
+      const steps =
+        names.length > 0 && `Failed step: ${joinItems(names, 3)}${failedHosts && ` on ${failedHosts}`}.`;
       return [
         [`The ${nameTask(problem)} task in OCP ${ocp} failed${failedAt}.`, steps, detail],
-        [`Open the task in OCP ${ocp}'s Task Center, and fix the cause.`, retry, giveUp],
+        [`Open ${taskLink}, and fix the cause.`, retry, giveUp],
       ];
     },
   },
   'task-rolled-back': {
-    describe: ({ operation, ocp }, { retry }) => [
+    describe: ({ operation, ocp }, { taskLink, retryButton, giveUp }) => [
       [`The ${operation} task was rolled back or aborted in OCP ${ocp}, but not by Moveout.`],
-      ['Find out who did that, and whether the migration is still wanted.', retry],
+      [
+        `Open ${taskLink}, and find out who stopped it and why.`,
+        retryButton && `If the ${operation} is still wanted, click ${retryButton}.`,
+        giveUp,
+      ],
     ],
   },
   'outcome-unknown': {
-    describe({ ocp, operation }, { names, button }) {
+    describe({ ocp, operation }, { names, button, ocpLink, limit }) {
       const resendButton = button('resend');
       return [
         [`OCP ${ocp} did not respond to the ${operation} request, and shows no task for it.`],
         [
-          'Moveout keeps checking.',
-          resendButton &&
-            `If OCP ${ocp}'s Task Center has no ${operation} task for ${names}, choose ${resendButton} from the menu.`,
+          `In ${ocpLink}, look in the Task Center for a ${operation} task for ${names}. If one appears, Moveout resumes by itself.`,
+          resendButton && `If there is none by ${limit}, choose ${resendButton} from the ⋯ menu.`,
         ],
       ];
     },
     allClear: ({ ocp }) => `Moveout has found out what happened to its request in OCP ${ocp}.`,
   },
   'listing-mismatch': {
-    describe: ({ operation, ocp }, { names, detail }) => [
+    describe: ({ operation, ocp }, { names, detail, ocpLink, escalate }) => [
       detail
         ? [detail, 'The migration ends once the cluster is RUNNING, STOPPED or UNAVAILABLE.']
         : [
             `The ${operation} task in OCP ${ocp} has finished, but OCP's cluster list ${operation === 'takeover' ? 'does not show the cluster as managed' : 'still shows the cluster'}.`,
           ],
       [
-        `Check the state of ${names} in OCP ${ocp}. Moveout resumes as soon as it is listed as expected. If that does not happen, ask OCP ${ocp}'s administrator.`,
+        `Check the state of ${names} in ${ocpLink}. Moveout resumes as soon as it is listed as expected.`,
+        escalate,
       ],
     ],
     allClear: ({ ocp }) => `OCP ${ocp}'s cluster list now shows the expected state.`,
@@ -146,78 +154,72 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     allClear: ({ ocp }) => `OCP ${ocp} is responding again.`,
   },
   'ocp-inconclusive': {
-    describe: ({ ocp }, { source, clusters, names, detail, rollBackButton }) => [
-      [detail, `The migration of ${names} is waiting.`],
+    describe: ({ ocp }, phrases) => [
+      [phrases.detail, `The migration of ${phrases.names} is waiting.`],
       [
-        `Check ${names} in OCP ${ocp}'s console. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
-        ocp !== source &&
-          clusters.some(isUnmanaged) &&
-          rollBackButton &&
-          `If it does not, click ${rollBackButton}.`,
+        `Check ${phrases.names} in ${phrases.ocpLink}. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
+        formatOutageLimit(ocp, phrases),
       ],
     ],
     allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
   },
-  'non-ocp-failure': {
-    describe: (_, { detail }) => [
-      [detail],
-      [
-        "Moveout retries automatically. If the problem persists, ask Moveout's administrator to check the log.",
-      ],
-    ],
-  },
+  'non-ocp-failure': { describe: (_, { detail }) => [[detail], [CHECK_MOVEOUT]] },
   'hosts-not-deleted': {
-    describe({ hosts }, { source, detail, override }) {
-      const count = hosts.length;
-      return [
-        [
-          `OCP ${source} still lists ${selectPlural(count, 'host', 'hosts')} ${formatNames(hosts)}, so the takeover has not started.`,
-          detail,
-        ],
-        [
-          `*Do not delete the cluster.* In OCP ${source}, open Hosts and delete ${selectPlural(count, 'this host', `these ${count} hosts`)} from the inventory. The servers keep running, and Moveout then resumes.`,
-          override,
-        ],
-      ];
-    },
+    describe: ({ hosts }, { source, names, detail, ocpLink, hostList, escalate }) => [
+      [
+        `OCP ${source} still lists ${formatCount(hosts.length, 'host')} of ${names}, so the takeover has not started.`,
+        detail,
+      ],
+      [
+        `In ${ocpLink}, open Hosts and delete ${hostList(hosts)} from the inventory. The servers keep running, and Moveout then resumes.`,
+        escalate,
+      ],
+      [DELETE_WARNING],
+    ],
     allClear: () => 'The hosts no longer delay the takeover.',
   },
   'hosts-unreadable': {
-    describe: ({ hosts }, { source, detail, override }) => [
+    describe: ({ hosts }, { source, detail, ocpLink, escalate }) => [
       [
         `Moveout cannot check whether OCP ${source}'s inventory still lists ${formatNames(hosts)}, so the takeover has not started.`,
         detail,
       ],
-      [`Check OCP ${source}. Moveout resumes as soon as it can read the host list.`, override],
+      [
+        `Check that Hosts opens in ${ocpLink}. Moveout resumes as soon as it can read the host list.`,
+        escalate,
+      ],
     ],
     allClear: () => 'Moveout can read the host list again.',
   },
   'managed-twice': {
-    describe: () => [
+    describe: (_, { view, status: { source, target = source } }) => [
       ['Two OCPs can run conflicting tasks on the cluster. Moveout waits until one of them has released it.'],
-      [MANAGED_TWICE_ADVICE],
+      listReleaseSteps([source, target], view),
+      [DELETE_WARNING],
     ],
     allClear: ({ names }) => `Two OCPs no longer manage ${names} at the same time.`,
   },
   'managed-by-other-ocp': { describe: describeOtherOcp },
   'moved-externally': {
-    describe: (_, { names, retryButton }) => [
+    describe: (_, { names, ocpLink, retryButton }) => [
       [`Someone moved, renamed or deleted ${names} in an OCP console.`],
       [
-        '*Check now that the database accepts connections.* Find out who made the change.',
+        `Check that ${names} accepts connections.`,
+        `In ${ocpLink}, look in the Task Center for who made the change, and ask them.`,
         retryButton &&
           `Click ${retryButton} only if the migration is still wanted and no other OCP manages the cluster.`,
       ],
     ],
   },
   'slow-subtask': {
-    describe: ({ subtask, ocp }, { clusters }) => [
+    describe: ({ subtask: { name, host }, ocp }, { hostList, taskLink }) => [
       [
-        `Step ${formatSubtaskName(subtask)} has exceeded its time limit in OCP ${ocp}.`,
-        clusters.some(isUnmanaged) &&
-          'There is no monitoring and there are no backups until the takeover finishes.',
+        `Step ${formatSubtaskName({ name })}${host ? ` on ${hostList([host])}` : ''} has exceeded its time limit in OCP ${ocp}.`,
       ],
-      [`Check the task's log in OCP ${ocp}'s Task Center. The migration continues when the step finishes.`],
+      [
+        `Open ${taskLink}, and read the step's log. The migration continues when the step finishes.`,
+        `If the log shows no progress, contact OCP ${ocp}'s administrator.`,
+      ],
     ],
     allClear: ({ ocp }) => `The slow step in OCP ${ocp} has ended.`,
   },
@@ -225,28 +227,52 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'storage-failed': {
     describe: (_, { detail }) => [
       ['Moveout cannot save its own data, so it is sending nothing to OCP.', detail],
-      ["Ask Moveout's administrator to check its storage. Moveout retries automatically."],
+      [
+        "Ask Moveout's administrator to fix its storage, which `/moveout doctor` checks. Moveout then resumes by itself.",
+      ],
     ],
     allClear: () => 'Moveout can save its data again.',
   },
   'internal-error': {
-    describe: () => [
-      ['Moveout hit an internal error and keeps retrying.'],
-      ["Ask Moveout's administrator to check the log."],
-    ],
+    describe: () => [['Moveout hit an internal error and keeps retrying.'], [CHECK_MOVEOUT]],
     allClear: () => 'The internal error has stopped.',
   },
 };
 
 /** Formats a problem and its next step. The text refers only to buttons that the request offers for its migration. */
 export function formatProblem(problem: Problem, view: RequestView): ProblemText {
+  const { status } = view;
   const wording: ProblemWording = PROBLEM_TEXTS[problem.code];
-  const [description, nextStep] = wording.describe(problem, createPhrases(problem, view));
-  const retried = problem.retriedAt && `Retried at ${formatTime(problem.retriedAt, view)} without success.`;
-  return {
-    problem: compact([...description, retried]).join(' '),
-    nextStep: compact([...nextStep, formatButtonWait(problem, view.status)]).join(' '),
-  };
+  const phrases = createPhrases(problem, view);
+  const [description, steps, remarks = []] = wording.describe(problem, phrases);
+  const retried = problem.retriedAt && `Retried at ${phrases.time(problem.retriedAt)} without success.`;
+  const risks = PROBLEMS[problem.code].likely
+    .filter((kind) => phrases.button(kind) && isOverride(kind, status))
+    .map((kind) => `${phrases.button(kind)} ${ACTION_TEXTS[kind].risk?.(status)}`);
+  const urgency = getUrgency(problem, status);
+  const lines =
+    urgency === 'automatic'
+      ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts.']
+      : [
+          urgency === 'now' ? formatActNow(view) : formatCanWait(view, formatWaitingCost(problem, view)),
+          formatSteps(steps),
+          ...remarks,
+          ...risks,
+          formatButtonWait(problem, status),
+        ];
+  return { problem: compact([...description, retried]).join(' '), nextStep: compact(lines).join('\n') };
+}
+
+/** Says what happens if no one acts on a problem that puts no cluster at risk. */
+export function formatWaitingCost(problem: Problem, view: RequestView): string {
+  if (problem.retryUntil !== undefined) {
+    const activity = isRetriedAutomatically(problem) ? 'retries by itself' : 'waits';
+    return `Moveout ${activity} until ${formatTime(problem.retryUntil, view)}. After that, the migration needs a new request.`;
+  }
+  const count = listClustersInPhase(view.status, 'queued').filter(
+    ({ migrationIndex }) => migrationIndex !== problem.migrationIndex,
+  ).length;
+  return `Waiting delays only this migration${count > 0 ? ` and ${formatCount(count, 'queued cluster')}` : ''}.`;
 }
 
 /** Says when a stalled migration gets its buttons; `undefined` unless they now act on another one. */
@@ -283,37 +309,55 @@ export function formatClockCheckRisk({
 
 /** Creates the parts that the wordings share. One that refers to a button is `false` if the migration does not have it. */
 function createPhrases(problem: Problem, view: RequestView) {
-  const { status } = view;
-  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  const { status, spec } = view;
+  const { migrationIndex, state, since, failure, task } = problem;
+  const clusters = listMigrationClusters(status, migrationIndex);
   const subject = clusters.find(({ key }) => 'cluster' in problem && key === problem.cluster);
-  // All other recovery buttons act on the active migration.
-  const actions = status.actions.filter(
-    ({ kind }) => kind === 'retry-blocked' || problem.migrationIndex === status.activeMigrationIndex,
-  );
+  // The description of an ended migration's problem must not depend on what has happened since.
+  const hasEnded = clusters.some(({ endedAt }) => endedAt !== undefined);
+  const time = (date: string) => (hasEnded ? formatTime : formatTimeAgo)(date, view);
+  const ocp = getProblemOcp(problem) ?? findFailureOcp(failure) ?? status.source;
+  const hostList = (names: readonly string[]) => formatHosts(names, spec.migrations[migrationIndex]);
+  const failedHosts = 'subtasks' in problem ? problem.subtasks.flatMap(({ host }) => host ?? []) : [];
   const button = (kind: ActionKind) =>
-    actions.some((action) => action.kind === kind) && formatButtonReference(kind, status);
-  const retryButton = button(problem.state === 'blocked' ? 'retry-blocked' : 'retry');
-  const rollBackButton = problem.state === 'stalled' && button('roll-back');
-  const overrideButton = button('take-over-anyway');
+    listProblemActions(problem, status).includes(kind) && formatButtonReference(kind, status);
+  const retryButton = button(state === 'blocked' ? 'retry-blocked' : 'retry');
+  const rollBackButton = !isOverride('roll-back', status) && button('roll-back');
+  const forwardButton = !isOverride('roll-forward', status) && button('roll-forward');
+  const exitButton = rollBackButton || forwardButton;
+  const limit = formatWaitLimit(since, view);
+  const ifNotFixed =
+    getUrgency(problem, status) === 'now' ? `If this is not fixed by ${limit}` : 'If you cannot fix this';
   return {
+    view,
     status,
     source: status.source,
     clusters,
     names: formatClusters(subject === undefined ? clusters : [subject]),
-    detail: formatFailure(problem.failure),
-    failedAt: problem.since === undefined ? '' : ` at ${formatTime(problem.since, view)}`,
+    detail: formatFailure(failure),
+    hasEnded,
+    time,
+    failedAt: since === undefined ? '' : ` at ${time(since)}`,
+    limit,
+    ocpLink: formatOcpLink(ocp, view),
+    taskLink: formatTaskLink(task ?? { ocp }, view),
+    hostList,
+    failedHosts: hostList([...new Set(failedHosts)]),
     button,
     retryButton,
-    rollBackButton,
-    retry: retryButton && `Then click ${retryButton}.`,
-    giveUp: rollBackButton && `To roll back instead, click ${rollBackButton}.`,
-    override:
-      overrideButton && `${overrideButton} skips this wait, but two OCPs could then manage the same hosts.`,
-    autoRetry:
-      problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`,
-    // The description of an ended migration's problem must not depend on what has happened since.
-    hasEnded: clusters.some(({ endedAt }) => endedAt !== undefined),
+    exitButton,
+    retry:
+      retryButton &&
+      (isRetriedAutomatically(problem)
+        ? `Click ${retryButton}, or leave that to Moveout.`
+        : `Click ${retryButton}.`),
+    giveUp: exitButton && `${ifNotFixed}, click ${exitButton}. The database is not restarted.`,
+    escalate: `${ifNotFixed}, contact OCP ${ocp}'s administrator.`,
   };
+}
+
+function findFailureOcp({ ocp, cause }: Problem['failure'] = {}): string | undefined {
+  return cause !== undefined && 'ocp' in cause ? cause.ocp : ocp;
 }
 
 /** Names the task that failed. A move-out is rolled back within its own task. */
@@ -323,41 +367,39 @@ function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-
 
 function describeOldRecord(
   { ocp, failure }: ProblemWith<'record-exists'>,
-  { names, detail, button, retry, rollBackButton }: Phrases,
+  { names, detail, ocpLink, retry, exitButton }: Phrases,
 ): Explanation {
-  const alternative = button('roll-forward') || rollBackButton;
   const description = [
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
     detail,
   ];
+  if (exitButton)
+    return [
+      description,
+      [`Click ${exitButton}. The database is not restarted, and the old record can wait.`],
+      [DELETE_WARNING],
+    ];
   // Deletion is advised only for a record whose status shows that it no longer controls the cluster.
   if (failure?.cause?.code === 'stale-record')
     return [
       description,
-      [
-        alternative && `The safest choice is ${alternative}.`,
-        `${alternative ? 'Otherwise, delete' : 'Delete'} that old record in OCP ${ocp}, and nothing else.`,
-        retry,
-      ],
+      [`Delete that old record in ${ocpLink}.`, retry],
+      ['*Delete nothing else: on a cluster, Delete destroys the data.*'],
     ];
   return [
     description,
-    [
-      `*Do not use Delete in OCP ${ocp}: it can destroy the cluster's data.*`,
-      alternative && `Click ${alternative}.`,
-      `Ask OceanBase support how to clear the old record${alternative ? ' later' : ''}.`,
-      !alternative && retry,
-    ],
+    [`Ask OceanBase support how to clear the old record in ${ocpLink}.`, retry],
+    [DELETE_WARNING],
   ];
 }
 
 function describeUnreachableOcp(
   { ocp, failure }: ProblemWith<'ocp-unreachable'>,
-  { status, source, clusters, names, detail, rollBackButton, hasEnded }: Phrases,
+  phrases: Phrases,
 ): Explanation {
+  const { status, names, detail, ocpLink, hasEnded } = phrases;
   const dependentCount =
     ocp === status.target && !hasEnded ? listClustersInPhase(status, 'migrated').length : 0;
-  const canReturn = ocp !== source && clusters.some(isUnmanaged) && rollBackButton;
   return [
     [
       // With a rejected login or a missing answer, for example, OCP may well have responded.
@@ -368,16 +410,19 @@ function describeUnreachableOcp(
       dependentCount > 0 &&
         `The ${formatCount(dependentCount, 'cluster')} already migrated ${selectPlural(dependentCount, 'depends', 'depend')} on OCP ${ocp} too.`,
     ],
-    [
-      `Check OCP ${ocp}. Moveout resumes as soon as it responds.`,
-      canReturn && `If it will stay down, click ${canReturn}.`,
-    ],
+    [`Check ${ocpLink}. Moveout resumes as soon as it responds.`, formatOutageLimit(ocp, phrases)],
   ];
 }
 
+/** Another destination helps only if the OCP that is out is the one that should take the clusters over. */
+function formatOutageLimit(ocp: string, { status, clusters, giveUp, escalate }: Phrases): string {
+  const destination = status.recovery?.isReturning ? status.source : status.target;
+  return (ocp === destination && clusters.some(isUnmanaged) && giveUp) || escalate;
+}
+
 function describeIdleMigration(
-  { ocp, failure, isAwaitingHosts }: ProblemWith<'no-progress'>,
-  { source, names, detail }: Phrases,
+  { failure, isAwaitingHosts }: ProblemWith<'no-progress'>,
+  { source, names, detail, ocpLink, escalate }: Phrases,
 ): Explanation {
   const isOcpAtFault = failure?.origin === undefined;
   return [
@@ -389,13 +434,13 @@ function describeIdleMigration(
       detail,
     ],
     [
-      isOcpAtFault ? `Check OCP ${ocp}.` : "Ask Moveout's administrator to check its log and its storage.",
-      'Moveout keeps trying, and continues as soon as it can.',
+      `${isOcpAtFault ? `Check ${ocpLink}.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
+      isOcpAtFault && escalate,
     ],
   ];
 }
 
-function describeOtherOcp(_: Problem, { clusters, names, button, hasEnded }: Phrases): Explanation {
+function describeOtherOcp(_: Problem, { view, clusters, names, button, hasEnded }: Phrases): Explanation {
   if (hasEnded)
     return [
       [
@@ -408,15 +453,17 @@ function describeOtherOcp(_: Problem, { clusters, names, button, hasEnded }: Phr
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
   const handOff = button('hand-off');
   const management = elsewhere[0]?.management;
-  const ocp = management?.kind === 'elsewhere' && management.ocp ? `OCP ${management.ocp}` : 'another OCP';
+  const ocp =
+    management?.kind === 'elsewhere' && management.ocp ? formatOcpLink(management.ocp, view) : 'another OCP';
   return [
     [`Someone took ${taken} over in ${ocp}, which is not part of this request.`],
     [
-      unmanaged.length > 0
-        ? `If ${taken} should stay there, open Clusters in that OCP's console and take over ${formatClusters(unmanaged)} too.`
-        : `Find out whether ${taken} should stay there.`,
+      `Find out whether ${taken} should stay there.`,
+      unmanaged.length > 0 &&
+        `If so, open Clusters in that OCP and take over ${formatClusters(unmanaged)} too.`,
       handOff && (unmanaged.length > 0 ? `Then click ${handOff}.` : `If so, click ${handOff}.`),
-      `Otherwise, move ${taken} out of that OCP with Migrate Cluster (*never Delete*), and the request's card will then offer to continue.`,
+      `If it should not stay, move ${taken} out of that OCP with Migrate Cluster. Moveout then offers to continue.`,
     ],
+    [DELETE_WARNING],
   ];
 }

@@ -1,4 +1,5 @@
 import type { Problem } from '../../domain/status/problem.ts';
+import type { RequestView } from './view-context.ts';
 
 /** A reply in a request's thread. */
 export interface Reply {
@@ -7,6 +8,10 @@ export interface Reply {
   /** The text of its notification, without markup. Defaults to `text`. */
   readonly notification?: string;
   readonly topic?: ReplyTopic;
+  /** Whether it also appears in the channel. */
+  readonly isBroadcast?: boolean;
+  /** Set for an alert, which has its problem's buttons and is kept up to date. */
+  readonly alert?: { readonly view: RequestView; readonly problem: Problem; readonly mentions: string };
 }
 
 /**

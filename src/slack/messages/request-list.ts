@@ -103,7 +103,7 @@ function formatMainProblem(request: ListedRequest): string[] {
   const clusters = listMigrationClusters(status, mainProblem.migrationIndex);
   const { problem, nextStep } = formatProblem(mainProblem, request);
   const buttonNote =
-    status.actions.length === 0 ? '' : ` The buttons are on ${formatLink(cardLink, "the request's card")}.`;
+    status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;
   return [
     `*Database:* ${formatPerCluster(clusters, (cluster) => formatDatabase(cluster, request))}`,
     `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,

@@ -10,7 +10,7 @@ import { formatAbortedMoveOut } from './cluster-notes.ts';
 import { formatElapsed, formatTime } from './dates.ts';
 import { formatDecision } from './decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
-import { formatChecklistLines } from './follow-ups.ts';
+import { formatChecklistLines, formatUnsettledLines } from './follow-ups.ts';
 import { formatHeadline } from './headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from './lists.ts';
@@ -114,10 +114,11 @@ export function formatPauseNotice(view: RequestView, extraUserIds: readonly stri
   return formatHeadlineReply(view, formatOperatorMentions(view, extraUserIds), [
     ...(clusters.length > 0 ? formatFactLines(clusters, view) : []),
     formatPauseText(view),
+    "The buttons are on the request's card.",
   ]);
 }
 
-/** Formats the final message of a request. It leaves the follow-ups to the checklist. */
+/** Formats the final message of a request. It leaves the chores to the checklist. */
 export function formatFinalMessage(view: RequestView): Reply {
   const { status } = view;
   const { startedAt, endedAt, clusters, progress } = status;
@@ -140,6 +141,7 @@ export function formatFinalMessage(view: RequestView): Reply {
             `*${selectPlural(unsettled.length, 'Cluster', 'Clusters')}:* ${formatClusters(unsettled)}`,
           ...formatFactLines(unsettled, view),
         ]),
+    ...formatUnsettledLines(view),
   ]);
 }
 

@@ -13,7 +13,7 @@ import { findCurrentStep } from '../../domain/status/progress-steps.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import type { AlertEpisode, Cursor } from '../../ports/storage.ts';
-import { formatAlert, formatAllClear } from '../messages/alerts.ts';
+import { formatAlert, formatAllClear, formatSharedAlert } from '../messages/alerts.ts';
 import type { Reply } from '../messages/reply.ts';
 import { formatOperatorMentions, formatPauseNotice } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
@@ -36,10 +36,12 @@ function hasElapsed(time: string, durationMs: number, now: Date): boolean {
   return elapsedMs < 0 || elapsedMs >= durationMs;
 }
 
+type AlertSubject = Pick<AlertEpisode, 'migrationIndex' | 'code' | 'state'>;
+
 /** A migration has one episode for its stalls and the watchdog, whatever the codes, and one for each other delay. */
-function isEpisodeOf(episode: AlertEpisode, problem: Problem): boolean {
+export function isEpisodeOf(episode: AlertSubject, problem: AlertSubject): boolean {
   if (problem.code === 'internal-error') return episode.code === problem.code;
-  const getKind = ({ state, code }: AlertEpisode | Problem) =>
+  const getKind = ({ state, code }: AlertSubject) =>
     state === 'delayed' && code !== 'no-progress' ? code : 'standstill';
   return episode.migrationIndex === problem.migrationIndex && getKind(episode) === getKind(problem);
 }
@@ -82,9 +84,12 @@ export function planStallAlert(
   if (episode !== undefined && (isRepeat || isSameStall(episode, problem, view.status)))
     return { replies: [], episodes };
   const notice = chooseNotice(view.status, episodes, problem);
-  const mentions = notice === 'mention' ? formatOperatorMentions(view) : '';
+  const reply =
+    notice === 'mention'
+      ? formatAlert(view, problem, formatOperatorMentions(view))
+      : formatSharedAlert(view, problem);
   return {
-    replies: notice === 'none' ? [] : [formatAlert(view, problem, mentions)],
+    replies: notice === 'none' ? [] : [reply],
     episodes: recordAlert(episodes, problem, view, notice),
   };
 }

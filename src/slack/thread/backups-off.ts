@@ -23,9 +23,9 @@ export function planBackupsOffReplies(
   const strategies = [...(reported?.strategies ?? []), ...found];
   if (reported && Math.abs(view.now.getTime() - Date.parse(reported.mentionedAt)) < QUIET_HOURS * HOUR_MS)
     return { replies: [], cursor: { backupsOff: { ...reported, strategies } } };
-  const text = formatBackupsOffAlert(view, formatOperatorMentions(view), QUIET_HOURS);
+  const alert = formatBackupsOffAlert(view, formatOperatorMentions(view), QUIET_HOURS);
   return {
-    replies: [{ text, topic: { kind: 'backups-off' } }],
+    replies: [{ ...alert, topic: { kind: 'backups-off' } }],
     cursor: { backupsOff: { strategies, mentionedAt: view.now.toISOString() } },
   };
 }

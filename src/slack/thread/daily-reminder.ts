@@ -5,6 +5,7 @@ import {
   formatFollowUpsResolved,
   formatImportReminder,
 } from '../messages/follow-ups.ts';
+import type { Reply } from '../messages/reply.ts';
 import { formatOperatorMentions } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
@@ -15,14 +16,14 @@ const REMINDER_PERIOD_MS = 7 * DAY_MS;
  * except for a credential import, which is mentioned on the first morning only.
  *
  * @param trackedClusters All tracked clusters, not only those of this request.
- * @returns `undefined` if no reminder is due or the observations are not reliable yet. Otherwise `text` is the
+ * @returns `undefined` if no reminder is due or the observations are not reliable yet. Otherwise `reply` is the
  * message to post, if any, and `isLast` ends the reminders.
  */
 export function planDailyReminder(
   view: RequestView,
   trackedClusters: readonly ClusterFollowUps[],
   { lastCheckedAt, admins }: { readonly lastCheckedAt: string; readonly admins: readonly string[] },
-): { readonly isLast: boolean; readonly text?: string | undefined } | undefined {
+): { readonly isLast: boolean; readonly reply?: Reply | undefined } | undefined {
   const { id, followUps, pendingBackups, credentialImports, endedAt = '' } = view.status;
   const morning = getLastMorning(view.now, view.timezone);
   if (morning <= new Date(lastCheckedAt)) return undefined;
@@ -34,18 +35,21 @@ export function planDailyReminder(
   const imports = isFirstMorning ? credentialImports : [];
   if (followUps.length > 0) {
     if (morning.getTime() - Date.parse(endedAt) > REMINDER_PERIOD_MS) return { isLast: false };
-    return { isLast: false, text: formatDailyReminder(view, formatOperatorMentions(view, admins), imports) };
+    return { isLast: false, reply: formatDailyReminder(view, formatOperatorMentions(view, admins), imports) };
   }
   // The OCPs have not been observed since startup.
   if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
-  const importReminder = imports.length > 0 ? { text: formatImportReminder(view) } : undefined;
-  if (pendingBackups.length > 0) return { isLast: false, ...importReminder };
+  const importReminder = imports.length > 0 ? formatImportReminder(view) : undefined;
+  if (pendingBackups.length > 0) return { isLast: false, reply: importReminder };
   // The migration was handed off, and the source OCP still manages the cluster.
   if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
-    return { isLast: false, ...importReminder };
-  if (importReminder !== undefined) return { isLast: true, ...importReminder };
+    return { isLast: false, reply: importReminder };
+  if (importReminder !== undefined) return { isLast: true, reply: importReminder };
   const managed = clusters
     .map(({ cluster }) => cluster)
     .filter(({ externalOcp }) => externalOcp === undefined);
-  return { isLast: true, text: managed.length === 0 ? undefined : formatFollowUpsResolved(managed, view) };
+  return {
+    isLast: true,
+    reply: managed.length === 0 ? undefined : { text: formatFollowUpsResolved(managed, view) },
+  };
 }

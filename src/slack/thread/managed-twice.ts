@@ -34,10 +34,14 @@ export function planManagedTwiceReplies(
 
   const replies: Reply[] = [];
   if (recovered.length > 0)
-    replies.push({ text: formatManagedTwiceEnd(recovered, view), topic: { kind: 'managed-once' } });
+    replies.push({
+      text: formatManagedTwiceEnd(recovered, view),
+      topic: { kind: 'managed-once' },
+      isBroadcast: true,
+    });
   if (found.length > 0) {
-    const text = formatManagedTwiceAlert(found, view, formatOperatorMentions(view, admins));
-    replies.push({ text, topic: { kind: 'managed-twice' } });
+    const alert = formatManagedTwiceAlert(found, view, formatOperatorMentions(view, admins));
+    replies.push({ ...alert, topic: { kind: 'managed-twice' }, isBroadcast: true });
   }
   const openIds = [...ongoing, ...found].map(({ cluster }) => cluster.id);
   return { replies, cursor: { managedTwice: openIds.length > 0 ? openIds : undefined } };

@@ -186,10 +186,17 @@ export function createPublisher(
         const next = { ...cursor, ...changes };
         if (isSameCursor(cursor, next)) return;
         if (next.progressTs !== cursor.progressTs) lastEdits.delete(cursor.progressTs ?? '');
+        for (const { ts } of cursor.alerts ?? [])
+          if (!next.alerts?.some((alert) => alert.ts === ts)) lastEdits.delete(ts);
         cursor = await saveCursor(request.id, next);
       },
       post: (reply) =>
-        queue.post(card.channel, () => renderReply(reply), card.ts, createUrgencyCheck(request)),
+        queue.post(
+          card.channel,
+          () => ({ ...renderReply(reply), ...(reply.isBroadcast && { reply_broadcast: true }) }),
+          card.ts,
+          createUrgencyCheck(request),
+        ),
       edit: (ts, reply) => editMessage(request, { ...card, ts }, () => renderReply(reply)),
     };
   }
@@ -202,8 +209,8 @@ export function createPublisher(
     const view = createView(request);
     const reminder = planDailyReminder(view, trackedClusters, { lastCheckedAt, admins });
     if (reminder === undefined) return;
-    if (reminder.text !== undefined)
-      await thread.post({ text: reminder.text, topic: { kind: 'daily-reminder' } });
+    if (reminder.reply !== undefined)
+      await thread.post({ ...reminder.reply, topic: { kind: 'daily-reminder' } });
     await thread.save({ reminderCheckedAt: view.now.toISOString(), areRemindersDone: reminder.isLast });
   }
 

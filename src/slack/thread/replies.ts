@@ -3,11 +3,12 @@ import type { Cursor } from '../../ports/storage.ts';
 import type { Reply } from '../messages/reply.ts';
 import { formatChecklist } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
+import { syncAlerts, toOpenAlert } from './open-alerts.ts';
 import { syncProgress, syncResults } from './progress.ts';
 import type { Thread } from './thread.ts';
 import type { TimelineEntry } from './timeline.ts';
 
-/** Posts the planned entries, and then updates the checklist and the progress to the current view. */
+/** Posts the planned entries, and then updates the alerts, the checklist and the progress to the current view. */
 export async function syncReplies(
   thread: Thread,
   entries: readonly TimelineEntry[],
@@ -26,6 +27,7 @@ export async function syncReplies(
   }
   await thread.save(unsaved);
   const view = getView();
+  await syncAlerts(thread, view);
   await syncChecklist(thread, view);
   // The progress of an ended request was completed before its final message.
   if (view.status.endedAt === undefined) await syncProgress(thread, view);
@@ -34,9 +36,13 @@ export async function syncReplies(
 
 /** Posts a reply, and notes that the progress message is no longer the last one. Resolves to its `ts`. */
 export async function postBelowProgress(thread: Thread, reply: Reply): Promise<string> {
-  const ts = await thread.post(reply);
-  const { progress } = thread.getCursor();
-  if (progress !== undefined) await thread.save({ progress: { ...progress, isBuried: true } });
+  const { progress, alerts = [] } = thread.getCursor();
+  const alert = reply.alert && toOpenAlert(reply.alert, alerts);
+  const ts = await thread.post(alert?.isBroadcast ? { ...reply, isBroadcast: true } : reply);
+  await thread.save({
+    progress: progress && { ...progress, isBuried: true },
+    ...(alert && { alerts: [...alerts, { ...alert, ts }] }),
+  });
   return ts;
 }
 

@@ -1,5 +1,8 @@
-/** A card's buttons: which ones appear, where, and under which labels. */
+/** The buttons of a card and its alerts: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
+import { isRequestAction } from '../../domain/request/events.ts';
+import { isOverride, listProblemActions } from '../../domain/status/advice.ts';
+import type { Problem } from '../../domain/status/problem.ts';
 import { PROBLEMS } from '../../domain/status/problem-rules.ts';
 import { findActiveStall, type RequestStatus } from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
@@ -14,7 +17,7 @@ const MAX_MENU_ITEMS = 5;
 const DROPPABLE_ACTIONS: readonly CardAction[] = ['details', 'pause', 'retry-blocked', 'task', 'skip'];
 
 /**
- * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with the rest.
+ * Renders a card's actions: the recommended one in green, the other likely ones (overrides in red), and a menu with the rest.
  *
  * @param isPrivate Leaves out Approve and Reject, because approval happens only on the card in the channel.
  */
@@ -22,9 +25,27 @@ export function renderCardButtons(status: RequestStatus, isPrivate = false): Act
   const actions = listCardActions(status).filter(
     (action) => !isPrivate || (action !== 'approve' && action !== 'reject'),
   );
+  return renderButtonRow(actions, listLikelyActions(status), status);
+}
+
+/** Renders those of the card's actions that concern one problem. Empty if there are none. */
+export function renderAlertButtons(problem: Problem, status: RequestStatus): ActionsBlock[] {
+  const isActive = problem.migrationIndex === status.activeMigrationIndex;
+  const own = compact<CardAction>([isActive && 'task', ...listProblemActions(problem, status)]);
+  const actions = listCardActions(status).filter((action) => own.includes(action));
+  const likely = problem.state === 'stalled' ? listLikelyActions(status) : own;
+  return actions.length === 0 ? [] : [renderButtonRow(actions, likely, status)];
+}
+
+function renderButtonRow(
+  actions: readonly CardAction[],
+  likely: readonly CardAction[],
+  status: RequestStatus,
+): ActionsBlock {
   const primary = actions.find((action) => action === status.recommendedAction);
   const others = actions.filter((action) => action !== primary);
-  const likely = listLikelyActions(status);
+  const isRed = (action: CardAction) =>
+    isRequestAction(action) ? isOverride(action, status) : action === 'mark-taken-over';
   const toValue = (action: CardAction) =>
     encodeButtonValue({
       action,
@@ -38,8 +59,10 @@ export function renderCardButtons(status: RequestStatus, isPrivate = false): Act
   );
   const elements = compact([
     primary && renderButton(primary, { style: 'primary' }),
-    ...others.filter((action) => likely.includes(action)).map((action) => renderButton(action)),
-    { type: 'overflow' as const, action_id: 'card.menu', options },
+    ...others
+      .filter((action) => likely.includes(action))
+      .map((action) => renderButton(action, isRed(action) ? { style: 'danger' } : {})),
+    options.length > 0 && { type: 'overflow' as const, action_id: 'card.menu', options },
   ]);
   // A fixed block ID keeps an open menu open when the card is edited.
   return { type: 'actions', block_id: 'card.row', elements };

@@ -1,16 +1,19 @@
 /** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
+import { isChore } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
+  isAtRisk,
   isManagedTwice,
   isUnmanaged,
   listClustersInPhase,
   listMigrationClusters,
+  listUnsettledClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
@@ -22,24 +25,18 @@ import { formatTime } from '../messages/dates.ts';
 import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import {
-  type FollowUpGroup,
   formatFollowUpGroup,
+  formatFollowUpOwner,
   formatPendingBackups,
+  formatUnsettledLines,
   getFollowUpIcon,
   groupFollowUps,
 } from '../messages/follow-ups.ts';
 import { formatHeadline } from '../messages/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../messages/icons.ts';
-import {
-  formatClusters,
-  formatCount,
-  formatNames,
-  formatTarget,
-  joinItems,
-  selectPlural,
-} from '../messages/lists.ts';
+import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatPauseText, formatUpcomingPause } from '../messages/pause.ts';
-import { formatClockCheckRisk, formatProblem, MANAGED_TWICE_ADVICE } from '../messages/problems.ts';
+import { formatClockCheckRisk, formatProblem } from '../messages/problems.ts';
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { renderCardButtons } from './card-buttons.ts';
@@ -80,15 +77,19 @@ export function renderCard(view: RequestView, options: CardOptions = {}): Messag
     ...buildSections(compact(remarks), TEXT_LIMIT),
     renderCardButtons(view.status, options.isPrivate),
     ...buildSections(compact(notes), TEXT_LIMIT),
-    ...(showsImportsLast(view.status) ? renderCardImports(view) : []),
+    ...(view.status.endedAt === undefined && showsChores(view.status) ? renderCardImports(view) : []),
     buildContextBlock(formatFooter(view, options)),
   ];
   return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
 }
 
-/** An open request shows its credential imports last, and not while a problem needs the reader's attention. */
-function showsImportsLast({ endedAt, severity }: RequestStatus): boolean {
-  return endedAt === undefined && (severity === 'none' || severity === 'warning');
+/** Chores stay off a card that is running, or that has something more urgent to say. */
+function showsChores(status: RequestStatus): boolean {
+  return (
+    status.phase !== 'running' &&
+    status.problems.length === 0 &&
+    !listUnsettledClusters(status).some(isAtRisk)
+  );
 }
 
 function renderFields(fields: readonly Field[]): SectionBlock[] {
@@ -225,15 +226,19 @@ function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findMainProblem(status);
   const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
-  const [group, ...hiddenGroups] = groupFollowUps(status.followUps);
+  const chores = status.followUps.filter(({ followUp }) => isChore(followUp));
+  const [group] = showsChores(status) ? groupFollowUps(chores) : [];
+  // The next step of a pause already has these.
+  const unsettled = status.phase === 'paused' && mainProblem === undefined ? [] : formatUnsettledLines(view);
   return [
     ...others.map((problem) => `${SEVERITY_ICONS.warning} ${formatOtherProblem(problem, view)}`),
+    ...unsettled,
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
     formatClockCheckRisk(status),
     group && `${getFollowUpIcon(group[0])} ${formatFollowUpGroup(group, view)}`,
-    formatHiddenFollowUps(hiddenGroups.length),
+    group && formatHiddenFollowUps(chores.length - group.length),
   ];
 }
 
@@ -254,7 +259,7 @@ function formatHiddenFollowUps(count: number): string | false {
 function describeEnded(view: RequestView): CardBody {
   return {
     ...describeOpenWork(view),
-    imports: renderCardImports(view),
+    imports: showsChores(view.status) ? renderCardImports(view) : [],
     remarks: [
       ...formatPendingBackups(view),
       ...formatClusterNotes(view),
@@ -269,22 +274,20 @@ function describeOpenWork(view: RequestView): CardBody {
   const { status } = view;
   const groups = groupFollowUps(status.followUps);
   const fields = listFacts(listClustersOfConcern(status), view, NO_MONITORING);
-  const [only] = groups;
-  if (only !== undefined && groups.length === 1 && fields.length > 0)
-    return { fields, lines: [formatOnlyFollowUp(only, view)] };
+  const bullet = groups.length === 1 && listUnsettledClusters(status).length > 0 ? '' : '☐ ';
   return {
     fields,
     lines: [
-      ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `☐ ${formatFollowUpGroup(group, view)}`),
-      formatHiddenFollowUps(groups.length - MAX_FOLLOW_UPS),
+      groups.length > 0 && `*Next step:* ${formatFollowUpOwner(view)}`,
+      ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `${bullet}${formatFollowUpGroup(group, view)}`),
+      formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
+      ...formatManualTakeover(view),
     ],
   };
 }
 
 function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus): readonly ClusterStatus[] {
-  const atRisk = clusters.filter(
-    (cluster) => isUnmanaged(cluster) || isManagedTwice(cluster) || cluster.management.kind === 'unknown',
-  );
+  const atRisk = clusters.filter(isAtRisk);
   if (atRisk.length > 0) return atRisk;
   // With open follow-ups, readers also want to know that the clusters themselves are fine.
   if (progress.done > 0)
@@ -292,18 +295,14 @@ function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus)
   return clusters.filter(({ phase }) => phase === 'rolled-back' || phase === 'handed-off');
 }
 
-/** Leaves out the impact where the headline and the fields already state it. */
-function formatOnlyFollowUp(group: FollowUpGroup, view: RequestView): string {
-  const { status } = view;
-  const { kind } = group[0].followUp;
-  if (kind === 'managed-twice')
-    return `*Problem:* Two OCPs can run conflicting tasks on the same cluster.\n*Next step:* ${MANAGED_TWICE_ADVICE}`;
-  if (kind !== 'unmanaged') return `☐ ${formatFollowUpGroup(group, view)}`;
-  const ocp = formatTarget(status);
-  const requester = formatMention(view.spec.requester);
-  const whichOcp =
-    status.target === undefined ? ` Ask ${requester} if you do not know which OCP that is.` : '';
-  return `*Next step:* In ${ocp}'s console, open Clusters and click Take Over, using the \`root@sys\` password from ${requester}'s credential file.${whichOcp} If you use an OCP that Moveout cannot see, click *${formatCardActionLabel('mark-taken-over', status)}* afterward.`;
+/** Says what a takeover in the console needs, and what the red button next to it does. */
+function formatManualTakeover({ status, spec }: RequestView): TextParts {
+  if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
+  return [
+    `${formatMention(spec.requester)} ${status.target === undefined ? 'knows which OCP that is, and ' : ''}has the \`root@sys\` password for the takeover.`,
+    status.endedAt !== undefined &&
+      `*${formatCardActionLabel('mark-taken-over', status)}* stops all reminders, and takes nothing over. Click it only after a takeover in an OCP that Moveout cannot see.`,
+  ];
 }
 
 function formatFooter(view: RequestView, { notice }: CardOptions): string {

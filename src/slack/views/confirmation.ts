@@ -19,15 +19,15 @@ import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../mes
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from '../messages/links.ts';
 import {
   formatClusters,
   formatCount,
-  formatNames,
   formatSubtaskName,
-  formatTarget,
   joinItems,
   selectPlural,
 } from '../messages/lists.ts';
+import { DELETE_WARNING, formatSteps } from '../messages/next-step.ts';
 import { CANARY_NOTICE } from '../messages/pause.ts';
 import { formatClockCheckRisk } from '../messages/problems.ts';
 import { hasSeveralMigrations } from '../messages/progress-line.ts';
@@ -68,7 +68,7 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => TextParts
   reject: ({ status, spec }) => [
     `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
   ],
-  retry: ({ status }) => [formatRetryEffect(status), formatQueueOutlook(status)],
+  retry: (view) => [formatRetryEffect(view), formatQueueOutlook(view.status)],
   resend: describeResend,
   'take-over-anyway': describeTakeOverAnyway,
   'retry-blocked': ({ status }) => [
@@ -88,7 +88,11 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => TextParts
 
 function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
   const names = formatClusters(listActiveClusters(status));
-  return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, or takes over later, two OCPs will manage the same cluster. If you can, first abort any task for ${names} in OCP ${ocp}'s Task Center. Do not shut down OCP ${ocp}: it may manage other clusters.`;
+  const advice =
+    ocp === status.target && !status.recovery?.mayBeTakenOver
+      ? 'Moveout has no takeover open there. Continue unless someone has started one in its console.'
+      : `Continue only if OCP ${ocp}'s administrator confirms that it does not, or will release the cluster there as soon as OCP ${ocp} is back.`;
+  return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, two OCPs will manage the same cluster. ${advice} Do not shut down OCP ${ocp}: it may manage other clusters.`;
 }
 
 function formatStaying(clusters: readonly ClusterStatus[], source: string): string {
@@ -193,41 +197,49 @@ function describeCancellation({ status }: RequestView): TextParts {
   ];
 }
 
-function describeResend({ status }: RequestView): TextParts {
+function describeResend(view: RequestView): TextParts {
+  const { status } = view;
   const { ocp, kind } = status.recovery?.operation ?? {};
   return [
-    `*Resend only if OCP ${ocp}'s Task Center has no ${kind} task for ${formatClusters(listActiveClusters(status))}.* Moveout then sends the ${kind} request again.`,
+    `*Resend only if the Task Center of ${formatOcpLink(ocp, view)} has no ${kind} task for ${formatClusters(listActiveClusters(status))}.* Moveout then sends the ${kind} request again. If the first one has arrived after all, OCP gets two.`,
     formatQueueOutlook(status),
   ];
 }
 
-function describeTakeOverAnyway({ status }: RequestView): TextParts {
+function formatActiveHosts(hosts: readonly string[], { spec, status }: RequestView): string {
+  return formatHosts(hosts, spec.migrations[status.activeMigrationIndex ?? -1]);
+}
+
+function describeTakeOverAnyway(view: RequestView): TextParts {
+  const { status } = view;
   const hosts = status.recovery?.undeletedHosts ?? [];
   return [
-    `OCP ${status.target} will take over ${formatClusters(listActiveClusters(status))} although OCP ${status.source}'s inventory may still list ${formatNames(hosts)}. *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
+    `OCP ${status.target} will take over ${formatClusters(listActiveClusters(status))} although OCP ${status.source}'s inventory may still list ${formatActiveHosts(hosts, view)}. *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
     formatQueueOutlook(status),
   ];
 }
 
-function formatRetryEffect(status: RequestStatus): string {
+function formatRetryEffect(view: RequestView): string {
+  const { status } = view;
   const { source, target = source, recovery } = status;
   const active = listActiveClusters(status);
   const names = formatClusters(active);
   const operation = recovery?.operation;
   if (operation?.taskId !== undefined)
-    return `OCP ${operation.ocp} retries its ${operation.kind} task for ${names}.`;
+    return `Moveout retries the ${recovery?.isReturning ? 'rollback' : operation.kind} of ${names}: ${formatTaskLink({ ...operation, id: operation.taskId }, view)}.`;
   return active.some(isUnmanaged)
     ? `OCP ${recovery?.isReturning ? source : target} tries again to take over ${names}.`
     : `Moveout retries the migration of ${names}.`;
 }
 
-function describeSkip({ status }: RequestView): TextParts {
+function describeSkip(view: RequestView): TextParts {
+  const { status } = view;
   const { skippableSubtasks: subtasks = [], operation } = status.recovery ?? {};
   const hosts = [...new Set(subtasks.flatMap(({ host }) => host ?? []))];
   const condition =
     hosts.length === 0
       ? '*Skip this step only if its host is permanently lost.*'
-      : `*Skip this step only if ${formatNames(hosts)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
+      : `*Skip this step only if ${formatActiveHosts(hosts, view)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
   return [
     `${condition} Otherwise, fix the cause and click ${formatButtonReference('retry', status)}.`,
     `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActiveClusters(status))} continues.`,
@@ -235,7 +247,8 @@ function describeSkip({ status }: RequestView): TextParts {
   ];
 }
 
-function describeRollBack({ status, spec }: RequestView): TextParts {
+function describeRollBack(view: RequestView): TextParts {
+  const { status, spec } = view;
   const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ scope, ...cluster }) =>
     formatBackupScope(cluster, scope, { spec }),
   );
@@ -246,9 +259,9 @@ function describeRollBack({ status, spec }: RequestView): TextParts {
   return [
     operation?.kind === 'takeover' &&
       operation.taskId !== undefined &&
-      `Moveout first rolls back task ${operation.taskId} in OCP ${operation.ocp}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over. Deleting only that record does not affect the database.`,
+      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over. Deleting only that record does not affect the database.`,
     active.some(isUnmanaged)
-      ? `OCP ${source} takes over ${names} again, and monitoring resumes. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
+      ? `OCP ${source} takes over ${names} again, and monitoring resumes. The database is not restarted. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
       : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
     active.some(isUnmanaged) &&
       unsavedBackups.length > 0 &&
@@ -263,7 +276,10 @@ function describeRollForward({ status }: RequestView): TextParts {
   const names = formatClusters(listActiveClusters(status));
   const queueOutlook = formatQueueOutlook({ ...status, recovery: undefined });
   if (target === undefined)
-    return [`Moveout moves ${names} out of OCP ${source}, as approved.`, queueOutlook];
+    return [
+      `Moveout moves ${names} out of OCP ${source}, as approved. *There is then no monitoring and there are no backups until someone performs the takeover.*`,
+      queueOutlook,
+    ];
   return [
     `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
     recovery?.operation?.ocp === source &&
@@ -272,7 +288,8 @@ function describeRollForward({ status }: RequestView): TextParts {
   ];
 }
 
-function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly ClusterStatus[]): string[] {
+function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterStatus[]): string[] {
+  const { status } = view;
   const { source, recovery } = status;
   const active = listActiveClusters(status);
   const backupStep = `Check the backup strategies in the OCP that manages ${formatClusters(active)}.`;
@@ -282,32 +299,36 @@ function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly Clus
   const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
 
   const destination =
-    elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : formatTarget(status);
+    elsewhere.length > 0
+      ? `the OCP that manages ${formatClusters(elsewhere)}`
+      : formatOcpLink(status.target, view);
   const operation = recovery?.operation;
   return compact([
     managedTwice.length > 0 &&
-      `Choose the OCP that keeps ${formatClusters(managedTwice)}. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.`,
+      `Choose the OCP that keeps ${formatClusters(managedTwice)}. In the other OCP's console, use Migrate Cluster.`,
     managedTwice.length === 0 &&
       operation?.taskId !== undefined &&
-      `In OCP ${operation.ocp}'s Task Center, make sure that task ${operation.taskId} finishes.`,
+      `Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`,
     inSource.length > 0 &&
-      `If OCP ${source} still lists ${formatClusters(inSource)}, use Migrate Cluster there. Never use Delete, which destroys the data.`,
+      `If ${formatOcpLink(source, view)} still lists ${formatClusters(inSource)}, use Migrate Cluster there.`,
     awaitingTakeover.length > 0 &&
       `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take Over.`,
     backupStep,
   ]);
 }
 
-function describeHandOff({ status }: RequestView): TextParts {
+function describeHandOff(view: RequestView): TextParts {
+  const { status } = view;
   const active = listActiveClusters(status);
   const names = formatClusters(active);
   const isTakenOver = ({ management }: ClusterStatus) =>
     management.kind === 'elsewhere' ||
     (management.kind === 'managed' && management.ocps.some((ocp) => ocp !== status.source));
   const awaitingTakeover = active.filter((cluster) => !isTakenOver(cluster));
-  const steps = listHandOffSteps(status, awaitingTakeover);
+  const steps = listHandOffSteps(view, awaitingTakeover);
   return [
-    `Moveout stops migrating ${names}, and you finish in the OCP consoles:\n${steps.map((step, index) => `${index + 1}. ${step}`).join('\n')}`,
+    `Moveout stops migrating ${names}, and you finish in the OCP consoles:\n${formatSteps(steps)}`,
+    DELETE_WARNING,
     awaitingTakeover.length > 0 &&
       `*Between the move-out and the takeover, there is no monitoring and there are no backups for ${formatClusters(awaitingTakeover)}.*`,
     formatQueuePause(status),

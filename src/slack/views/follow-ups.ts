@@ -19,6 +19,7 @@ import {
   type FollowUpGroup,
   formatChecklistItem,
   formatFollowUpGroup,
+  formatFollowUpOwner,
   formatImportInstruction,
   formatImportItem,
   getFollowUpIcon,
@@ -33,12 +34,12 @@ const MAX_ROWS = 15;
 const MAX_UNDO_ROWS = 5;
 const BLOCKS_PER_IMPORT_ROW = 2;
 
-/** Splits open follow-ups into rows with a button and groups without one. `count` is the number of lines. */
+/** Splits open follow-ups into rows with a button and groups without one. `count` is the number of follow-ups. */
 export function arrangeFollowUps(clusters: readonly ClusterFollowUps[]) {
   const followUps = listFollowUpsByUrgency(clusters);
   const rows = followUps.filter(({ followUp }) => !isBackupPending(followUp)).slice(0, MAX_ROWS);
   const groups = groupFollowUps(followUps.filter((item) => !rows.includes(item)));
-  return { rows, groups, count: rows.length + groups.length };
+  return { rows, groups, count: followUps.length };
 }
 
 /** Renders the open follow-ups of these clusters, then `imports`, and the clusters that were marked as taken over. */
@@ -61,8 +62,11 @@ export function renderFollowUps(
       groups.map((group) => formatGroup(group, context)),
       { maxBlocks: 5 },
     ),
-    ...imports.slice(0, maxImportRows).flatMap(renderImportRow),
-    ...buildSections(imports.slice(maxImportRows).map(formatImportLine), { maxBlocks: 2 }),
+    ...imports.slice(0, maxImportRows).flatMap((item) => renderImportRow(item, context)),
+    ...buildSections(
+      imports.slice(maxImportRows).map((item) => formatImportLine(item, context)),
+      { maxBlocks: 2 },
+    ),
     ...takenOver.slice(-MAX_UNDO_ROWS).map(renderUndoRow),
   ];
 }
@@ -111,19 +115,21 @@ export function renderCardImports(view: RequestView): KnownBlock[] {
   const { credentialImports, followUps, endedAt } = view.status;
   const isNextStep = endedAt !== undefined && followUps.length + credentialImports.length === 1;
   return credentialImports.map((item) => ({
-    ...buildSection(`${isNextStep ? '*Next step:*' : '☐'} ${formatImportInstruction(item, view)}`),
+    ...buildSection(
+      `${isNextStep ? `*Next step:* ${formatFollowUpOwner(view)}\n` : '☐ '}${formatImportInstruction(item, view)}`,
+    ),
     accessory: renderImportButton('complete-import', item),
   }));
 }
 
 /** An import is routine, so it has no warning icon. */
-function formatImportLine(item: CredentialImport): string {
-  return `☐ ${item.requestId}: ${formatImportItem(item)}`;
+function formatImportLine(item: CredentialImport, context: ViewContext): string {
+  return `☐ ${item.requestId}: ${formatImportItem(item, context)}`;
 }
 
-function renderImportRow(item: CredentialImport): KnownBlock[] {
+function renderImportRow(item: CredentialImport, context: ViewContext): KnownBlock[] {
   return [
-    buildSection(formatImportLine(item)),
+    buildSection(formatImportLine(item, context)),
     ...buildButtonRow([
       renderImportButton('complete-import', item),
       renderImportButton('dismiss-import', item),
@@ -147,5 +153,6 @@ function renderButton(action: FollowUpAction): Button {
     FOLLOW_UP_ACTION_TEXTS[action.kind].label,
     toFollowUpActionId(action.kind),
     encodeFollowUpValue(action),
+    action.kind === 'mark-taken-over' ? { style: 'danger' } : {},
   );
 }

@@ -1,10 +1,12 @@
 import { buildSections, type MessageContent } from '../blocks/builders.ts';
 import { truncate } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/reply.ts';
+import { renderAlertButtons } from './card-buttons.ts';
 
-export function renderReply({ text, notification = text, topic }: Reply): MessageContent {
+export function renderReply({ text, notification = text, topic, alert }: Reply): MessageContent {
   const blocks = buildSections(text.split('\n'), { maxBlocks: 40 }).map((block, index) =>
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
-  return { text: truncate(notification, 3_000), blocks };
+  const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);
+  return { text: truncate(notification, 3_000), blocks: [...blocks, ...buttons] };
 }

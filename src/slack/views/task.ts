@@ -3,19 +3,26 @@ import type { Subtask, Task, TaskReport } from '../../domain/cluster/task.ts';
 import { listClustersInPhase, listMigrationClusters } from '../../domain/status/status.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatElapsed } from '../messages/dates.ts';
+import { formatTaskLink } from '../messages/links.ts';
 import { formatClusters } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** Formats the View Task modal as lines of mrkdwn. `error` is plain text that says why OCP could not be read. */
 export function formatTask(
-  { status, now }: RequestView,
-  { migrationIndex, task, ocp = status.source, error }: TaskReport & { readonly error?: string | undefined },
+  view: RequestView,
+  {
+    migrationIndex,
+    task,
+    ocp = view.status.source,
+    error,
+  }: TaskReport & { readonly error?: string | undefined },
 ): string[] {
+  const { status, now } = view;
   const clusters = listMigrationClusters(status, migrationIndex);
   const names = formatClusters(clusters);
   const migrated = listClustersInPhase(status, 'migrated');
   return compact([
-    task ? `*Task ${task.id} in OCP ${ocp} for ${names}*` : `*Task for ${names}*`,
+    task ? `*${names}:* ${formatTaskLink({ ocp, id: task.id }, view)}` : `*Task for ${names}*`,
     error !== undefined && `⚠️ Moveout cannot read the task right now. ${escapeText(error, 1_000)}`,
     error !== undefined && task && 'This is its last known state:',
     ...(task ? [task, ...task.subtasks] : []).map((step) => formatStep(step, now)),

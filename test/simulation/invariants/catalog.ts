@@ -3,6 +3,7 @@
 import { MINUTE } from '../virtual-time.ts';
 import type { Entry, EntryKind } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
+import * as alertButtons from './alert-buttons.ts';
 import * as backups from './backups.ts';
 import * as decisions from './decisions.ts';
 import * as edits from './edits.ts';
@@ -132,6 +133,9 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [thread.alertsAboutStall, 2 * MINUTE],
   [thread.alertsAboutCurrentProblem, 2 * MINUTE],
   [thread.alertsAboutSlowSubtask, 2 * MINUTE],
+  [alertButtons.offersRecoveryInAlert, 2 * MINUTE],
+  [alertButtons.retiresEarlierAlerts, 2 * MINUTE],
+  [alertButtons.broadcastsCriticalAlerts, 2 * MINUTE],
   [thread.answersEveryAlert, 3 * MINUTE],
   [thread.remindsAboutStall, 6 * MINUTE],
   [decisions.remindsApproversOnce, 2 * MINUTE],
@@ -178,6 +182,7 @@ export const MORNING_INVARIANTS: readonly StateInvariant[] = [
   edits.showsCurrentCard,
   edits.showsCurrentChecklist,
   edits.retiresOldProgress,
+  alertButtons.retiresEarlierAlerts,
   edits.redirectsFinalMessage,
   status.namesLeftoverRecords,
   thread.mentionsWhoeverIsNeeded,

@@ -31,13 +31,15 @@ export function toView({ request, status }: ShownSubject, { bot }: World): Reque
   return { spec: request.spec, status, now: bot.clock.now(), timezone: 'UTC' };
 }
 
-function listReplies({ request }: Subject, { slack }: World, kind: ReplyTopic['kind']): Message[] {
+/** Lists the request's replies that are about this kind of topic now. */
+export function listReplies({ request }: Subject, { slack }: World, kind: ReplyTopic['kind']): Message[] {
   return slack.messages.filter(
     (message) => message.requestId === request.id && !message.isDeleted && readTopic(message)?.kind === kind,
   );
 }
 
-function shows(message: Message | undefined, { blocks }: { readonly blocks: unknown }): boolean {
+/** Whether a message has exactly these blocks. */
+export function shows(message: Message | undefined, { blocks }: { readonly blocks: unknown }): boolean {
   return message?.blocks === JSON.stringify(blocks);
 }
 

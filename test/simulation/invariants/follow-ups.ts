@@ -6,6 +6,7 @@ import { findOcpRecord } from '../../../src/domain/follow-up/ocp-record.ts';
 import { hasSucceeded } from '../../../src/domain/migration/migration.ts';
 import { formatDailyReminder } from '../../../src/slack/messages/follow-ups.ts';
 import { formatMentions } from '../../../src/slack/messages/timeline.ts';
+import { renderReply } from '../../../src/slack/views/reply.ts';
 import { HOUR } from '../virtual-time.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
@@ -13,7 +14,7 @@ import { listOcpsWith, listTasks } from '../world/presence.ts';
 import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { listFollowUps, showsLostBackups } from './backups.ts';
-import { toView } from './edits.ts';
+import { listReplies, shows, toView } from './edits.ts';
 import {
   hadOnly,
   listOperators,
@@ -106,7 +107,14 @@ export function remindsAboutFollowUps(subject: ShownSubject, world: World): bool
   if (age > 7) return reminders.length === 0;
   const mentions = formatMentions([...listOperators(subject), ADMIN]);
   const expected = formatDailyReminder(toView(subject, world), mentions, imports);
-  return reminders.length === 1 && (reminders[0]?.text === expected || !hadOnly(world, 'fail-task'));
+  return (
+    reminders.length === 1 &&
+    (shows(
+      listReplies(subject, world, 'daily-reminder').at(-1),
+      renderReply({ ...expected, topic: { kind: 'daily-reminder' } }),
+    ) ||
+      !hadOnly(world, 'fail-task'))
+  );
 }
 
 /** No daily reminder comes before the first 09:00 after the request has ended. */

@@ -31,6 +31,7 @@ const FULL_MEMBER = {
 export interface Message {
   readonly requestId: string | undefined;
   readonly isCard: boolean;
+  readonly isBroadcast: boolean;
   text: string;
   /** As JSON. */
   blocks: string;
@@ -49,12 +50,19 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
   const hasFault = (mode: StartedFault<'slack'>['mode']) =>
     faults.list('slack').some((fault) => fault.mode === mode);
 
-  function post({ channel = '', thread_ts, text = '', blocks = '' }: Arguments) {
+  function post({ channel = '', thread_ts, reply_broadcast, text = '', blocks = '' }: Arguments) {
     const isCard = channel === CHANNEL && thread_ts === undefined;
     const parent = messages[Number(thread_ts)];
     if (parent?.isDeleted) return { error: 'message_not_found' };
     const requestId = parent?.requestId ?? /MO-[0-9A-Z]{6}/.exec(blocks + text)?.[0];
-    const message = { requestId, isCard, text, blocks, isDeleted: false };
+    const message = {
+      requestId,
+      isCard,
+      isBroadcast: reply_broadcast === 'true',
+      text,
+      blocks,
+      isDeleted: false,
+    };
     messages.push(message);
     if (channel === CHANNEL) {
       const notified = [...text.matchAll(/<@(\w+)>/g)].map(([, user = '']) => user);

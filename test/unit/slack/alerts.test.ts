@@ -23,10 +23,13 @@ async function startThread(tell: (story: Story) => Story, size: Size = 'single')
   return { story, thread, syncMentions };
 }
 
-it('marks a stall as critical only if a cluster is unmanaged', async () => {
-  const harmless = await startThread((story) => story.start().send('move-out'));
+it('marks a stall as critical only if a cluster is or may be unmanaged', async () => {
+  const harmless = await startThread((story) => story.start().run('move-out'));
   harmless.story.stall({ reason: 'task-failed' });
   expect(await harmless.syncMentions()).toEqual(['❌']);
+  const unclear = await startThread((story) => story.start().send('move-out'));
+  unclear.story.stall({ reason: 'outcome-unknown' });
+  expect(await unclear.syncMentions()).toEqual(['🚨']);
   const unmanaged = await startThread((story) => story.moveOut());
   unmanaged.story.stall(OUTAGE);
   expect(await unmanaged.syncMentions()).toEqual(['🚨']);
@@ -199,7 +202,7 @@ it('mentions everyone once each time that two OCPs manage a cluster whose reques
       now: view.now.toISOString(),
     });
   };
-  const alert = expect.stringMatching(`^🚨 ${MENTIONS} <@${ADMIN}> .*Never use Delete`);
+  const alert = expect.stringMatching(`^🚨 ${MENTIONS} <@${ADMIN}> [^]*Never use Delete`);
   await sync(['sh'], { hz: false, sh: true });
   expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toContainEqual(alert);
   // An OCP that does not respond has not released the cluster.

@@ -23,7 +23,7 @@ it('names the active cluster in each label and confirmation of a request with se
 it('refers to no button in the alert about a second stalled migration, and says when it gets its own', () => {
   const { view } = buildFixture('two-stalled', 'batch');
   const [second, first] = view.status.problems.map((problem) => formatAlert(view, problem, '').text);
-  expect(first).toContain('click *Retry logistics*');
+  expect(first).toContain('Click *Retry Move-Out of logistics*');
   expect(second).not.toMatch(/click/i);
   expect(second).toMatch(/buttons for `orders` appear once .*`logistics`/);
 });

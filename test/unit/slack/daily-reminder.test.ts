@@ -82,7 +82,7 @@ it.each<[string, ReturnType<typeof getReminder>, unknown]>([
   ],
   ['ends when the cluster is not tracked', getReminder(1, undefined), { isLast: true }],
 ])('the daily reminder %s', (_, reminder, expected) => {
-  expect(reminder).toEqual(expected);
+  expect(reminder && { isLast: reminder.isLast, text: reminder.reply?.text }).toEqual(expected);
 });
 
 it.each<[string, FollowUp[]]>([
@@ -104,11 +104,11 @@ it.each<[string, FollowUp[]]>([
     const view = { now, timezone: 'UTC', spec: request.spec, status };
     return planDailyReminder(view, trackedClusters, { lastCheckedAt, admins: [] });
   };
-  expect(plan(new Date('2026-11-03T09:00:00Z'), request.endedAt)).toEqual({
+  expect(plan(new Date('2026-11-03T09:00:00Z'), request.endedAt)).toMatchObject({
     isLast: followUps.length === 0,
-    text: expect.stringContaining('Credential Management'),
+    reply: { text: expect.stringContaining('Credential Management') },
   });
-  expect(plan(new Date('2026-11-04T09:00:00Z'), '2026-11-03T09:00:00Z')?.text).not.toMatch(
+  expect(plan(new Date('2026-11-04T09:00:00Z'), '2026-11-03T09:00:00Z')?.reply?.text).not.toMatch(
     /credential|No follow-ups/i,
   );
 });
