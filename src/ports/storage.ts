@@ -92,7 +92,7 @@ export interface CursorStore {
 
 /** The event store for requests. A write is durable once it resolves. */
 export interface RequestStore extends CursorStore {
-  /** Atomically creates a request. If an open request includes one of its clusters, returns that one as `busy`. */
+  /** Atomically creates a request. If an open request has locked one of its clusters, returns that one as `busy`. */
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
   /**
    * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.

@@ -98,7 +98,7 @@ export async function openRequestStore(
     open: (id, event) =>
       writeQueue.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request ID ${id} is already in use.`);
-        const lockKeys = listLockKeys(foldRequest(id, [event]).spec);
+        const lockKeys = listLockKeys(foldRequest(id, [event]));
         const activeRequests = await listActive(throwUnreadableRequest);
         const busy = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };

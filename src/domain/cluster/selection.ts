@@ -16,7 +16,7 @@ type ClusterGroups = ReturnType<typeof groupWithStandbys>;
 /** Why "Select all" leaves a migration out. */
 export type OmissionReason = 'metadata' | 'suspected-metadata' | 'tenants-unread' | 'status' | 'over-limit';
 
-/** What "Select all" proposes for an OCP. Clusters in open requests do not appear in it. */
+/** What "Select all" proposes for an OCP. Locked clusters do not appear in it. */
 export interface Preselection {
   readonly ocp: string;
   /** The preselected migrations, in order. */
@@ -55,10 +55,10 @@ function findOmissionReason(
  */
 export function partitionByEligibility(
   listed: readonly ClusterSummary[],
-  openRequests: readonly Pick<MigrationRequest, 'spec'>[],
+  openRequests: readonly MigrationRequest[],
   records: readonly TrackedCluster[],
 ) {
-  const lockKeys = openRequests.flatMap(({ spec }) => listLockKeys(spec));
+  const lockKeys = openRequests.flatMap(listLockKeys);
   const candidates = listed.filter(
     (cluster) => !isMovedOut(cluster) && !lockKeys.includes(toLockKey(cluster, cluster.ocp)),
   );

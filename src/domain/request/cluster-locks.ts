@@ -1,7 +1,7 @@
-/** Keeps a cluster out of two open requests. A request locks each cluster key in its source and its target. */
+/** Keeps a cluster out of two unfinished migrations. Each locks its cluster keys in the source and the target. */
 import { getClusterKey } from '../cluster/cluster.ts';
-import type { RequestSpec } from './events.ts';
-import { hasEnded, type MigrationRequest } from './request.ts';
+import { isUnfinished } from '../migration/migration.ts';
+import type { MigrationRequest } from './request.ts';
 
 /** Returns the key that locks a cluster in one OCP. */
 export function toLockKey(
@@ -11,12 +11,15 @@ export function toLockKey(
   return `${getClusterKey(cluster)} in ${ocp}`;
 }
 
-/** Lists the locks that a request needs: each of its clusters in the source and in the target. */
-export function listLockKeys({ migrations, source, target = source }: RequestSpec): string[] {
-  return migrations.flat().flatMap((cluster) => [toLockKey(cluster, source), toLockKey(cluster, target)]);
+/** Lists the locks that a request holds. A cluster's locks end with its migration. */
+export function listLockKeys({ migrations, spec: { source, target = source } }: MigrationRequest): string[] {
+  return migrations
+    .filter(isUnfinished)
+    .flatMap(({ clusterSpecs }) => clusterSpecs)
+    .flatMap((cluster) => [toLockKey(cluster, source), toLockKey(cluster, target)]);
 }
 
-/** Whether a request is open and holds one of these locks. */
+/** Whether a request holds one of these locks. */
 export function holdsAnyLock(request: MigrationRequest, lockKeys: readonly string[]): boolean {
-  return !hasEnded(request) && listLockKeys(request.spec).some((key) => lockKeys.includes(key));
+  return listLockKeys(request).some((key) => lockKeys.includes(key));
 }

@@ -33,7 +33,7 @@ export function formatExistingRequest(view: RequestView, cardLink: string | unde
   const departure = cluster && formatDeparture(cluster, view);
   if (departure !== undefined) return `${departure}\n${footer}`;
   const lines = [`${getStatusIcon(status)} ${formatHeadline(view)}`, footer];
-  if (status.endedAt !== undefined) return lines.join('\n');
+  if ((cluster?.endedAt ?? status.endedAt) !== undefined) return lines.join('\n');
   const subject = cluster === undefined ? 'One of these clusters' : formatCode(cluster.key);
   return [`*${subject} is already part of an open request.*`, ...lines].join('\n');
 }
