@@ -50,6 +50,7 @@ export function listClusterStatuses(
         management,
         startedAt: history.startedAt,
         movedOutAt: history.movedOutAt,
+        managedAgainAt: findManagedAgainTime(evidence),
         endedAt: history.endedAt,
         handedOffBy: outcome === 'handed-off' ? history.by : undefined,
         reason: history.reason,
@@ -90,7 +91,7 @@ export function listRequestableClusters(
     .flat()
     .filter((cluster) => remainingKeys.includes(getClusterKey(cluster)));
   const records = trackedClusters.map(({ cluster }) => cluster);
-  return [...remaining, ...spec.excluded]
+  return [...remaining, ...spec.excluded.filter(({ reason }) => reason.cause?.code !== 'not-listed')]
     .filter((cluster) => !isMetadataCluster(records, { ...cluster, ocp: spec.source }))
     .map((cluster) => ({ key: getClusterKey(cluster), label: getClusterLabel(spec, cluster) }));
 }
@@ -226,6 +227,15 @@ function findExternalChange({ request, migration, tracked }: ClusterEvidence): E
   if (migration.outcome !== 'not-migrated') return undefined;
   if (hasLeftDuring(request, cluster) && ocp !== source) return { kind: 'moved-in-console' };
   return isUnconfirmed ? { kind: 'unconfirmed' } : undefined;
+}
+
+/** A takeover that Moveout sees opens a credential import. Any other is known only if a user reports it. */
+function findManagedAgainTime({ request, key, tracked }: ClusterEvidence): string | undefined {
+  const { imports, externalOcp } = tracked?.cluster ?? {};
+  const report = request.decisions.findLast(
+    ({ action, clusters }) => action === 'mark-taken-over' && clusters.includes(key),
+  );
+  return imports?.find(({ requestId }) => requestId === request.id)?.openedAt ?? (externalOcp && report?.at);
 }
 
 /** Until the source's list confirms a move-out, its task or a stall shows when the cluster left. */

@@ -88,6 +88,8 @@ export interface ClusterStatus {
   readonly startedAt?: string | undefined;
   /** When the first cluster of its migration left the source. */
   readonly movedOutAt?: string | undefined;
+  /** When Moveout learned of its takeover. Known only after its migration, and while it is tracked. */
+  readonly managedAgainAt?: string | undefined;
   readonly endedAt?: string | undefined;
   /** The user who handed it off. */
   readonly handedOffBy?: string | undefined;

@@ -69,12 +69,14 @@ function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus
 }
 
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
-  const { phase, movedOutAt, endedAt, management } = cluster;
+  const { phase, movedOutAt, managedAgainAt, endedAt, management } = cluster;
   if (phase === 'migrated' || phase === 'rolled-back')
     return movedOutAt && endedAt && `Unmanaged for ${formatElapsed(movedOutAt, endedAt)}`;
   if (management.kind === 'unmanaged')
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
-  // Moveout does not know when someone took the cluster over in a console.
+  // Moveout learns of a takeover in a console only afterward.
+  if (movedOutAt && managedAgainAt)
+    return `Unmanaged for at most ${formatElapsed(movedOutAt, managedAgainAt)}`;
   return movedOutAt && phase === 'handed-off'
     ? `Moved out on ${formatFullTime(movedOutAt, view)}`
     : undefined;

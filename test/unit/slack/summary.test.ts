@@ -39,6 +39,37 @@ it("gives each cluster's unmanaged time", () => {
   expect(lines.find((line) => line.includes('payments:1001'))).toContain('5m');
 });
 
+const IMPORT = {
+  requestId: TRACKED_CLUSTER.request,
+  requester: GRACE,
+  source: 'hz',
+  ocp: 'sh',
+  isExportedInConsole: true,
+};
+
+it.each([
+  [
+    'Moveout saw',
+    { imports: [{ ...IMPORT, openedAt: atMinute(MOVE_OUT_EVENTS.length + 40).toISOString() }] },
+    '40m',
+  ],
+  ['a user reported', {}, '2m'],
+])('gives the unmanaged time of a handed-off cluster until a takeover that %s', (_, record, expected) => {
+  const report = {
+    type: 'follow-up-decided',
+    action: 'mark-taken-over',
+    clusters: ['payments:1001'],
+    detail: 'bj',
+  };
+  const events = [
+    ...inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'handed-off' }),
+    report as EventBody,
+  ];
+  const cluster = { ...TRACKED_CLUSTER, externalOcp: { ocp: 'bj', by: GRACE }, ...record };
+  const lines = summarize(events, {}, { trackedClusters: [{ cluster, followUps: [] }] });
+  expect(lines.join()).toContain(`at most ${expected}`);
+});
+
 it('lists every decision with its user and full date, and names a skipped step', () => {
   const task = { prohibitRollback: false, subtasks: [{ id: 1, name: 'Unreserve host' }] };
   const lines = summarize([
