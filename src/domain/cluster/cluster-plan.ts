@@ -91,7 +91,7 @@ export function toExcludedClusters(
   reason: Failure | undefined,
 ): ExcludedCluster[] {
   if (reason === undefined) return [];
-  return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));
+  return clusters.map(({ name, obClusterId }) => ({ name, obClusterId, reason }));
 }
 
 /**

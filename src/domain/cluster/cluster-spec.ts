@@ -20,10 +20,10 @@ const hostRefSchema = z.object({
 /** A cluster's host as it was when the request was made. */
 export type HostRef = Readonly<z.infer<typeof hostRefSchema>>;
 
-export const clusterIdentityShape = { id: z.number(), name: z.string(), obClusterId: z.number() };
-
 export const clusterSpecSchema = z.object({
-  ...clusterIdentityShape,
+  id: z.number(),
+  name: z.string(),
+  obClusterId: z.number(),
   type: z.string(),
   status: z.string(),
   obVersion: z.string().optional(),

@@ -73,6 +73,12 @@ export function getClusterKey(cluster: { readonly name: string; readonly obClust
   return `${cluster.name}:${cluster.obClusterId}`;
 }
 
+/** Reverses {@link getClusterKey}. */
+export function parseClusterKey(key: string): Pick<ClusterSummary, 'name' | 'obClusterId'> {
+  const index = key.lastIndexOf(':');
+  return { name: key.slice(0, index), obClusterId: Number(key.slice(index + 1)) };
+}
+
 export function isOffline(host: Pick<Host, 'status'>): boolean {
   return host.status === 'OFFLINE';
 }

@@ -1,7 +1,7 @@
 /** The stored events of a request. They are the source of truth, and all other state is folded from them. */
 
 import * as z from 'zod';
-import { clusterIdentityShape, clusterSpecSchema } from '../cluster/cluster-spec.ts';
+import { clusterSpecSchema } from '../cluster/cluster-spec.ts';
 import { failureSchema, taskFailureSchema } from '../migration/failure.ts';
 
 /** Matches a request ID, such as `MO-7K3F2A`. */
@@ -18,7 +18,7 @@ const startPolicySchema = z.discriminatedUnion('kind', [
 /** When a request may start: on approval, in off-peak hours, or at a fixed time. */
 export type StartPolicy = Readonly<z.infer<typeof startPolicySchema>>;
 
-const excludedClusterSchema = z.object({ ...clusterIdentityShape, reason: failureSchema });
+const excludedClusterSchema = z.object({ name: z.string(), obClusterId: z.number(), reason: failureSchema });
 /** A cluster that was selected but left out of the request, and why. */
 export type ExcludedCluster = Readonly<z.infer<typeof excludedClusterSchema>>;
 
@@ -40,6 +40,8 @@ const requestSpecSchema = z.object({
   source: z.string(),
   /** The OCP that takes the clusters over; absent if the request only moves them out. */
   target: z.string().optional(),
+  /** Set if the target looked like a new installation, which may not be set up yet. */
+  isTargetEmpty: z.literal(true).optional(),
   /** The keys (`name:obClusterId`) of the clusters that applications reach through an OBProxy. */
   proxied: z.array(z.string()).optional(),
   /** The migrations in execution order. Each is one cluster, or standbys followed by their primary. */

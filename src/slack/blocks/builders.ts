@@ -49,14 +49,20 @@ export function buildOption(text: string, value: string, description?: string): 
   };
 }
 
-/** Returns a select's `options`, or `option_groups` labeled by their first option if there are too many. */
-export function buildSelectOptions(options: slack.PlainTextOption[]) {
+/**
+ * Returns a select's `options`, or `option_groups` labeled by their first option if there are too many.
+ *
+ * @param selected These form the first group, because Slack may reject initial options from several groups.
+ */
+export function buildSelectOptions(options: PlainTextOption[], selected: PlainTextOption[] = []) {
   const size = SLACK_LIMITS.selectOptions;
   if (options.length <= size) return { options };
-  const groups = options.flatMap((first, index) =>
-    index % size === 0 ? [{ label: first.text, options: options.slice(index, index + size) }] : [],
-  );
-  return { option_groups: groups };
+  const toGroups = (members: PlainTextOption[]) =>
+    members.flatMap((first, index) =>
+      index % size === 0 ? [{ label: first.text, options: members.slice(index, index + size) }] : [],
+    );
+  const others = options.filter((option) => !selected.includes(option));
+  return { option_groups: [selected, others].flatMap(toGroups) };
 }
 
 /** Builds a multi-select. `initial_options` is omitted if none is selected, because Slack rejects `[]`. */
@@ -69,7 +75,7 @@ export function buildMultiSelect(
   return {
     type: 'multi_static_select',
     action_id: actionId,
-    ...buildSelectOptions(options),
+    ...buildSelectOptions(options, selected),
     ...(selected.length > 0 && { initial_options: selected }),
   };
 }
@@ -141,7 +147,7 @@ export function buildModal(options: {
   return {
     type: 'modal',
     callback_id: options.callbackId,
-    title: buildPlainText(options.title ?? 'Move Out Cluster', SLACK_LIMITS.viewTitle),
+    title: buildPlainText(options.title ?? 'Move Out Clusters', SLACK_LIMITS.viewTitle),
     close: buildPlainText(options.close ?? 'Close', SLACK_LIMITS.viewButton),
     blocks: options.blocks,
     ...(options.submit === undefined

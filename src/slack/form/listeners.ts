@@ -30,7 +30,9 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
   /** Returns the modal's form, its draft while the form loads, or `undefined` if it has no form session. */
   const getFormSession = (viewId: string): FormModel | FormDraft | undefined => {
     const session = slack.modalSessions.get(viewId);
-    return session && 'onSubmit' in session ? undefined : session;
+    if (session === undefined || 'onSubmit' in session) return undefined;
+    // A form can be open for an hour, and its start time and estimate depend on the current time.
+    return 'migrations' in session ? { ...session, now: slack.clock.now() } : session;
   };
 
   app.action<BlockAction<ButtonAction>>(

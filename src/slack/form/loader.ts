@@ -1,4 +1,5 @@
 /** Opens the request form and loads its clusters from OCP. */
+
 import {
   type ClusterSummary,
   findSimilarClusters,
@@ -6,8 +7,9 @@ import {
   listManagedClusters,
   matchesClusterName,
   type OcpListing,
+  parseClusterKey,
 } from '../../domain/cluster/cluster.ts';
-import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { findClusterByName, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
@@ -16,6 +18,7 @@ import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
 import { formatFailure } from '../messages/failures.ts';
+import { formatSkippedClusters } from '../messages/findings.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
@@ -192,7 +195,7 @@ export async function explainUnmatchedName(
   const notFoundText =
     formatUnreadableOcps(listings).join('\n') ||
     (query === '' ? 'No OCP manages any clusters.' : `There is no cluster named ${formatCode(query)}.`);
-  const openRequest = (await slack.engine.loadOpenRequests()).find(({ spec }) =>
+  const openRequest = (await slack.engine.loadOpenRequests()).findLast(({ spec }) =>
     findClusterByName(spec, query),
   );
   const request = openRequest ?? (await slack.engine.loadEndedRequests(1, query))[0];
@@ -231,9 +234,12 @@ async function loadClusters(
   if ('tooMany' in selected)
     return renderClusterPicker([...new Set(selected.tooMany)], formatSelectionLimit(selected.tooMany.length));
   const { migrations } = selected;
+  const listedKeys = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
+  const missing = clusters.filter((key) => !listedKeys.includes(key)).map(parseClusterKey);
+  const excluded = toExcludedClusters(missing, { cause: { code: 'not-listed', ocp } });
   const findConflict = (migration: readonly ClusterFacts[]) =>
     findConflictingRequest(requests, migration, ocp);
-  const loaded = excludeMigrations({ migrations, excluded: [] }, (migration) => {
+  const loaded = excludeMigrations({ migrations, excluded }, (migration) => {
     const openRequest = findConflict(migration);
     return openRequest
       ? { cause: { code: 'already-requested', requestId: openRequest.id } }
@@ -248,9 +254,12 @@ async function loadClusters(
     const blockers = listBlockers(migration).map(({ failure }) => formatFailure(failure));
     return primary === undefined ? '' : formatBlockedCluster(primary, blockers);
   });
-  const text = (await Promise.all(texts)).join('\n') || `OCP ${ocp} no longer lists the selected clusters.`;
+  const text = [...(await Promise.all(texts)), ...formatSkippedClusters({ excluded })].join('\n');
   const standbys = migrations.flatMap((migration) =>
     listBlockers(migration).flatMap(({ standby }) => standby ?? []),
   );
-  return renderNoticeModal(text, renderStandbyButtons(selection, standbys));
+  return renderNoticeModal(
+    text || `OCP ${ocp} no longer lists the selected clusters.`,
+    renderStandbyButtons(selection, standbys),
+  );
 }

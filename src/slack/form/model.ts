@@ -4,7 +4,11 @@ import type { KnownBlock } from '@slack/types';
 import * as z from 'zod';
 import type { Cluster } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, type Host, isOffline, sortHosts } from '../../domain/cluster/cluster.ts';
-import { createClusterSpec, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
+import {
+  createClusterSpec,
+  listLinkedProxies,
+  toExcludedClusters,
+} from '../../domain/cluster/cluster-plan.ts';
 import {
   type Blocker,
   type ClusterFacts,
@@ -64,11 +68,13 @@ export function isStartComplete(start: StartChoice): start is StartPolicy {
 }
 
 /** The values of the form's fields, except for the encryption key and passwords. */
-export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'keepClusterInfo'>> {
+export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers'>> {
   readonly start?: StartChoice;
   readonly pauseAfterFirst?: boolean;
   /** Absent until the user has changed or submitted the box, which is checked by default. */
   readonly startsFirstBackups?: boolean;
+  /** Also checked by default. */
+  readonly keepClusterInfo?: boolean;
   /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
   /** The first target that the modal showed. Absent until the user has changed or submitted it. */
@@ -173,7 +179,7 @@ export function toFormValues(spec: RequestSpec, now: Date): FormValues {
     approvers,
     retainedHosts,
     target: target ?? MANUAL_TAKEOVER,
-    keepClusterInfo,
+    ...(listLinkedProxies(migrations.flat())?.length !== 0 && { keepClusterInfo: keepClusterInfo === true }),
     pauseAfterFirst,
     ...(countFirstBackups(spec) > 0 && { startsFirstBackups: spec.startsFirstBackups === true }),
     ...(isFutureStart && { start }),
@@ -220,6 +226,11 @@ export function hasCanary({ migrations, values }: FormModel): boolean {
   );
 }
 
+/** Whether the source can keep serving the clusters' addresses to their OBProxies. */
+export function canRetainClusterInfo({ migrations }: FormModel): boolean {
+  return migrations[0]?.[0]?.hasMoveOutOptions === true;
+}
+
 /** Whether the target needs a first backup of any tenant in the form. */
 export function needsFirstBackups({ migrations, values: { target }, backupSupport }: FormModel): boolean {
   return migrations
@@ -234,12 +245,13 @@ export function needsFirstBackups({ migrations, values: { target }, backupSuppor
  */
 export function toRequestSpec(form: FormModel): RequestSpec {
   const { userId, values, requiredApprovals, migrations, excluded, ocp } = form;
-  const { reason = '', approvers = [], start, keepClusterInfo } = values;
+  const { reason = '', approvers = [], start, keepClusterInfo = true } = values;
   if (!isStartComplete(start)) throw new Error('The form has no start time.');
   const { timezone, offPeak = [] } = form.schedulePolicy.calendar;
   const prompts = getFormTakeoverPrompts(form);
   const hostsToDelete = listFormHosts(form).filter((host) => !isHostRetained(form, host));
   const hostIds = hostsToDelete.map(({ id }) => id);
+  const mayHaveProxies = listLinkedProxies(listFormClusters(form))?.length !== 0;
   return {
     requester: userId,
     reason,
@@ -248,7 +260,8 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     requiredApprovals,
     source: ocp.name,
     excluded: [...excluded],
-    keepClusterInfo,
+    ...(keepClusterInfo && mayHaveProxies && canRetainClusterInfo(form) && { keepClusterInfo }),
+    ...(form.takeoverRequirements?.isOcpEmpty && { isTargetEmpty: true }),
     ...(ocp.manualExportInstructions !== undefined && { exportedInConsole: true }),
     ...(hasCanary(form) && { pauseAfterFirst: true }),
     ...(needsFirstBackups(form) && values.startsFirstBackups !== false && { startsFirstBackups: true }),

@@ -1,4 +1,5 @@
 /** Renders the request form, and the notices and buttons that lead to it. */
+
 import type { Button, KnownBlock, ModalView } from '@slack/types';
 import { type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
 import {
@@ -10,11 +11,11 @@ import {
   buildSections,
 } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
+import { selectPlural } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import {
   CHECK_AGAIN_LABEL,
-  formatEmptyTargetWarnings,
   formatFormIntro,
   formatSubmissionError,
   formatTargetError,
@@ -51,21 +52,19 @@ export function renderForm(form: FormModel, submissionError?: string): RenderedM
     ...buildSections(footerLines, { maxBlocks: 5 }),
   ];
   const buttons = { submit: targetError === undefined ? SUBMIT_LABEL : CHECK_AGAIN_LABEL, close: 'Cancel' };
+  const title = selectPlural(listFormClusters(form).length, 'Move Out Cluster', 'Move Out Clusters');
   return {
-    view: buildModal({ callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
+    view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
     session: form,
   };
 }
 
 function formatIntro(form: FormModel, preview: RequestView): string[] {
-  const { values, targetError, takeoverRequirements: target } = form;
+  const { values, targetError } = form;
   if (targetError !== undefined)
     return formatTargetError(preview, values.target ?? '', escapeText(targetError, 1_000));
 
-  return [
-    ...formatFormIntro(preview, listFormClusters(form)),
-    ...(target?.isOcpEmpty ? formatEmptyTargetWarnings(target.ocp, target.newHosts.length > 0) : []),
-  ];
+  return formatFormIntro(preview, listFormClusters(form));
 }
 
 export function renderLoadingView(): ModalView {

@@ -93,6 +93,10 @@ export const ACTION_FAILURES = {
 export const SESSION_EXPIRED_MESSAGE =
   'This dialog has expired, because it was open for an hour or Moveout restarted. Close it and open it again.';
 
+/** Shown in a modal whose content Slack has rejected. */
+export const VIEW_REJECTED_MESSAGE =
+  "Slack could not show this dialog. Close it and try again. If that fails too, ask Moveout's administrator to check the log.";
+
 /** Shown when someone submits a modal that was opened for another user. */
 export const WRONG_USER_MESSAGE = 'This dialog was opened by someone else, so you cannot submit it.';
 

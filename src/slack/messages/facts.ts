@@ -8,9 +8,10 @@ import { formatEstimatedDuration, formatTimeAgo } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
-/** Turns one of OCP's constants, such as `TAKING_OVER`, into `Taking over`. `plain` is for an option's text. */
+/** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
 export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
-  const words = truncate(constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' '), 40);
+  const spaced = constant.replace(/^(TAKING|MOVING)(OVER|OUT)$/, '$1 $2').replaceAll('_', ' ');
+  const words = truncate(spaced.charAt(0) + spaced.slice(1).toLowerCase(), 40);
   return style === 'plain' ? words : escapeText(words);
 }
 

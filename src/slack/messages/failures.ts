@@ -40,6 +40,7 @@ const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
 /** Formats a failure as a short phrase to put in parentheses; `undefined` if it needs whole sentences. */
 export function formatFailureSummary({ cause }: Failure): string | undefined {
   if (cause?.code === 'already-requested') return `already in request ${cause.requestId}`;
+  if (cause?.code === 'not-listed') return `no longer listed in OCP ${cause.ocp}`;
   return cause && SUMMARIES[cause.code];
 }
 

@@ -14,33 +14,43 @@ import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
+import { formatClockCheckAdvice, formatClockCheckRisk } from './problems.ts';
+import type { RequestView } from './view-context.ts';
 
 /** The warning for a start time that may be outside the configured off-peak hours. */
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';
 
 /** Formats all warnings about a request as mrkdwn lines with their icon. Clusters with the same warning share a line. */
-export function formatSpecWarnings(
-  spec: Pick<RequestSpec, 'migrations' | 'keepClusterInfo' | 'start' | 'hours'>,
-): string[] {
+export function formatWarnings({ spec, status }: RequestView, maxNames?: number): string[] {
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
   const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
     const text = formatClusterWarning(group[0].warning);
     const affected = group.map(({ cluster }) => cluster);
-    return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters)}: ${text}`;
+    return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters, maxNames)}: ${text}`;
   });
-  return compact([
+  const emptyTarget = spec.isTargetEmpty && spec.target;
+  const lines = compact([
     spec.keepClusterInfo !== true && formatProxyWarning(clusters),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
+    emptyTarget &&
+      `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
+    emptyTarget &&
+      clusters.some(({ addsHosts }) => addsHosts) &&
+      `OCP ${emptyTarget} uses ping to check the clocks of new hosts. ${formatClockCheckAdvice(emptyTarget)}`,
     ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
+  return compact([...lines, formatClockCheckRisk(status)]);
 }
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
-export function formatSkippedClusters({ excluded }: Pick<RequestSpec, 'excluded'>): string[] {
+export function formatSkippedClusters(
+  { excluded }: Pick<RequestSpec, 'excluded'>,
+  maxNames?: number,
+): string[] {
   return groupBy(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
     const [{ reason }] = group;
-    const names = formatClusterNames(group, excluded);
+    const names = formatClusterNames(group, excluded, maxNames);
     const summary = formatFailureSummary(reason);
     return summary === undefined
       ? `Skipped: ${names}. ${formatFailure(reason)}`
@@ -108,8 +118,12 @@ function explainObstacle(obstacle: PermanentObstacle, source: string): string {
   }
 }
 
-function formatScopes(keys: readonly string[]): string {
-  return joinItems(keys.map((key) => formatScope(parseBackupScope(key))));
+/** Joins what backup strategies apply to, given their scope keys. */
+export function formatScopes(keys: readonly string[], max?: number): string {
+  return joinItems(
+    keys.map((key) => formatScope(parseBackupScope(key))),
+    max,
+  );
 }
 
 function formatScope(scope: BackupScope): string {
@@ -134,9 +148,14 @@ function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefine
 }
 
 /** Joins the names of clusters. A name that several of `all` share gets its cluster ID. */
-function formatClusterNames(clusters: readonly NamedCluster[], all: readonly NamedCluster[]): string {
+function formatClusterNames(
+  clusters: readonly NamedCluster[],
+  all: readonly NamedCluster[],
+  max?: number,
+): string {
   const isAmbiguous = ({ name }: NamedCluster) => all.filter((other) => other.name === name).length > 1;
   return formatNames(
     clusters.map((cluster) => (isAmbiguous(cluster) ? getClusterKey(cluster) : cluster.name)),
+    max,
   );
 }

@@ -1,14 +1,16 @@
 /** Opens and updates modals, and responds to their submissions. */
+
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
 import { buildModal, buildSections } from '../blocks/builders.ts';
 import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
-import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
+import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { formatActionError, reportError } from '../error-reporter.ts';
-import { SESSION_EXPIRED_MESSAGE, WRONG_USER_MESSAGE } from '../messages/errors.ts';
+import { SESSION_EXPIRED_MESSAGE, VIEW_REJECTED_MESSAGE, WRONG_USER_MESSAGE } from '../messages/errors.ts';
+import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { CONFIRMATION_CLOSE_LABEL } from '../views/confirmation.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
 
@@ -54,15 +56,27 @@ export async function openModal(
   );
 }
 
-/** Replaces the view and session of an open modal. Resolves to `false` if the user has closed it. */
+/**
+ * Replaces the view and session of an open modal. Resolves to `false` if the user has closed it.
+ * If Slack rejects the view, the modal shows an error, because it would otherwise seem to load forever.
+ */
 export function updateModal(
-  slack: Pick<SlackContext, 'clients' | 'modalSessions'>,
+  slack: Pick<SlackContext, 'clients' | 'modalSessions' | 'errors'>,
   viewId: string,
   { view, session }: RenderedModal,
 ): Promise<boolean> {
   // The session is stored first, because the user may submit as soon as the view appears.
   if (session !== undefined) slack.modalSessions.set(viewId, session);
-  return updateView(slack.clients, viewId, view);
+  return updateView(slack.clients, viewId, view).catch((error: unknown) => {
+    if (!isPermanentSlackError(error)) throw error;
+    reportError(slack, 'modal', error);
+    const header = { title: view.title.text, callbackId: 'notice' };
+    return updateView(
+      slack.clients,
+      viewId,
+      renderTextModal(header, `${SEVERITY_ICONS.error} ${VIEW_REJECTED_MESSAGE}`),
+    );
+  });
 }
 
 /**
@@ -187,7 +201,7 @@ export async function handleModalSubmission(
   const savedResponse = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
   const isOpen =
     wasAckedInTime ||
-    (await updateView(slack.clients, view.id, renderResponseView(view, response ?? savedResponse)));
+    (await updateModal(slack, view.id, { view: renderResponseView(view, response ?? savedResponse) }));
   const needsMoreInput = response?.errors !== undefined || response?.view !== undefined;
   if (!isOpen || !needsMoreInput) slack.modalSessions.delete(view.id);
   // A user who has closed the modal would otherwise assume that the submission succeeded.

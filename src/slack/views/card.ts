@@ -23,7 +23,7 @@ import { formatBackupForecast } from '../messages/backups.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
 import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';
-import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
+import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import {
   formatFollowUpGroup,
   formatFollowUpOwner,
@@ -135,28 +135,26 @@ function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
   const deleted = listHostNames(spec, 'hostsToDelete');
   const retained = listHostNames(spec, 'retainedHosts');
+  const deletion =
+    deleted.length === 0
+      ? 'None'
+      : `${formatNames(deleted)}. The ${selectPlural(deleted.length, 'server keeps', 'servers keep')} running.`;
   return {
     quote: escapeText(spec.reason, 600),
     fields: [
       ['Requested by', formatMention(spec.requester)],
       ['Starts', status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)],
-      [
-        `Hosts to delete from OCP ${status.source}'s inventory`,
-        deleted.length === 0
-          ? 'None'
-          : `${formatNames(deleted)}. The ${selectPlural(deleted.length, 'server keeps', 'servers keep')} running.`,
-      ],
       ['Impact', formatImpact(spec)],
     ],
     lines: [
       status.clusters.length > 1 && formatMigrationOrder(view),
+      `*Hosts to delete from OCP ${status.source}'s inventory:* ${deletion}`,
       retained.length > 0 &&
         `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
       ...formatBackupForecast(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),
-      ...formatSpecWarnings(spec),
-      formatClockCheckRisk(status),
+      ...formatWarnings(view),
     ],
   };
 }
@@ -168,13 +166,11 @@ function listHostNames({ migrations }: RequestSpec, list: 'hostsToDelete' | 'ret
 }
 
 function formatMigrationOrder({ spec, status }: RequestView): string {
-  const migrations = spec.migrations.map((_, index) => {
-    const clusters = listMigrationClusters(status, index);
-    const [primary, standbys] = [formatClusters(clusters.slice(0, 1)), clusters.slice(1)];
-    if (standbys.length === 0) return primary;
-    return `${primary} (with its ${selectPlural(standbys.length, 'standby', 'standbys')} ${formatClusters(standbys, 2)})`;
+  const names = status.clusters.map((cluster, index) => {
+    const followsPrimary = status.clusters[index - 1]?.migrationIndex === cluster.migrationIndex;
+    return `${formatClusters([cluster])}${followsPrimary ? ' (standby)' : ''}`;
   });
-  return `*${migrations.length > 1 ? 'Clusters, one after another' : 'Clusters'}:* ${joinItems(migrations)}`;
+  return `*${spec.migrations.length > 1 ? 'Clusters, one after another' : 'Clusters'}:* ${joinItems(names)}`;
 }
 
 function describeProgress(view: RequestView): CardBody {

@@ -17,7 +17,7 @@ import { formatButtonReference } from '../messages/actions.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
-import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
+import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../messages/links.ts';
 import {
@@ -142,8 +142,7 @@ function describeApproval(view: RequestView): TextParts {
       : `Migrate ${names} from OCP ${source} to OCP ${target}.\n> ${escapeText(spec.reason, 600)}`,
     facts.join('\n'),
     formatSequence(status),
-    ...formatSpecWarnings(spec),
-    formatClockCheckRisk(status),
+    ...formatWarnings(view),
     ...formatSkippedClusters(spec),
   ];
 }

@@ -1,12 +1,14 @@
 /** The Details modal: everything that was requested, cluster by cluster. */
-import { formatHostName, getClusterKey } from '../../domain/cluster/cluster.ts';
+
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatFullTime } from '../messages/dates.ts';
 import { formatOcpConstant } from '../messages/facts.ts';
-import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
-import { formatNames } from '../messages/lists.ts';
+import { formatScopes, formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
+import { formatTarget, joinItems } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** Formats the Details modal as lines of mrkdwn. No list is shortened. */
@@ -19,10 +21,16 @@ export function formatDetails(view: RequestView): string[] {
     spec.keepClusterInfo &&
       `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
     ...formatBackupForecast(spec, Number.POSITIVE_INFINITY),
-    ...formatSpecWarnings(spec),
-    ...formatSkippedClusters(spec),
+    ...formatWarnings(view, Number.POSITIVE_INFINITY),
+    ...formatSkippedClusters(spec, Number.POSITIVE_INFINITY),
     `Deleting a host only removes it from OCP ${spec.source}'s inventory. The server keeps running.`,
-    ...spec.migrations.flat().flatMap((clusterSpec) => formatCluster(clusterSpec, spec.source)),
+    // As on the card, a primary precedes its standbys.
+    ...spec.migrations
+      .flatMap((migration) => migration.toReversed())
+      .flatMap((clusterSpec, index) => [
+        ...formatCluster(clusterSpec, index, spec.source),
+        ...formatBackups(clusterSpec, spec),
+      ]),
   ]);
 }
 
@@ -42,12 +50,12 @@ export function formatRequestRecord(view: RequestView): string[] {
   ];
 }
 
-function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
+function formatCluster(clusterSpec: ClusterSpec, index: number, source: string): string[] {
   const { type, status, obVersion, hostsToDelete, retainedHosts } = clusterSpec;
   const allHosts = [...hostsToDelete, ...retainedHosts];
   const formatHosts = (label: string, hosts: readonly HostRef[]) => {
-    const names = hosts.map((host) => formatHostName(host, allHosts));
-    return names.length > 0 && `${label}: ${formatNames(names, names.length)}`;
+    const names = hosts.map(({ name, address }) => `${formatCode(name)} (${escapeText(address, 80)})`);
+    return names.length > 0 && `${label}: ${joinItems(names, names.length)}`;
   };
   const facts = compact([
     formatCode(getClusterKey(clusterSpec)),
@@ -56,7 +64,7 @@ function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
     obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
   ]);
   return compact([
-    `\n${facts.join(' · ')}`,
+    `\n${index + 1}. ${facts.join(' · ')}`,
     formatHosts(`Hosts to delete from OCP ${source}'s inventory`, hostsToDelete),
     formatHosts(
       `Staying in OCP ${source}`,
@@ -71,4 +79,18 @@ function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
       allHosts.filter(({ isOffline }) => isOffline),
     ),
   ]);
+}
+
+function formatBackups({ backups }: ClusterSpec, spec: RequestSpec): string[] {
+  const formatLine = (label: string, scopes: readonly string[]) =>
+    scopes.length > 0 && `${label} in ${formatTarget(spec)}: for ${formatScopes(scopes, scopes.length)}`;
+  const lines = compact([
+    formatLine('Backup strategies that Moveout recreates', backups.recreated),
+    formatLine(
+      `First backups that ${spec.startsFirstBackups ? 'Moveout starts' : 'someone must start'}`,
+      backups.firstBackups,
+    ),
+    formatLine('Backup strategies that someone must set up', backups.manual),
+  ]);
+  return lines.length > 0 ? lines : [`No backup strategy in OCP ${spec.source}`];
 }

@@ -1,7 +1,17 @@
+import type { App } from '@slack/bolt';
 import type { ModalView } from '@slack/types';
-import { expect, it } from 'vitest';
+import { WebAPIPlatformError } from '@slack/web-api';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { registerFormListeners } from '../../../src/slack/form/listeners.ts';
 import { populateForm } from '../../../src/slack/form/loader.ts';
-import { type FormModel, MANUAL_TAKEOVER, toRequestSpec } from '../../../src/slack/form/model.ts';
+import {
+  type FormModel,
+  MANUAL_TAKEOVER,
+  toRequestPreview,
+  toRequestSpec,
+} from '../../../src/slack/form/model.ts';
+import { FORM_CALLBACK_ID } from '../../../src/slack/form/view.ts';
+import { SEVERITY_ICONS } from '../../../src/slack/messages/icons.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { ADA, createEngineHarness } from '../../support/engine-harness.ts';
@@ -61,3 +71,59 @@ it.each([
     [{ warnings }],
   ]);
 });
+
+/** Connects the form to an OCP whose only cluster is `shop:1`. */
+async function createShopContext() {
+  const harness = await createEngineHarness({ inventory: buildInventory(['shop']) });
+  onTestFinished(() => harness.close());
+  const update = vi.fn(async (_: { view: ModalView }) => ({}));
+  const slack = createSlackContext(harness.engine(), {
+    clients: { interactive: { views: { update } } },
+    modalSessions: createModalSessionStore(),
+    requiredApprovals: 1,
+    channel: 'C0ONCALL',
+    fetchCardLink: async () => undefined,
+  });
+  return { harness, slack, update };
+}
+
+it('shows an error notice if Slack rejects a view', async () => {
+  const { slack, update } = await createShopContext();
+  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
+  await populateForm(slack, 'V1', { userId: ADA, selection: { ocp: 'hz' } });
+  expect(JSON.stringify(update.mock.lastCall)).toContain(SEVERITY_ICONS.error);
+});
+
+it('lists a selected cluster that has left the OCP as skipped, even if no other can move', async () => {
+  const { harness, slack, update } = await createShopContext();
+  const draft = { userId: ADA, selection: { ocp: 'hz', clusters: ['gone:7', 'shop:1'] } };
+  await populateForm(slack, 'V1', draft);
+  const { spec, status } = toRequestPreview(slack.modalSessions.get('V1') as FormModel);
+  expect(spec.excluded).toEqual([
+    { name: 'gone', obClusterId: 7, reason: { cause: { code: 'not-listed', ocp: 'hz' } } },
+  ]);
+  expect(status.requestableClusters).toEqual([]);
+
+  await harness.submitMoveOut('shop');
+  await populateForm(slack, 'V1', draft);
+  expect(JSON.stringify(update.mock.lastCall)).toContain('`gone`');
+});
+
+it.each([
+  [5, false],
+  [50, true],
+])(
+  'checks a start in 10 minutes when it is submitted %i minutes later (rejected: %s)',
+  async (minutes, isRejected) => {
+    const { harness, slack } = await createShopContext();
+    const start = { kind: 'at', at: new Date(harness.now().getTime() + 600_000).toISOString() } as const;
+    await populateForm(slack, 'V1', { userId: ADA, selection: 'shop', values: { start } });
+    harness.advanceClock(minutes * 60_000);
+    const listeners = new Map<unknown, (event: object) => Promise<void>>();
+    registerFormListeners({ action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App, slack);
+    const ack = vi.fn();
+    const view = { id: 'V1', state: { values: {} } };
+    await listeners.get(FORM_CALLBACK_ID)?.({ ack, body: { user: { id: ADA } }, view });
+    expect(Object.hasOwn(ack.mock.lastCall?.[0].errors, FIELDS.startAt)).toBe(isRejected);
+  },
+);

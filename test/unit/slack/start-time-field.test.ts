@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { START_TIME_FIELD } from '../../../src/slack/form/fields/start-time.ts';
+import { START_AT_FIELD, START_TIME_FIELD } from '../../../src/slack/form/fields/start-time.ts';
 import type { FormModel } from '../../../src/slack/form/model.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
@@ -17,7 +17,7 @@ function canStart(startTime: string, baseForm = form): boolean {
     'start-at': { a: { type: 'datetimepicker', selected_date_time: Date.parse(startTime) / 1_000 } },
   };
   const filledForm = { ...baseForm, values: START_TIME_FIELD.parse?.(state, baseForm) } as FormModel;
-  return START_TIME_FIELD.validate?.(state, filledForm) === undefined;
+  return START_AT_FIELD.validate?.(state, filledForm) === undefined;
 }
 
 it.each([

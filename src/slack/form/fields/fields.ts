@@ -15,7 +15,7 @@ import { APPROVERS_FIELD } from './approvers.ts';
 import { FIRST_BACKUPS_FIELD } from './first-backups.ts';
 import { HOSTS_BLOCK_ID, parseRetainedHosts, renderHostsField, validateHosts } from './hosts.ts';
 import { OBPROXY_FIELD } from './obproxy.ts';
-import { START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
+import { START_AT_FIELD, START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
 import {
   CONNECTION_MODE_BLOCK_ID,
   CREDENTIAL_BLOCK_ID,
@@ -104,13 +104,18 @@ const FORM_FIELDS: readonly FormField[] = [
   },
   APPROVERS_FIELD,
   START_TIME_FIELD,
+  START_AT_FIELD,
   {
     id: CANARY_BLOCK_ID,
     isVisible: ({ migrations }) => migrations.length > 1,
     render: (form) => {
       const text = 'Pause after the first cluster, so that someone can check it';
       return [
-        buildCheckbox({ id: CANARY_BLOCK_ID, label: 'First cluster', optional: true }, text, hasCanary(form)),
+        buildCheckbox(
+          { id: CANARY_BLOCK_ID, label: 'Pause for a check', optional: true },
+          text,
+          hasCanary(form),
+        ),
       ];
     },
     parse: (state) => ({ pauseAfterFirst: getSelectedValues(state, CANARY_BLOCK_ID).length > 0 }),
@@ -134,6 +139,7 @@ export const DYNAMIC_FIELD_IDS: readonly string[] = [
   TARGET_OCP_BLOCK_ID,
   START_BLOCK_ID,
   CONNECTION_MODE_BLOCK_ID,
+  OBPROXY_FIELD.id,
   FIRST_BACKUPS_FIELD.id,
 ];
 

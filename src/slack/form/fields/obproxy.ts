@@ -3,11 +3,10 @@ import { buildCheckbox } from '../../blocks/builders.ts';
 import { joinItems } from '../../messages/lists.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
 import type { FormField, FormModel } from '../model.ts';
-import { listFormClusters } from '../model.ts';
+import { canRetainClusterInfo, listFormClusters } from '../model.ts';
 
 const PROXIES_BLOCK_ID = 'proxies';
 
-const canRetainClusterInfo = ({ migrations }: FormModel) => migrations[0]?.[0]?.hasMoveOutOptions === true;
 /**
  * Lists the OBProxies linked to the form's clusters, or returns `undefined` if the OCP does not report them.
  */
@@ -34,18 +33,18 @@ export const OBPROXY_FIELD: FormField = {
           confirmation,
         ),
       ];
-    // The box is checked by default. A reason means that the form was submitted before, so that choice is
-    // kept.
-    const isChecked = form.values.reason === undefined || form.values.keepClusterInfo === true;
     const field = {
       id: PROXIES_BLOCK_ID,
       label: `Applications that connect through ${names}`,
       optional: true,
     };
-    return [buildCheckbox(field, 'Keep these applications connected', isChecked)];
+    const box = buildCheckbox(
+      field,
+      'Keep these applications connected',
+      form.values.keepClusterInfo ?? true,
+    );
+    // Unchecking the box adds a warning to the form.
+    return [{ ...box, dispatch_action: true }];
   },
-  parse: (state, form) => ({
-    keepClusterInfo:
-      (canRetainClusterInfo(form) && getSelectedValues(state, PROXIES_BLOCK_ID).length > 0) || undefined,
-  }),
+  parse: (state) => ({ keepClusterInfo: getSelectedValues(state, PROXIES_BLOCK_ID).length > 0 }),
 };

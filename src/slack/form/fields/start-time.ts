@@ -51,6 +51,12 @@ export const START_TIME_FIELD: FormField = {
     ];
   },
   parse: parseStart,
+};
+
+/** The date and time of a specific start. {@link START_TIME_FIELD} renders and parses it. */
+export const START_AT_FIELD: FormField = {
+  id: START_AT_BLOCK_ID,
+  render: () => [],
   validate: (_, { schedulePolicy, now, values: { start } }) => {
     if (start.kind !== 'at') return undefined;
     if (!isStartComplete(start)) return 'Choose a date and time.';

@@ -5,11 +5,10 @@ import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
 import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
-import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
+import { formatSkippedClusters, formatWarnings } from '../../messages/findings.ts';
 import { formatHeadlineNames } from '../../messages/headline.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
-import { formatClockCheckAdvice, formatClockCheckRisk } from '../../messages/problems.ts';
 import type { RequestView } from '../../messages/view-context.ts';
 
 export const SUBMIT_LABEL = 'Request Approval';
@@ -36,8 +35,7 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
     formatEstimate(preview),
     ...formatBackupForecast(spec),
     // The form shows the off-peak warning at its Start field.
-    ...formatSpecWarnings({ ...spec, hours: undefined }),
-    formatClockCheckRisk(preview.status),
+    ...formatWarnings({ ...preview, spec: { ...spec, hours: undefined } }),
   ]);
 }
 
@@ -48,15 +46,6 @@ export function formatTargetError(preview: RequestView, target: string, reason: 
     `*Problem:* ${reason}`,
     `*Next step:* Resolve the problem and click *${CHECK_AGAIN_LABEL}*, or choose another option under *Target OCP*.`,
   ];
-}
-
-/** Warns about the one-time setup that a target without clusters needs. */
-export function formatEmptyTargetWarnings(target: string, hasNewHosts: boolean): string[] {
-  return compact([
-    `OCP ${target} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
-    hasNewHosts &&
-      `OCP ${target} uses ping to check the clocks of new hosts. ${formatClockCheckAdvice(target)}`,
-  ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
 }
 
 /**
