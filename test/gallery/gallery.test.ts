@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseMessageBlocks, parseView } from '../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../src/simulators/slack/errors.ts';
-import { countCodePoints, LIMITS } from '../../src/simulators/slack/limits.ts';
+import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import { GALLERY } from './index.ts';
 import { formatSample, type Sample, toPayload } from './sample.ts';
 
@@ -12,7 +12,7 @@ function listViolations(sample: Sample): string[] {
   const result = type === 'modal' || type === 'home' ? parseView(payload, type) : parseMessageBlocks(blocks);
   return [
     ...(result instanceof SlackApiError ? [JSON.stringify(result)] : []),
-    ...(countCodePoints(String(text)) > LIMITS.message.updateText ? ['the text is too long'] : []),
+    ...(Buffer.byteLength(String(text)) > LIMITS.message.updateTextBytes ? ['the text is too long'] : []),
     ...(formatSample(sample).match(/\bundefined\b|\bNaN\b|\[object Object\]|Invalid DateTime/g) ?? []),
   ].map((violation) => `${sample.name}: ${violation}`);
 }

@@ -4,7 +4,7 @@ export const LIMITS = {
   message: {
     blocks: 50,
     /** `chat.update` rejects longer text. */
-    updateText: 4_000,
+    updateTextBytes: 4_000,
     /** `chat.postMessage` truncates longer text and returns a warning. */
     postText: 40_000,
   },

@@ -158,7 +158,7 @@ export function buildModal(options: {
 }
 
 export interface MessageContent {
-  /** The fallback for notifications and screen readers, which must stand alone. At most 4,000 characters. */
+  /** The fallback for notifications and screen readers, which must stand alone. At most 4,000 bytes. */
   readonly text: string;
   /** At most 50 blocks. */
   readonly blocks: slack.KnownBlock[];

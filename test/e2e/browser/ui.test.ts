@@ -2,10 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, assert, beforeAll, expect, it } from 'vitest';
 import { actions, button, many, plain } from '../../simulators/slack/block-kit-builders.ts';
 import { type SlackSimulatorHarness, startSlackHarness } from '../../simulators/slack/harness.ts';
 import { launchBrowser } from '../../support/browser.ts';
+import { waitUntil } from '../../support/wait-until.ts';
 
 const launched = await launchBrowser();
 const test = it.skipIf('skipReason' in launched);
@@ -91,6 +92,49 @@ test('draws every symbol in src/slack with a bundled font', async () => {
   );
   const isBundled = usages.map(({ fonts }) => fonts.length > 0 && fonts.every((font) => font.isCustomFont));
   expect(symbols.filter((_, index) => !isBundled[index])).toEqual([]);
+});
+
+test('renders links and dates inside bold text, and advances a relative time without an edit', async () => {
+  const clockPage = await browser?.newPage({ timezoneId: 'UTC', locale: 'en-US' });
+  assert(clockPage);
+  const since = Date.parse('2026-11-02T21:04:05Z');
+  await clockPage.clock.install({ time: since + 12 * 60_000 });
+  const format = '{date_num}, {date_long}, {date_short_pretty} {time_secs} ({ago})';
+  const text = `*<https://ocp.test/task/7|Task \`7\`> failed <!date^${since / 1_000}^${format}|earlier>*`;
+  await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: `${text} <!date^1^{typo}|Fallback>` });
+  await clockPage.goto(harness.slack.url);
+  const bold = clockPage.locator('strong:has(a[href="https://ocp.test/task/7"])');
+  await bold.getByText('2026-11-02, Monday, November 2, 2026, today 9:04:05 PM (12 minutes ago)').waitFor();
+  expect(await bold.locator('..').textContent()).toMatch(/^Task 7 failed .* Fallback$/);
+  await clockPage.clock.fastForward('03:00:00');
+  await bold.getByText('yesterday 9:04:05 PM (3 hours ago)').waitFor();
+  await clockPage.close();
+});
+
+test('shows a broadcast reply, its edits and its buttons in both the channel and the thread', async () => {
+  const channel = 'C0ONCALL';
+  const { ts: thread_ts } = await harness.call('chat.postMessage', { channel, text: 'The card' });
+  const reply = { channel, thread_ts, text: 'Alert' };
+  const { ts } = await harness.call('chat.postMessage', { ...reply, reply_broadcast: true });
+  await harness.call('chat.postEphemeral', { ...reply, user: 'U0ADA', text: 'Already answered' });
+  const editAndClick = async (pane: string) => {
+    const label = `Return ${pane}_${'x'.repeat(50)} to OCP hz`;
+    const blocks = [actions(button({ action_id: pane, text: plain(label), style: 'danger' }))];
+    await harness.call('chat.update', { channel, ts, blocks });
+    const locator = page.locator(pane).getByRole('button', { name: label });
+    await locator.click();
+    expect((await locator.boundingBox())?.width).toBeLessThan(390);
+    await waitUntil(
+      () => harness.bot.envelopes.find(({ payload }) => JSON.stringify(payload).includes(label)),
+      () => `The bot received no click from ${pane}.`,
+    );
+  };
+  await editAndClick('main');
+  expect(await page.getByText('Already answered').count()).toBe(0);
+  await page.getByText('replied to a thread:').getByRole('link', { name: 'The card' }).click();
+  await page.locator('aside').getByText('Also sent to the channel').waitFor();
+  await page.locator('aside').getByText('Already answered').waitFor();
+  await editAndClick('aside');
 });
 
 test('logs no errors in the browser', () => {

@@ -31,6 +31,7 @@ it.each<readonly [method: string, args: JsonObject, error: string]>([
   ['chat.update', { ...ONCALL, ts: '1.000001', text: 'x' }, 'message_not_found'],
   ['chat.update', { ...ONCALL, ts: 'USER_MESSAGE_TS', text: 'x' }, 'cant_update_message'],
   ['chat.update', { ...ONCALL, ts: 'BOT_MESSAGE_TS', text: 'x'.repeat(4_001) }, 'msg_too_long'],
+  ['chat.update', { ...ONCALL, ts: 'BOT_MESSAGE_TS', text: '库'.repeat(1_334) }, 'msg_too_long'],
   ['conversations.open', { users: 'U0GONE' }, 'user_disabled'],
   ['users.info', { user: 'U0NOBODY' }, 'user_not_found'],
   ['usergroups.users.list', { usergroup: 'S0OLD' }, 'no_such_subteam'],

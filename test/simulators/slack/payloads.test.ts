@@ -19,6 +19,22 @@ it('omits the message from the payload of a click in an ephemeral message', asyn
   expect(click).not.toHaveProperty('message');
 });
 
+it('names the thread in the payload of a click in a broadcast reply', async () => {
+  const channel = 'C0ONCALL';
+  const { ts: thread_ts } = await harness.call('chat.postMessage', { channel, text: 'card' });
+  const { ts } = await harness.call('chat.postMessage', {
+    channel,
+    thread_ts,
+    reply_broadcast: true,
+    blocks: CARD,
+  });
+  await harness.ada.clickButton(await harness.ada.waitForMessage(channel, (reply) => reply.ts === ts), 'go');
+  expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({
+    container: { message_ts: ts, thread_ts },
+    message: { ts, thread_ts, subtype: 'thread_broadcast' },
+  });
+});
+
 it('omits the channel and response_url from the payload of a click in the App Home', async () => {
   await harness.ada.openApp();
   const opened = await harness.bot.waitForPayload('event_callback');

@@ -101,6 +101,7 @@ function toMessageSnapshot({ files }: Workspace, message: SimulatedMessage): Mes
     channel,
     ts,
     thread_ts: threadTs,
+    broadcast: message.isBroadcast,
     user: author,
     text,
     blocks,

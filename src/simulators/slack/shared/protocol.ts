@@ -74,6 +74,8 @@ export interface MessageSnapshot {
   readonly channel: string;
   readonly ts: string;
   readonly thread_ts?: string | undefined;
+  /** Whether this reply also appears in the channel. */
+  readonly broadcast?: boolean | undefined;
   readonly user: string;
   readonly text: string;
   readonly blocks?: readonly JsonObject[] | undefined;

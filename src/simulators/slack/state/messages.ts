@@ -6,6 +6,8 @@ export interface SimulatedMessage {
   readonly ts: string;
   /** The parent's timestamp. Set only on replies. */
   readonly threadTs?: string;
+  /** Whether this reply also appears in the channel. */
+  readonly isBroadcast?: boolean;
   readonly author: string;
   readonly text: string;
   readonly blocks?: readonly JsonObject[];

@@ -2,7 +2,7 @@ import type { SimulatedChannel } from '../shared/protocol.ts';
 import { postAction } from './api.ts';
 import { createElement, createNotice, showNotice, syncChildren } from './dom.ts';
 import { toMessageItems } from './message.ts';
-import { formatChannelTitle, isReply, type PageState, toHref } from './state.ts';
+import { formatChannelTitle, isInChannel, isReply, type PageState, toHref } from './state.ts';
 import { toWelcomeItems } from './welcome.ts';
 
 /** Creates the channel pane with its composer, and returns the function that updates it. */
@@ -21,7 +21,7 @@ export function createChannelPane(main: HTMLElement): (state: PageState) => void
   main.append(header, scroller, composer.node);
   return (state) => {
     const { channel, messages } = state;
-    const topLevel = (messages.get(channel.id) ?? []).filter((message) => !isReply(message));
+    const topLevel = (messages.get(channel.id) ?? []).filter(isInChannel);
     header.replaceChildren(
       createElement('h1', {}, formatChannelTitle(channel)),
       createElement(
@@ -33,7 +33,7 @@ export function createChannelPane(main: HTMLElement): (state: PageState) => void
     const welcomeItems = toWelcomeItems(state);
     syncChildren(welcome, welcomeItems);
     emptyState.hidden = topLevel.length + welcomeItems.length > 0;
-    syncChildren(list, toMessageItems(state, topLevel));
+    syncChildren(list, toMessageItems(state, topLevel, 'channel'));
     composer.update(state, `Message ${formatChannelTitle(channel)}`);
   };
 }
@@ -67,9 +67,10 @@ export function createThreadPane(aside: HTMLElement): (state: PageState) => void
       toMessageItems(
         state,
         threadMessages.filter((message) => !isReply(message)),
+        'thread',
       ),
     );
-    syncChildren(replies, toMessageItems(state, threadMessages.filter(isReply)));
+    syncChildren(replies, toMessageItems(state, threadMessages.filter(isReply), 'thread'));
     composer.update(state, 'Reply in this thread');
   };
 }

@@ -1,26 +1,40 @@
 import type { FileSnapshot, MessageSnapshot } from '../shared/protocol.ts';
 import { buildStateValues } from '../shared/state-values.ts';
 import { renderBlocks } from './blocks.ts';
+import { renderDate } from './dates.ts';
 import { createElement, createNotice, type KeyedChild } from './dom.ts';
-import { renderDate, renderMrkdwn } from './mrkdwn.ts';
+import { renderMrkdwn } from './mrkdwn.ts';
 import { findUser, getUserName, isReply, type PageState, toHref } from './state.ts';
 
 /** Converts messages to keyed list items. */
-export function toMessageItems(state: PageState, messages: readonly MessageSnapshot[]): KeyedChild[] {
+export function toMessageItems(
+  state: PageState,
+  messages: readonly MessageSnapshot[],
+  pane: 'channel' | 'thread',
+): KeyedChild[] {
   const channelMessages = state.messages.get(state.channel.id) ?? [];
   return messages.map((message) => {
     const replyCount = channelMessages.filter(
-      (candidate) => isReply(candidate) && candidate.thread_ts === message.ts,
+      (candidate) => isReply(candidate) && candidate.thread_ts === message.ts && !candidate.ephemeral,
     ).length;
+    const parentText =
+      message.broadcast && pane === 'channel'
+        ? (channelMessages.find(({ ts }) => ts === message.thread_ts)?.text ?? 'This message was deleted.')
+        : undefined;
     return {
       key: message.ts,
-      data: [message, replyCount],
-      build: () => renderMessage(state, message, replyCount),
+      data: [message, replyCount, parentText],
+      build: () => renderMessage(state, message, replyCount, parentText),
     };
   });
 }
 
-function renderMessage(state: PageState, message: MessageSnapshot, replyCount: number): HTMLElement {
+function renderMessage(
+  state: PageState,
+  message: MessageSnapshot,
+  replyCount: number,
+  parentText?: string,
+): HTMLElement {
   const { workspace } = state;
   const { user: userId, ts, channel, blocks = [], files = [], text, edited, ephemeral } = message;
   const body = createElement('div', { class: 'blocks' });
@@ -45,12 +59,25 @@ function renderMessage(state: PageState, message: MessageSnapshot, replyCount: n
       createElement('small', {}, renderDate(Number(ts), '{time}')),
       ...(edited ? [createElement('small', {}, '(edited)')] : []),
       ...(ephemeral ? [createElement('small', {}, 'Only visible to you')] : []),
+      ...(message.broadcast ? [renderBroadcastNote(state, message, parentText)] : []),
       body,
       ...files.map((file) => renderFile(file, workspace.me.id)),
       createNotice(),
       ...(ephemeral || isReply(message) ? [] : [renderThreadLink(state, message, replyCount)]),
     ),
   );
+}
+
+/** In the channel, a broadcast reply links to its thread by `parentText`. In the thread, that is undefined. */
+function renderBroadcastNote(
+  { route, workspace }: PageState,
+  { thread_ts: thread }: MessageSnapshot,
+  parentText: string | undefined,
+): HTMLElement {
+  if (parentText === undefined) return createElement('p', { class: 'broadcast' }, 'Also sent to the channel');
+  const href = toHref({ ...route, thread, message: thread });
+  const link = createElement('a', { attributes: { href } }, ...renderMrkdwn(parentText, workspace));
+  return createElement('p', { class: 'broadcast' }, 'replied to a thread: ', link);
 }
 
 function renderThreadLink({ route }: PageState, { ts }: MessageSnapshot, replyCount: number): HTMLElement {

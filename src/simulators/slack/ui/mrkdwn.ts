@@ -1,5 +1,6 @@
 import { isObject } from '../shared/json.ts';
 import type { Json, WorkspaceSnapshot } from '../shared/protocol.ts';
+import { isDateFormat, renderDate } from './dates.ts';
 import { createElement } from './dom.ts';
 import { formatChannelTitle, getUserName, parseRoute, toHref } from './state.ts';
 
@@ -64,7 +65,7 @@ function renderInline(source: string, workspace: WorkspaceSnapshot): readonly (N
 }
 
 /** Renders the content of a `<...>` token: a mention, a date or a link. */
-function renderToken(token: string, workspace: WorkspaceSnapshot): Node | undefined {
+function renderToken(token: string, workspace: WorkspaceSnapshot): Node | string | undefined {
   const [head = '', label] = token.split(/\|(.*)/);
   const [, kind, id = ''] = /^(@|#|!subteam\^)(\w+)$/.exec(head) ?? [];
   if (kind === '@') return renderMention(`@${getUserName(workspace, id)}`, id === workspace.me.id);
@@ -77,8 +78,10 @@ function renderToken(token: string, workspace: WorkspaceSnapshot): Node | undefi
     return renderMention(`@${group?.handle ?? id}`, group?.members.includes(workspace.me.id));
   }
   const [, epochSeconds, format = ''] = /^!date\^(\d+)\^([^^]+)/.exec(head) ?? [];
-  if (epochSeconds !== undefined) return renderDate(Number(epochSeconds), format);
-  return renderLink(unescapeEntities(head), unescapeEntities(label ?? head), workspace);
+  if (epochSeconds !== undefined)
+    return isDateFormat(format) ? renderDate(Number(epochSeconds), format) : unescapeEntities(label ?? '');
+  const url = unescapeEntities(head);
+  return renderLink(url, label === undefined ? [url] : renderInline(label, workspace), workspace);
 }
 
 function renderMention(label: string, isMe = false): HTMLElement {
@@ -88,36 +91,22 @@ function renderMention(label: string, isMe = false): HTMLElement {
 /**
  * Renders an HTTP(S) or mailto link, and no other scheme. Links into this workspace keep the current user.
  */
-function renderLink(url: string, label: string, { me }: WorkspaceSnapshot): HTMLElement | undefined {
+function renderLink(
+  url: string,
+  label: readonly (Node | string)[],
+  { me }: WorkspaceSnapshot,
+): HTMLElement | undefined {
   const target = /^(?:https?|mailto):/.test(url) ? URL.parse(url) : null;
   if (!target) return undefined;
   if (target.origin === location.origin)
     return createElement(
       'a',
       { attributes: { href: toHref({ ...parseRoute(target.search), as: me.id }) } },
-      label,
+      ...label,
     );
   return createElement(
     'a',
     { attributes: { href: url, target: '_blank', rel: 'noopener noreferrer' } },
-    label,
-  );
-}
-
-const DAY_MS = 86_400_000;
-
-/** Renders a time in the browser's time zone. Supports only the Slack date tokens that Moveout uses. */
-export function renderDate(epochSeconds: number, format: string): HTMLElement {
-  const date = new Date(epochSeconds * 1_000);
-  const getMidnight = (time: Date): number => new Date(time).setHours(0, 0, 0, 0);
-  const days = Math.round((getMidnight(date) - getMidnight(new Date())) / DAY_MS);
-  const relativeDay = { [-1]: 'yesterday', 0: 'today', 1: 'tomorrow' }[days];
-  const label = format
-    .replace(/\{date\w*\}/, relativeDay ?? date.toLocaleDateString(undefined, { dateStyle: 'medium' }))
-    .replace(/\{time\w*\}/, date.toLocaleTimeString(undefined, { timeStyle: 'short' }));
-  return createElement(
-    'time',
-    { attributes: { datetime: date.toISOString(), title: date.toLocaleString() } },
-    label,
+    ...label,
   );
 }

@@ -2,6 +2,7 @@ import { buildStateValues } from '../shared/state-values.ts';
 import { postAction } from './api.ts';
 import { renderBlocks } from './blocks.ts';
 import { createChannelPane, createThreadPane } from './channel.ts';
+import { refreshDates } from './dates.ts';
 import { createElement, createNotice } from './dom.ts';
 import { syncModals } from './modal.ts';
 import { createOcpPanel } from './ocp-panel.ts';
@@ -86,6 +87,8 @@ document.addEventListener('click', ({ target }) => {
   for (const menu of document.querySelectorAll<HTMLDetailsElement>('.overflow[open]'))
     if (target instanceof Node && !menu.contains(target)) menu.open = false;
 });
+
+setInterval(refreshDates, 10_000);
 
 const events = new EventSource('/local/events');
 events.addEventListener('open', () => void refresh());

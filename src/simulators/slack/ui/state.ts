@@ -87,6 +87,11 @@ export function isReply({ thread_ts, ts }: MessageSnapshot): boolean {
   return thread_ts !== undefined && thread_ts !== ts;
 }
 
+/** Whether a message appears in the channel itself, and not only in a thread. */
+export function isInChannel(message: MessageSnapshot): boolean {
+  return !isReply(message) || message.broadcast === true;
+}
+
 /**
  * Counts the messages that others have posted since the channel was last open in this tab.
  *
@@ -102,6 +107,6 @@ export function countUnread(
     sessionStorage.setItem(key, channelMessages.at(-1)?.ts ?? '');
   const lastReadTs = sessionStorage.getItem(key) ?? '';
   return channelMessages.filter(
-    (message) => message.ts > lastReadTs && message.user !== me.id && !isReply(message),
+    (message) => message.ts > lastReadTs && message.user !== me.id && isInChannel(message),
   ).length;
 }

@@ -79,6 +79,7 @@ export function toApiMessage(workspace: Workspace, message: SimulatedMessage): J
   const latest = replies.at(-1);
   return omitUndefined({
     type: 'message',
+    subtype: message.isBroadcast ? 'thread_broadcast' : undefined,
     user: author,
     ts,
     text,

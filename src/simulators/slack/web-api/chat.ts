@@ -30,7 +30,8 @@ function postMessage(call: WebApiCall): WebApiResult {
   const draft = parseDraft(call);
   if (draft instanceof SlackApiError) return draft;
   const { text, isTruncated } = truncateText(draft.text);
-  const message = call.workspace.messages.post({ ...draft, text });
+  const isBroadcast = draft.threadTs !== undefined && call.args.getBoolean('reply_broadcast');
+  const message = call.workspace.messages.post({ ...draft, text, isBroadcast });
   const warning = { response_metadata: { warnings: ['message_truncated'] }, warning: 'message_truncated' };
   const { channel, ts } = message;
   return { channel, ts, message: toApiMessage(call.workspace, message), ...(isTruncated ? warning : {}) };
@@ -57,7 +58,7 @@ function updateMessage(call: WebApiCall): WebApiResult {
   const { workspace, args } = call;
   const message = findEditableMessage(call);
   if (message instanceof SlackApiError) return message;
-  if ([...(args.getString('text') ?? '')].length > LIMITS.message.updateText)
+  if (Buffer.byteLength(args.getString('text') ?? '') > LIMITS.message.updateTextBytes)
     return new SlackApiError('msg_too_long');
   const content = parseMessageContent(args);
   if (content instanceof SlackApiError) return content;
