@@ -30,6 +30,8 @@ export interface AppOptions {
   readonly config: Config;
   readonly slack: SlackConnectionConfig;
   readonly channel: string;
+  /** The Slack simulator's OCP panel, which stands in for the consoles in the demo. */
+  readonly ocpPanelUrl?: string;
   /** A directory or a database URL. */
   readonly storageLocation: string;
   readonly log: Logger;
@@ -132,6 +134,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     backend,
     ocpConnections,
     log,
+    ocpPanelUrl: options.ocpPanelUrl,
     rateLimitWindowMs: options.slackRateLimitWindowMs,
   });
   shutdownHooks.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);

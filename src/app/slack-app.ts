@@ -1,6 +1,7 @@
 /** Assembles the Slack app: its API clients, listeners and publisher. */
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
+import { toOcpConsole } from '../config/ocp-config.ts';
 import type { EngineContext, EngineServices } from '../engine/context.ts';
 import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
@@ -92,6 +93,7 @@ export interface SlackAppOptions {
   /** Checked by `/moveout doctor`. */
   readonly ocpConnections: OcpClientPool;
   readonly log: Logger;
+  readonly ocpPanelUrl?: string | undefined;
   /** Shortens the rate limit window in tests. */
   readonly rateLimitWindowMs?: number | undefined;
 }
@@ -131,6 +133,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     errors: engine.internalErrors,
     admins: engine.admins,
     schedulePolicy: engine.schedulePolicy,
+    consoles: getConsoles(options),
     intervals: engine.timeouts,
     clients,
     log,
@@ -189,6 +192,11 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     },
     stopQueue: queue.stop,
   };
+}
+
+function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): SlackContext['consoles'] {
+  if (config.ocps.length > 0 || ocpPanelUrl === undefined) return config.consoles;
+  return Object.fromEntries(engine.ocps.map(({ name }) => [name, toOcpConsole(ocpPanelUrl)]));
 }
 
 function createCardLinkFetcher(

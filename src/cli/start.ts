@@ -66,7 +66,8 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
     log.warn(
       `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
     );
-  const { context, createPanel } = await startMoveout({ ...options, channel: slack.channel, slack });
+  const { channel, ocpPanelUrl } = slack;
+  const { context, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
   if (createPanel !== undefined) slack.showOcpPanel(createPanel(context.trackedClusters.list));
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,

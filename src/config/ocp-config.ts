@@ -1,5 +1,6 @@
 /** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
 import * as z from 'zod';
+import type { OcpConsole } from '../domain/cluster/ocp-resources.ts';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
 import {
   createPatternSchema,
@@ -25,6 +26,7 @@ const INVALID_CREDENTIAL_EXPORT =
 
 const ocpEnvSchema = z.object({
   URL: z.string(MISSING_OCP_URL).refine(isOcpUrl, INVALID_OCP_URL),
+  CONSOLE_URL: z.string().refine(isOcpUrl, INVALID_OCP_URL).optional(),
   ACCESS_KEY_ID: z.string().optional(),
   ACCESS_KEY_SECRET: z.string().optional(),
   USERNAME: z.string().optional(),
@@ -77,6 +79,15 @@ function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
   });
 }
 
+/** Derives a console's addresses. They have no credentials, and no characters that end a link or format text in Slack. */
+export function toOcpConsole(address: URL | string): OcpConsole {
+  const { origin, pathname } = new URL(address);
+  const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
+  const url = `${origin}${pathname.replace(/\/+$/, '')}`.replaceAll(/[|*~`]/g, encode);
+  // OceanBase's deployer prints this address after a takeover.
+  return { url, taskUrlPrefix: `${url}/task/` };
+}
+
 export function listOcpSettingNames(ocp: string): string[] {
   return OCP_SETTING_SUFFIXES.map((suffix) => getOcpSettingName(ocp, suffix));
 }
@@ -98,10 +109,10 @@ function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 
   const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
   if (login === undefined) issues.push(formatLoginIssue(name, env));
   if (data === undefined || login === undefined) return { ocps: [], issues };
-  const { URL: url, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
+  const { URL: url, CONSOLE_URL: consoleUrl, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);
   const credentialExport = path === 'console' ? path : { path };
-  return { ocps: [{ name, url: new URL(url), login, ca, proxy, credentialExport }], issues };
+  return { ocps: [{ name, url: new URL(url), consoleUrl, login, ca, proxy, credentialExport }], issues };
 }
 
 /** Explains why the settings do not amount to exactly one login. */

@@ -1,4 +1,5 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
+import type { OcpConsole } from '../domain/cluster/ocp-resources.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { Engine } from '../ports/engine.ts';
@@ -17,6 +18,8 @@ interface SlackAppConfig {
   readonly approvers?: Allowlist | undefined;
   readonly admins: readonly string[];
   readonly schedulePolicy: SchedulePolicy;
+  /** By OCP name. */
+  readonly consoles: Readonly<Record<string, OcpConsole>>;
   /** How often the publisher updates messages; see `domain/planner/timeouts.ts`. */
   readonly intervals: Readonly<
     Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs' | 'debounceMs', number>

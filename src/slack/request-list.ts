@@ -6,7 +6,7 @@ import type { SlackContext } from './context.ts';
 import { formatListLine, type ListedRequest } from './messages/request-list.ts';
 import { createRequestView } from './request-view.ts';
 
-type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'fetchCardLink'>;
+type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles' | 'fetchCardLink'>;
 
 /** Returns a request's view together with the link to its card. */
 async function loadListedRequest(slack: ListSources, request: MigrationRequest): Promise<ListedRequest> {

@@ -6,13 +6,14 @@ import type { RequestView, ViewContext } from './messages/view-context.ts';
 export function createViewContext({
   clock,
   schedulePolicy,
-}: Pick<SlackContext, 'clock' | 'schedulePolicy'>): ViewContext {
-  return { now: clock.now(), timezone: schedulePolicy.calendar.timezone };
+  consoles,
+}: Pick<SlackContext, 'clock' | 'schedulePolicy' | 'consoles'>): ViewContext {
+  return { now: clock.now(), timezone: schedulePolicy.calendar.timezone, consoles };
 }
 
 /** Returns a request's spec and current status. */
 export function createRequestView(
-  slack: Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy'>,
+  slack: Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles'>,
   request: MigrationRequest,
 ): RequestView {
   return { ...createViewContext(slack), spec: request.spec, status: slack.engine.getStatus(request) };

@@ -17,6 +17,6 @@ export interface OcpResources {
 export interface OcpConsole {
   /** The start page. */
   readonly url: string;
-  /** Followed by a task's ID, this is the task's page. Absent if the console does not have Moveout's tasks, as in practice mode. */
+  /** Followed by a task's ID, this is the task's page. */
   readonly taskUrlPrefix?: string;
 }

@@ -2,6 +2,8 @@
 export interface OcpConnection {
   readonly name: string;
   readonly url: URL;
+  /** Where users open the console, if not at `url`. */
+  readonly consoleUrl?: string | undefined;
   readonly login:
     | { readonly kind: 'access key'; readonly id: string; readonly secret: string }
     | { readonly kind: 'user'; readonly username: string; readonly password: string };

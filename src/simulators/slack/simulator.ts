@@ -32,6 +32,8 @@ export interface SlackSimulator {
   readonly url: string;
   /** The base URL of the Web API, for Bolt's `slackApiUrl`. */
   readonly apiUrl: string;
+  /** In the UI, a link to this address or below it opens the OCP panel. */
+  readonly ocpPanelUrl: string;
   readonly botToken: string;
   readonly appToken: string;
   readonly botUserId: string;
@@ -80,6 +82,7 @@ function createHandle(workspace: Workspace, server: Server): SlackSimulator {
   return {
     url: workspace.url,
     apiUrl: `${workspace.url}api/`,
+    ocpPanelUrl: `${workspace.url}ocp-panel`,
     botToken: workspace.botToken,
     appToken: workspace.appToken,
     botUserId: workspace.seed.bot.id,

@@ -3,7 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
-import { startAppHarness } from '../../support/app-harness.ts';
+import { callApi } from '../../simulators/slack/harness.ts';
+import { CHANNEL, startAppHarness } from '../../support/app-harness.ts';
 import { launchBrowser } from '../../support/browser.ts';
 import {
   hasFocus,
@@ -136,3 +137,13 @@ it.skipIf('skipReason' in launched)(
     expect(await isInView(banner)).toBe(true);
   },
 );
+
+it.skipIf('skipReason' in launched)('opens the OCP panel from a console link on a phone', async () => {
+  if ('skipReason' in launched) return;
+  const page = await openDemoPage(launched.browser, app.slack.url, 'phone');
+  const text = `<${app.slack.ocpPanelUrl}/task/7|Task 7>`;
+  await callApi(app.slack, 'chat.postMessage', { channel: CHANNEL, text });
+  await page.getByRole('link', { name: 'Task 7' }).click();
+  await page.getByRole('button', { name: 'Hide OCPs' }).waitFor();
+  expect(await hasFocus(locatePanel(page))).toBe(true);
+});

@@ -45,6 +45,11 @@ describe('loadConfig', () => {
     expect(loadConfig(empty)).toEqual(loadConfig({}));
   });
 
+  it('has no consoles in practice mode', () => {
+    const env = { ...WORKSPACE, MOVEOUT_PRACTICE: 'yes', OCP_HZ_CONSOLE_URL: 'https://console' };
+    expect(loadConfig(env).consoles).toEqual({});
+  });
+
   it.each<[Environment, object]>([
     [WORKSPACE, { slack: { appToken: TOKENS.SLACK_APP_TOKEN }, data: './data' }],
     [{ ...WORKSPACE, NODE_ENV: 'production' }, { slack: {} }],
@@ -52,6 +57,11 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE }, { data: DATABASE }],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${TLS}` }, { data: `${DATABASE}?${TLS}` }],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE, OCP_NAMES: 'example' }, { data: 'data/example' }],
+    [WORKSPACE, { consoles: { hz: { url: OCP.OCP_HZ_URL, taskUrlPrefix: `${OCP.OCP_HZ_URL}/task/` } } }],
+    [
+      { ...WORKSPACE, OCP_HZ_CONSOLE_URL: 'https://console/a|<b> *`/?#' },
+      { consoles: { hz: { taskUrlPrefix: 'https://console/a%7C%3Cb%3E%20%2A%60/task/' } } },
+    ],
     [{ MOVEOUT_APPROVAL_TTL: '90m' }, { approvalTtlMs: 5_400_000 }],
     [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { users: ['U1'], groups: ['S1', 'S2'] } }],
     [{ MOVEOUT_ADMINS: 'U1' }, { admins: ['U1'] }],
@@ -159,6 +169,9 @@ describe('loadConfig', () => {
     [{ MOVEOUT_PRACTICE: 'yes' }, 'OCP_NAMES'],
     [{ ...WORKSPACE, OCP_NAMES: 'HZ' }, 'OCP_NAMES'],
     [{ ...WORKSPACE, OCP_NAMES: 'hz,hz' }, 'OCP_NAMES'],
+    ...['console', 'https://u:p@console', 'https://console?token=1', 'https://console#token'].map(
+      (url): [Environment, string] => [{ ...WORKSPACE, OCP_HZ_CONSOLE_URL: url }, 'OCP_HZ_CONSOLE_URL must'],
+    ),
     [{ ...WORKSPACE, OCP_HZ_URL: '' }, 'OCP_HZ_URL'],
     [{ ...WORKSPACE, ...SH, OCP_NAMES: 'hz,sh', OCP_HZ_URL: `${SH.OCP_SH_URL}/` }, 'OCP_SH_URL'],
     [{ ...WORKSPACE, OCP_HZ_URL: 'https://u:p@ocp' }, 'OCP_HZ_URL'],

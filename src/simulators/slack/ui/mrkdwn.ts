@@ -98,6 +98,9 @@ function renderLink(
 ): HTMLElement | undefined {
   const target = /^(?:https?|mailto):/.test(url) ? URL.parse(url) : null;
   if (!target) return undefined;
+  // The page itself may be open under another address, such as localhost or a forwarded port.
+  if (target.hostname === '127.0.0.1' && target.pathname.startsWith('/ocp-panel'))
+    return createElement('a', { attributes: { href: '#ocp-panel' } }, ...label);
   if (target.origin === location.origin)
     return createElement(
       'a',

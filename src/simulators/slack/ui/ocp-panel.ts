@@ -31,6 +31,11 @@ export function createOcpPanel(panel: HTMLElement): (state: PageState) => void {
     toggle.ariaExpanded = String(isExpanded);
     toggle.textContent = isExpanded ? 'Hide OCPs' : 'Show OCPs';
   });
+  document.addEventListener('click', ({ target }) => {
+    if (!(target instanceof Element && target.closest(`a[href="#${panel.id}"]`))) return;
+    if (!panel.classList.contains('expanded')) toggle.click();
+    panel.animate({ background: ['var(--warn-soft)', 'var(--sidebar)'] }, 2_000);
+  });
   const groupList = createElement('div', { class: 'ocp-groups' });
   const activeFailures = createElement('ul', {
     class: 'active-failures',

@@ -19,7 +19,7 @@ const main = createElement('main');
 const aside = createElement('aside', { attributes: { hidden: true, 'aria-label': 'Thread' } });
 const ocpPanel = createElement('section', {
   class: 'ocp-panel notice-scope',
-  attributes: { hidden: true, 'aria-label': 'Simulated OCPs' },
+  attributes: { id: 'ocp-panel', tabindex: '-1', hidden: true, 'aria-label': 'Simulated OCPs' },
 });
 document.body.append(topBar, statusBanner, sidebar, main, aside, ocpPanel);
 
