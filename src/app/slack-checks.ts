@@ -1,7 +1,7 @@
 /** The diagnostic checks of the Slack setup. They only read, and open no Socket Mode connection. */
 import type { WebClient } from '@slack/web-api';
 import type { Config } from '../config/config.ts';
-import type { Allowlist } from '../domain/actions/permissions.ts';
+import { type Allowlist, splitUsersAndGroups } from '../domain/actions/permissions.ts';
 import { type CheckOutcome, type CheckResult, type DiagnosticCheck, runChecks } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
 import { CheckFailedError } from '../ports/errors.ts';
@@ -43,11 +43,11 @@ export function createSlackChecks(
   const allowlists = [
     ['MOVEOUT_APPROVERS', config.approvers],
     ['MOVEOUT_REQUESTERS', config.requesters],
+    ['MOVEOUT_ADMINS', splitUsersAndGroups(config.admins)],
   ] as const;
-  const userLists = [
-    ...allowlists.map(([setting, allowlist]) => ({ setting, users: allowlist?.users ?? [] })),
-    { setting: 'MOVEOUT_ADMINS', users: config.admins },
-  ].filter(({ users }) => scope === 'doctor' && users.length > 0);
+  const userLists = allowlists
+    .map(([setting, allowlist]) => ({ setting, users: allowlist?.users ?? [] }))
+    .filter(({ users }) => scope === 'doctor' && users.length > 0);
   return [
     botTokenCheck,
     requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),

@@ -1,13 +1,11 @@
 /** The settings that control who may request and approve migrations, and when they may run. */
 import * as z from 'zod';
-import type { Allowlist } from '../domain/actions/permissions.ts';
+import { splitUsersAndGroups } from '../domain/actions/permissions.ts';
 import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
 import { createIntegerSchema, createPatternSchema } from './env.ts';
 
 const INVALID_CHANNEL =
   'must be a channel ID such as C0123456789, not a channel name. Slack shows the ID at the bottom of the channel details';
-const INVALID_USER_LIST =
-  'must be a comma-separated list of Slack member IDs, such as U0123456789. Names and user groups are not supported';
 const INVALID_ALLOWLIST =
   'must be a comma-separated list of Slack member IDs (U0123456789) or user group IDs (S0123456789), not names';
 const INVALID_DURATION = 'must be a duration from 10s to 30d, such as 24h, 90m or 2d';
@@ -17,17 +15,10 @@ const durationSchema = createPatternSchema(/^\d{1,8}[smhd]$/, INVALID_DURATION)
   .transform((text) => Number(text.slice(0, -1)) * (MS_PER_UNIT[text.slice(-1)] ?? 0))
   .refine((ms) => ms >= 10_000 && ms <= 2_592_000_000, INVALID_DURATION);
 
-function createIdListSchema(idPrefixes: string, message: string) {
-  const pattern = new RegExp(`^([${idPrefixes}][A-Z0-9]+([\\s,]+|$))+$`);
-  return createPatternSchema(pattern, message).transform((text) => [...new Set(text.match(/\w+/g))]);
-}
-
-const allowlistSchema = createIdListSchema('UWS', INVALID_ALLOWLIST).transform(
-  (ids): Allowlist => ({
-    users: ids.filter((id) => !id.startsWith('S')),
-    groups: ids.filter((id) => id.startsWith('S')),
-  }),
+const idListSchema = createPatternSchema(/^([UWS][A-Z0-9]+([\s,]+|$))+$/, INVALID_ALLOWLIST).transform(
+  (text) => [...new Set(text.match(/\w+/g))],
 );
+const allowlistSchema = idListSchema.transform(splitUsersAndGroups);
 
 function createValidatedSchema(findProblem: (text: string) => string | undefined) {
   const error = ({ input }: { readonly input: unknown }) => `is invalid: ${findProblem(String(input))}`;
@@ -56,7 +47,7 @@ export const policyEnvSchema = z.object({
   MOVEOUT_CHANNEL: createPatternSchema(/^[CG][A-Z0-9]+$/, INVALID_CHANNEL).optional(),
   MOVEOUT_REQUESTERS: allowlistSchema.optional(),
   MOVEOUT_APPROVERS: allowlistSchema.optional(),
-  MOVEOUT_ADMINS: createIdListSchema('UW', INVALID_USER_LIST).optional(),
+  MOVEOUT_ADMINS: idListSchema.optional(),
   MOVEOUT_APPROVALS: createIntegerSchema(1, 20).default(1),
   MOVEOUT_APPROVAL_TTL: durationSchema.default(86_400_000),
   MOVEOUT_TIMEZONE: createValidatedSchema(validateTimezone).default('UTC'),

@@ -16,6 +16,7 @@ interface SlackAppConfig {
   readonly requiredApprovals: number;
   /** MOVEOUT_APPROVERS. Its groups are asked to approve when the requester selects no one. */
   readonly approvers?: Allowlist | undefined;
+  /** MOVEOUT_ADMINS. Its user groups are only mentioned, so they must never be expanded. */
   readonly admins: readonly string[];
   readonly schedulePolicy: SchedulePolicy;
   /** By OCP name. */

@@ -672,7 +672,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'leaves the administrators out of direct messages',
     seed: 218,
     file: 'slack/thread/direct-messages.ts',
-    search: '...slack.admins,',
+    search: '...adminUsers,',
     replacement: '',
   },
   {

@@ -73,3 +73,8 @@ export function checkOperatorPermission(requester: string | undefined, actor: Ac
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
   return isOwn || isAdmin ? undefined : approverDenial && requesterDenial;
 }
+
+/** Separates the Slack IDs of users from those of user groups. */
+export function splitUsersAndGroups(ids: readonly string[]): Allowlist {
+  return { users: ids.filter((id) => !id.startsWith('S')), groups: ids.filter((id) => id.startsWith('S')) };
+}

@@ -1,5 +1,7 @@
 /** Direct messages: credential files, and request updates while Slack rejects posts to the channel. */
+
 import type { WebClient } from '@slack/web-api';
+import { splitUsersAndGroups } from '../../domain/actions/permissions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
@@ -38,7 +40,8 @@ export async function notifyByDirectMessage(
     errorCode: getPlatformErrorCode(channelError),
     texts,
   });
-  const ids = [spec.requester, ...slack.admins, ...spec.approvers, ...approvals.map(({ user }) => user)];
+  const adminUsers = splitUsersAndGroups(slack.admins).users;
+  const ids = [spec.requester, ...adminUsers, ...spec.approvers, ...approvals.map(({ user }) => user)];
   const recipients = await slack.users.expandGroups(ids);
   const results = await Promise.allSettled(
     recipients.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),

@@ -205,3 +205,12 @@ it('names the users that do not exist', async () => {
   expect(report.output).toContain('U0TYPO');
   expect(report.output).not.toContain('U0ADA');
 });
+
+it('checks a user group in MOVEOUT_ADMINS as a group', async () => {
+  const report = await runDoctorInProcess({
+    ...(await createSetup()).env,
+    MOVEOUT_ADMINS: 'U0ADA,S0DBA,S0OLD',
+  });
+  expect(report).toMatchObject({ code: 1, failed: ['User groups in MOVEOUT_ADMINS'] });
+  expect(report.output).toContain(': S0OLD.');
+});

@@ -64,7 +64,7 @@ describe('loadConfig', () => {
     ],
     [{ MOVEOUT_APPROVAL_TTL: '90m' }, { approvalTtlMs: 5_400_000 }],
     [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { users: ['U1'], groups: ['S1', 'S2'] } }],
-    [{ MOVEOUT_ADMINS: 'U1' }, { admins: ['U1'] }],
+    [{ MOVEOUT_ADMINS: 'U1,S1' }, { admins: ['U1', 'S1'] }],
     [
       { MOVEOUT_FREEZE: '2026-11-11', MOVEOUT_TIMEZONE: 'Asia/Shanghai' },
       {
@@ -156,7 +156,7 @@ describe('loadConfig', () => {
     ),
     [{ ...WORKSPACE, https_proxy: 'proxy:3128' }, 'https_proxy'],
     [{ ...WORKSPACE, HTTPS_PROXY: 'proxy:3128' }, 'HTTPS_PROXY'],
-    [{ MOVEOUT_ADMINS: 'S1' }, 'MOVEOUT_ADMINS'],
+    [{ MOVEOUT_ADMINS: '@on-call' }, 'MOVEOUT_ADMINS'],
     [{ MOVEOUT_METRICS_PORT: '70000' }, 'MOVEOUT_METRICS_PORT'],
     [{ MOVEOUT_METRICS_HOST: 'http://0.0.0.0' }, 'MOVEOUT_METRICS_HOST'],
     [{ ...WORKSPACE, OCP_HZ_CA_FILE: '/nowhere' }, 'OCP_HZ_CA_FILE'],
