@@ -36,6 +36,7 @@ export const CARD_SAMPLES: readonly Sample[] = [
   ...listFixtures().map(({ name, size, title, view }) => ({
     name: title,
     content: renderCard(view),
+    now: view.now,
     isLimitsOnly: size !== 'single' && !SHOWN[size].includes(name),
   })),
   {

@@ -17,6 +17,8 @@ export interface Sample {
   readonly content: string | SampleMessage | ModalView | HomeView;
   /** Checks the sample against Slack's limits, but leaves it out of the snapshot. */
   readonly isLimitsOnly?: boolean;
+  /** When it is read, for the relative times in its picture. */
+  readonly now?: Date;
 }
 
 /** Converts a sample's content to the JSON that Slack would receive. */

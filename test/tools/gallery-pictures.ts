@@ -32,6 +32,7 @@ export async function drawGallery(browser: Browser, directory: string, filter = 
       for (const sample of samples) {
         const name = (`${area} ${sample.name}`.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
         if (sample.isLimitsOnly || !filter.test(name)) continue;
+        await page.clock.setFixedTime(sample.now ?? new Date());
         const { selector, close } = await showSample(harness, page, toPayload(sample));
         for (const [device, width] of Object.entries(WIDTHS)) {
           await page.setViewportSize({ width, height: HEIGHT });

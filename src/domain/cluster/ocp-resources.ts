@@ -18,5 +18,5 @@ export interface OcpConsole {
   /** The start page. */
   readonly url: string;
   /** Followed by a task's ID, this is the task's page. */
-  readonly taskUrlPrefix?: string;
+  readonly taskUrlPrefix: string;
 }

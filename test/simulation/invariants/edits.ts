@@ -28,7 +28,7 @@ import { findOpenAlert, listAlertsSinceAllClear } from './thread.ts';
 
 /** Returns what a message about the request would be rendered from now. */
 export function toView({ request, status }: ShownSubject, { bot }: World): RequestView {
-  return { spec: request.spec, status, now: bot.clock.now(), timezone: 'UTC' };
+  return { spec: request.spec, status, now: bot.clock.now(), timezone: 'UTC', consoles: bot.getConsoles() };
 }
 
 /** Lists the request's replies that are about this kind of topic now. */

@@ -143,10 +143,17 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
   };
 }
 
+/** The invariants read every message's topic in every check, and parsing it each time is slow. */
+const topics = new WeakMap<Message, { readonly blocks: string; readonly topic: ReplyTopic | undefined }>();
+
 /** Reads what a reply is about from the ID of its first block. */
-export function readTopic({ blocks, isCard }: Message): ReplyTopic | undefined {
-  const id = isCard || blocks === '' ? undefined : JSON.parse(blocks)[0]?.block_id;
-  return id && JSON.parse(id);
+export function readTopic(message: Message): ReplyTopic | undefined {
+  const { blocks, isCard } = message;
+  if (topics.get(message)?.blocks !== blocks) {
+    const id = isCard || blocks === '' ? undefined : JSON.parse(blocks)[0]?.block_id;
+    topics.set(message, { blocks, topic: id && JSON.parse(id) });
+  }
+  return topics.get(message)?.topic;
 }
 
 function createFetchError(code: string): TypeError {

@@ -1,0 +1,58 @@
+/** Clicks on an alert, through Bolt. */
+import { afterAll, expect, it } from 'vitest';
+import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { rejectWith } from '../support/fault-injector.ts';
+import {
+  clickAndReadDenial,
+  clickCardAction,
+  listCardActions,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { FIELDS } from '../support/slack/ids.ts';
+
+const app = await startAppHarness();
+afterAll(() => app.stop());
+const { ada, grace, guest, faults } = app;
+
+async function failTakeover(cluster: string) {
+  faults.clear();
+  faults.inject('sh.takeOver', rejectWith('Its disk is full.'), 9);
+  await ada.runCommand(`/moveout ${cluster}`);
+  const form = await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', cluster);
+  await form.close();
+  await clickCardAction(grace, card, 'approve');
+  return { card, alert: await ada.waitForReply(card, offersRollback) };
+}
+
+const offersRollback = (message: MessageSnapshot) => listCardActions(message).includes('roll-back');
+
+it('rolls a failed takeover back from its alert, which then loses its buttons', async () => {
+  const { card, alert } = await failTakeover('analytics');
+  expect(alert.broadcast).toBe(true);
+  await clickAndReadDenial(guest, alert, 'roll-back');
+  const confirmation = await openCardModal(grace, alert, 'roll-back');
+  await confirmation.select(FIELDS.credential, /ops-ssh/);
+  await confirmation.submit();
+  await waitForClosingMessage(ada, card);
+  expect((await app.getStatus(card)).phase).toBe('rolled-back');
+  await ada.waitForReply(card, (message) => message.ts === alert.ts && listCardActions(message).length === 0);
+});
+
+it('only points to the card after a click on an earlier alert that could not be edited', async () => {
+  const { card, alert } = await failTakeover('payments');
+  await app.controls.injectFault({
+    kind: 'fail',
+    method: 'chat.update',
+    error: 'edit_window_closed',
+    times: 1_000,
+  });
+  await (await openCardModal(ada, alert, 'retry')).submit();
+  await ada.waitForMessage(card.channel, (message) => message.ts > alert.ts && offersRollback(message));
+  const { id, decisions } = await app.getStatus(card);
+  expect(await clickAndReadDenial(ada, alert, 'roll-back')).toContain(id);
+  expect((await app.getStatus(card)).decisions).toEqual(decisions);
+});
