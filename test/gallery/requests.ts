@@ -371,6 +371,16 @@ const OTHER_SCENARIOS = {
     tell: (story) =>
       handOff(failedTakeover(story)).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
   },
+  'all-failed-with-long-errors': {
+    tell: (story) => {
+      story.approve();
+      while (story.clusters.length > 0)
+        story
+          .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
+          .next();
+      return story;
+    },
+  },
   'failed-again': {
     tell: (story) =>
       failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {

@@ -40,7 +40,7 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
   };
   const isLimitsOnly = size !== 'single' && !(size === 'pair' && problem.code === 'managed-by-other-ocp');
   return [
-    { name: `alert: ${title}`, content: renderReply(alert), isLimitsOnly },
+    { name: `alert: ${title}`, content: renderReply(alert), now: view.now, isLimitsOnly },
     { name: `all-clear: ${title}`, content: formatAllClear(view, recovery, mentions).text, isLimitsOnly },
   ];
 }
@@ -65,6 +65,7 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
   ['first-backup-rejected', 'single'],
   ['stalled-with-follow-ups', 'single'],
   ['follow-up-backups-off', 'large'],
+  ['all-failed-with-long-errors', 'large'],
 ];
 
 const threads = await Promise.all(THREADS.map(([name, size]) => renderThread(buildFixture(name, size))));

@@ -78,6 +78,19 @@ export function truncate(text: string, limit: number): string {
   return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
 
+/** Slack rejects the edit of a message whose `text` is longer. It is assumed to count bytes of UTF-8. */
+const MAX_FALLBACK_BYTES = 4_000;
+
+/** Truncates a message's fallback text to Slack's limit, ending in `…`. */
+export function truncateFallback(text: string): string {
+  if (Buffer.byteLength(text) <= MAX_FALLBACK_BYTES) return text;
+  const { read } = new TextEncoder().encodeInto(
+    text,
+    new Uint8Array(MAX_FALLBACK_BYTES - Buffer.byteLength('…')),
+  );
+  return `${text.slice(0, read)}…`;
+}
+
 /** Sentences, lines or paragraphs, some of which may be absent; see {@link compact}. */
 export type TextParts = readonly (string | false | undefined)[];
 

@@ -57,3 +57,8 @@ export function isPermanentSlackError(error: unknown): boolean {
   const code = getPlatformErrorCode(error);
   return code !== undefined && !TRANSIENT_ERROR_CODES.includes(code) && !isTokenError(error);
 }
+
+/** Whether Slack rejected a message for its content, so that the channel is not at fault. */
+export function isContentError(error: unknown): boolean {
+  return /^(invalid_blocks|invalid_arguments|msg_\w*too_long)/.test(getPlatformErrorCode(error) ?? '');
+}

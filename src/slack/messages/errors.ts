@@ -5,7 +5,7 @@ import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
-import { formatMention } from '../blocks/mrkdwn.ts';
+import { formatMention, truncate } from '../blocks/mrkdwn.ts';
 import { joinItems } from './lists.ts';
 
 /** Formats why a user lacks a role. `channel` is the text that refers to Moveout's channel. */
@@ -103,4 +103,9 @@ export const WRONG_USER_MESSAGE = 'This dialog was opened by someone else, so yo
 /** Formats the text that replaces a duplicate card. `link` is the mrkdwn that refers to the current one. */
 export function formatOutdatedCard(link: string): string {
   return `This card is no longer updated. Use the current card for ${link}.`;
+}
+
+/** Formats the short form of a message that Slack has rejected, from its notification text. */
+export function formatRejectedMessage(notification: string): string {
+  return `${truncate(notification, 500)}\nSlack rejected the full message. Run \`/moveout status\` for the details.`;
 }

@@ -22,6 +22,7 @@ import { createRequestView } from '../request-view.ts';
 import { renderCard } from '../views/card.ts';
 import { renderReply } from '../views/reply.ts';
 import { ALL_CLEAR_DELAY_MS } from './alerts.ts';
+import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { planDailyReminder } from './daily-reminder.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
@@ -46,9 +47,10 @@ const isSameCursor = (a: Cursor, b: Cursor) =>
  */
 export function createPublisher(
   slack: SlackContext,
-  queue: MessageQueue,
+  messageQueue: MessageQueue,
 ): (id: string) => Promise<Date | undefined> {
   const { engine, admins, clock, monotonicClock, intervals } = slack;
+  const queue = addContentFallback(messageQueue, (error) => reportError(slack, 'message', error));
   /**
    * The last content of each message, by `ts`. Identical edits are skipped only up to `until`, so that a
    * deleted message is eventually noticed.

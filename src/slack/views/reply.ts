@@ -1,5 +1,5 @@
 import { buildSections, type MessageContent } from '../blocks/builders.ts';
-import { truncate } from '../blocks/mrkdwn.ts';
+import { truncateFallback } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/reply.ts';
 import { renderAlertButtons } from './card-buttons.ts';
 
@@ -8,5 +8,5 @@ export function renderReply({ text, notification = text, topic, alert }: Reply):
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);
-  return { text: truncate(notification, 3_000), blocks: [...blocks, ...buttons] };
+  return { text: truncateFallback(notification), blocks: [...blocks, ...buttons] };
 }

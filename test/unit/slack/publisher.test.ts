@@ -135,3 +135,26 @@ it('keeps an ended request active until the channel has accepted its card', asyn
   await reconcileRequest(harness.engine(), id);
   expect(await requestStore.listActive()).toEqual([]);
 });
+
+it.each([
+  ['edit', 'msg_too_long'],
+  ['post', 'invalid_blocks'],
+] as const)(
+  'finishes the thread in the channel although each full %s fails with %s',
+  async (method, error) => {
+    harness = await createEngineHarness();
+    const id = await harness.submitApprovedMigration(['payments']);
+    const { publish, posted, queue } = createTestPublisher();
+    await publish(id);
+    const reject = (render: () => { blocks: unknown[] }): undefined => {
+      if (render().blocks.length > 0) throw new WebAPIPlatformError({ ok: false, error });
+    };
+    const { post, edit } = queue;
+    if (method === 'post') queue.post = async (...args) => reject(args[1]) ?? post(...args);
+    else queue.edit = async (...args) => reject(args[1]) ?? edit(...args);
+    await harness.run(id);
+    await publish(id);
+    expect(posted).toContainEqual(expect.stringContaining(`<@${ADA}> <@${GRACE}> payments`));
+    expect(await harness.engine().requestStore.loadCursor(id)).not.toHaveProperty('isRedirected');
+  },
+);

@@ -1,0 +1,27 @@
+import type { MessageContent } from '../blocks/builders.ts';
+import { isContentError } from '../client/errors.ts';
+import type { MessageQueue } from '../client/rate-limiter.ts';
+import { formatRejectedMessage } from '../messages/errors.ts';
+
+/** Wraps a queue so that a message whose content Slack rejects is sent in a short form, and blocks no later one. */
+export function addContentFallback(queue: MessageQueue, onRejection: (error: unknown) => void): MessageQueue {
+  function send<T>(
+    render: () => MessageContent,
+    call: (render: () => MessageContent) => Promise<T>,
+  ): Promise<T> {
+    return call(render).catch((error: unknown) => {
+      if (!isContentError(error)) throw error;
+      onRejection(error);
+      return call(() => {
+        const message = render();
+        return { ...message, text: formatRejectedMessage(message.text), blocks: [] };
+      });
+    });
+  }
+  return {
+    ...queue,
+    post: (channel, render, ...options) =>
+      send(render, (content) => queue.post(channel, content, ...options)),
+    edit: (target, render) => send(render, (content) => queue.edit(target, content)),
+  };
+}
