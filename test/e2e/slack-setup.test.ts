@@ -235,18 +235,18 @@ describe('a running bot', () => {
     await app.waitForStatus(card, ({ approvedBy }) => approvedBy.includes(app.grace.id));
     expect(app.log()).not.toContain('setup check failed');
   });
-});
 
-it('gives a user group in MOVEOUT_ADMINS no permission and no direct messages', async () => {
-  const onCall = { id: 'S0ONCALL', handle: 'on-call', name: 'On call', members: ['U0OUTSIDE'] };
-  const { ada, linus, olga, controls } = await startApp({
-    env: { MOVEOUT_ADMINS: 'S0ONCALL,U0LINUS' },
-    seed: { ...exampleWorkspace, usergroups: [onCall] },
+  it('gives a user group in MOVEOUT_ADMINS no permission and no direct messages', async () => {
+    const onCall = { id: 'S0ONCALL', handle: 'on-call', name: 'On call', members: ['U0OUTSIDE'] };
+    const { ada, linus, olga, controls } = await startApp({
+      env: { MOVEOUT_ADMINS: 'S0ONCALL,U0LINUS' },
+      seed: { ...exampleWorkspace, usergroups: [onCall] },
+    });
+    const card = await submitMoveOutForm(ada, 'payments');
+    expect((await olga.openHome()).text()).not.toContain('payments');
+    await controls.setArchived(card.channel, true);
+    await clickCardAction(linus, card, 'approve');
+    await linus.waitForDirectMessage(/is_archived/);
+    expect(await olga.fetchDirectMessages()).toEqual([]);
   });
-  const card = await submitMoveOutForm(ada, 'payments');
-  expect((await olga.openHome()).text()).not.toContain('payments');
-  await controls.setArchived(card.channel, true);
-  await clickCardAction(linus, card, 'approve');
-  await linus.waitForDirectMessage(/is_archived/);
-  expect(await olga.fetchDirectMessages()).toEqual([]);
 });

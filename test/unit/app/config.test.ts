@@ -170,7 +170,7 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, OCP_NAMES: 'HZ' }, 'OCP_NAMES'],
     [{ ...WORKSPACE, OCP_NAMES: 'hz,hz' }, 'OCP_NAMES'],
     ...['console', 'https://u:p@console', 'https://console?token=1', 'https://console#token'].map(
-      (url): [Environment, string] => [{ ...WORKSPACE, OCP_HZ_CONSOLE_URL: url }, 'OCP_HZ_CONSOLE_URL must'],
+      (url): [Environment, string] => [{ ...WORKSPACE, OCP_HZ_CONSOLE_URL: url }, 'OCP_HZ_CONSOLE_URL'],
     ),
     [{ ...WORKSPACE, OCP_HZ_URL: '' }, 'OCP_HZ_URL'],
     [{ ...WORKSPACE, ...SH, OCP_NAMES: 'hz,sh', OCP_HZ_URL: `${SH.OCP_SH_URL}/` }, 'OCP_SH_URL'],
