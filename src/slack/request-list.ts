@@ -9,7 +9,10 @@ import { createRequestView } from './request-view.ts';
 type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles' | 'fetchCardLink'>;
 
 /** Returns a request's view together with the link to its card. */
-async function loadListedRequest(slack: ListSources, request: MigrationRequest): Promise<ListedRequest> {
+export async function loadListedRequest(
+  slack: ListSources,
+  request: MigrationRequest,
+): Promise<ListedRequest> {
   return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 

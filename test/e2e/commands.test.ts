@@ -12,7 +12,12 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { flattenBlocks, getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, getRequestId, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  getRequestId,
+  listCardActions,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
@@ -63,6 +68,15 @@ it.each([
   expect(await runSubcommand(text)).toMatch(expected);
 });
 
+it.each(['pause', 'Cancel', 'resume', 'stop', 'rollback'])(
+  'shows the open requests with their buttons for "/moveout %s"',
+  async (word) => {
+    expect(await runSubcommand(word)).toContain(id);
+    const response = await grace.waitForMessage(pendingCard.channel, ({ ephemeral }) => ephemeral === true);
+    expect(listCardActions(response)).toEqual(['cancel', 'details']);
+  },
+);
+
 it('responds to the command name that the manifest defines', async () => {
   const manifest = await readFile('manifest.yml', 'utf8');
   await controls.setManifest(manifest.replace('command: /moveout', 'command: /moveout-test'));
@@ -97,6 +111,8 @@ it('lists unmanaged clusters first, then clusters that are not running', async (
 it.each([
   ['payments', /payments:1001/],
   ['loyalty', /loyalty:1007/],
+  // With its ID, a cluster's name is never taken for an action.
+  ['pause:1', /pause:1/],
   ['nonsense', /nonsense/],
   ['x'.repeat(2_000), /xxx/],
 ])('shows an explanation instead of a form for "/moveout %s"', async (args, expected) => {

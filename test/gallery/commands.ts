@@ -27,6 +27,8 @@ import {
   renderDoctorReport,
   renderHelp,
   renderHistory,
+  renderRequestControls,
+  renderRequestStatus,
   renderStatusOverview,
 } from '../../src/slack/views/commands.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
@@ -322,6 +324,11 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
     name: 'status payments: ambiguous',
     content: renderAmbiguousStatus('payments', OPEN_REQUESTS.slice(0, 2)),
   },
+  {
+    name: 'status payments: in a batch',
+    content: renderRequestStatus(buildFixture('running', 'batch').view, 'payments'),
+  },
+  { name: 'pause', content: renderRequestControls(OPEN_REQUESTS.slice(0, 2)) },
   ...DECOMMISSION_SAMPLES,
   { name: 'history', content: renderHistory(FINISHED.map((request) => formatListLine(request))) },
   {

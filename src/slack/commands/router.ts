@@ -1,7 +1,7 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
 import type { App } from '@slack/bolt';
-import { isRequestAction, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
@@ -12,7 +12,7 @@ import { renderHelp } from '../views/commands.ts';
 import { handleDoctorCommand } from './doctor.ts';
 import { handleHistoryCommand } from './history.ts';
 import { handleListCommand } from './list.ts';
-import { handleStatusCommand } from './status.ts';
+import { handleActionCommand, handleStatusCommand } from './status.ts';
 
 interface Subcommand {
   readonly name: SubcommandName;
@@ -28,6 +28,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'doctor', handle: handleDoctorCommand, isOpenToWorkspace: true },
   { name: 'help', handle: renderHelp, isOpenToWorkspace: true },
 ];
+
+/** A cluster with one of these names is requested by its key, like one that is named after a subcommand. */
+const ACTION_WORDS = [...ACTION_KINDS, 'stop', 'abort', 'continue', 'rollback'];
 
 /** Registers the slash command. Text that is not a subcommand opens the request form. */
 export function registerCommands(app: App, slack: SlackContext): void {
@@ -60,7 +63,6 @@ function parseCommand(words: readonly string[]): {
   const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
-  // Input such as `cancel payments` shows the request's card, which has the button for that action.
-  const isCardAction = isRequestAction(first.toLowerCase());
-  return isCardAction && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
+  if (!ACTION_WORDS.includes(first.toLowerCase())) return { argument: words.join(' ') };
+  return { subcommand: { name: 'status', handle: handleActionCommand }, argument: rest.join(' ') };
 }

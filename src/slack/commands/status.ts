@@ -10,12 +10,12 @@ import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
-import { loadListedRequests } from '../request-list.ts';
-import { createRequestView, createViewContext } from '../request-view.ts';
-import { renderCard } from '../views/card.ts';
+import { loadListedRequest, loadListedRequests } from '../request-list.ts';
+import { createViewContext } from '../request-view.ts';
 import {
-  appendCardLink,
   renderAmbiguousStatus,
+  renderRequestControls,
+  renderRequestStatus,
   renderStatusOverview,
   renderUnknownName,
 } from '../views/commands.ts';
@@ -47,8 +47,13 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
-  const card = renderCard(createRequestView(slack, request), { isPrivate: true });
-  return appendCardLink(card, await slack.fetchCardLink(request.id));
+  return renderRequestStatus(await loadListedRequest(slack, request), query);
+}
+
+/** Handles an action that was typed as a command, such as `/moveout pause`, by showing the buttons for it. */
+export async function handleActionCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  if (query !== '') return handleStatusCommand(slack, query);
+  return renderRequestControls(await loadListedRequests(slack, await slack.engine.loadOpenRequests()));
 }
 
 async function loadOverview(slack: SlackContext, open: readonly MigrationRequest[]): Promise<MessageContent> {

@@ -5,10 +5,12 @@ import {
   type ClusterSummary,
   getClusterKey,
   isMovedOut,
+  matchesClusterName,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import type { ClusterPhase } from '../../domain/status/status.ts';
 import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { naturalCollator } from '../../lib/text.ts';
@@ -21,10 +23,10 @@ import {
 } from '../blocks/builders.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatTypoHint, SUBCOMMAND_HELP } from '../messages/commands.ts';
-import { formatOcpConstant } from '../messages/facts.ts';
+import { formatDatabase, formatManagement, formatOcpConstant } from '../messages/facts.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
-import { formatCount } from '../messages/lists.ts';
+import { formatClusters, formatCount } from '../messages/lists.ts';
 import {
   formatListEntry,
   formatListLine,
@@ -34,6 +36,8 @@ import {
   splitByActivity,
 } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
+import { renderCard } from './card.ts';
+import { renderCardButtons } from './card-buttons.ts';
 import { arrangeFollowUps, renderFollowUps } from './follow-ups.ts';
 
 /** Renders a bold title and these entries, or nothing if there are none. */
@@ -93,15 +97,60 @@ export function renderAmbiguousStatus(query: string, requests: readonly ListedRe
   );
 }
 
-/** Adds a link to the card in the channel to a private copy of that card. */
-export function appendCardLink(
-  { text, blocks }: MessageContent,
-  cardLink: string | undefined,
-): MessageContent {
-  if (cardLink === undefined) return { text, blocks };
+const CLUSTER_PHASE_LABELS: Readonly<Record<ClusterPhase, string>> = {
+  queued: 'Queued',
+  blocked: 'Blocked',
+  'moving-out': 'Moving out',
+  'taking-over': 'Being taken over',
+  'rolling-back': 'Rolling back',
+  stalled: 'Needs attention',
+  migrated: 'Migrated',
+  'moved-out': 'Moved out',
+  'rolled-back': 'Rolled back',
+  'not-migrated': 'Not migrated',
+  'handed-off': 'Left to be finished manually',
+};
+
+/** Renders a private copy of a card. A batch's card may omit the cluster that `query` names, so that comes first. */
+export function renderRequestStatus(request: ListedRequest, query: string): MessageContent {
+  const {
+    spec: { migrations },
+    status,
+    cardLink,
+  } = request;
+  const keys = migrations
+    .flat()
+    .filter((cluster) => matchesClusterName(query, cluster))
+    .map(getClusterKey);
+  const lines = status.clusters
+    .filter(({ key }) => migrations.length > 1 && keys.includes(key))
+    .flatMap((cluster) => [
+      `${formatClusters([cluster])} · *${CLUSTER_PHASE_LABELS[cluster.phase]}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
+      `*Database:* ${formatDatabase(cluster, request)} · *Managed by:* ${formatManagement(cluster)}`,
+    ]);
+  const { text, blocks } = renderCard(request, { isPrivate: true });
+  const link = cardLink && buildSection(formatLink(cardLink, 'Open this request in the channel'));
+  return { text, blocks: compact([...buildSections(lines, { maxBlocks: 1 }), ...blocks, link]) };
+}
+
+const MAX_REQUESTS_WITH_BUTTONS = 10;
+
+/** Renders the response to an action that was typed as a command: the open requests with their buttons. */
+export function renderRequestControls(requests: readonly ListedRequest[]): MessageContent {
+  if (requests.length === 0)
+    return buildMessage('No requests are open. To select clusters for a new one, run `/moveout`.');
+  const sorted = sortByUrgency(requests);
+  const controls = sorted
+    .slice(0, MAX_REQUESTS_WITH_BUTTONS)
+    .flatMap((request, index) => [
+      ...buildSections([formatListEntry(request)], { maxBlocks: 3 }),
+      { ...renderCardButtons(request.status, true), block_id: `request.${index}` },
+    ]);
+  const others = sorted.slice(MAX_REQUESTS_WITH_BUTTONS).map((request) => formatListLine(request));
+  const text = "This command changed nothing. Use a request's buttons or its ⋯ menu, or open its card.";
   return {
     text,
-    blocks: [...blocks, buildSection(formatLink(cardLink, 'Open this request in the channel'))],
+    blocks: [buildSection(text), ...controls, ...renderTitledList('Other open requests', others)],
   };
 }
 

@@ -1,10 +1,16 @@
 /** The order and grouping of command responses. Their wording is in the gallery. */
 import { expect, it } from 'vitest';
+import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import { listSimilarCommands } from '../../../src/slack/messages/commands.ts';
 import { formatChecklistLines, formatFollowUpLines } from '../../../src/slack/messages/follow-ups.ts';
 import { SEVERITY_ICONS } from '../../../src/slack/messages/icons.ts';
-import { renderStatusOverview } from '../../../src/slack/views/commands.ts';
+import {
+  renderRequestControls,
+  renderRequestStatus,
+  renderStatusOverview,
+} from '../../../src/slack/views/commands.ts';
 import { buildFixture } from '../../gallery/requests.ts';
+import { flattenBlocks } from '../../support/slack/block-text.ts';
 
 it('lists an unmanaged cluster before a harmless stall, and both before a running request', () => {
   const running = buildFixture('running').view;
@@ -40,4 +46,19 @@ it.each([
   ['payments', []],
 ])('suggests commands for "%s"', (input, expected) => {
   expect(listSimilarCommands(input)).toEqual(expected);
+});
+
+it.each([
+  ['PAYMENTS', /^.*payments.*Queued.*5 of 5\n.*Running.*OCP hz/],
+  ['ledger', /^.*ledger.*Migrated.*1 of 5\n.*Running.*OCP sh/],
+])('starts the status of %s with its position and state in the batch', (name, expected) => {
+  const { blocks } = renderRequestStatus(buildFixture('running', 'batch').view, name);
+  expect(flattenBlocks(JSON.parse(JSON.stringify(blocks)))).toMatch(expected);
+});
+
+it("keeps the buttons of many open requests within Slack's limits", () => {
+  const { blocks } = renderRequestControls(
+    Array(60).fill(buildFixture('problem-ocp-unreachable', 'large').view),
+  );
+  expect(parseMessageBlocks(JSON.parse(JSON.stringify(blocks)))).toHaveLength(blocks.length);
 });
