@@ -4,6 +4,7 @@ import type { HomeView } from '@slack/types';
 import { hasApproved, type MigrationRequest } from '../domain/request/request.ts';
 import { buildButton } from './blocks/builders.ts';
 import type { SlackContext } from './context.ts';
+import { reportError } from './error-reporter.ts';
 import { encodeSelection } from './form/model.ts';
 import { OPEN_FORM_ACTION_ID } from './form/view.ts';
 import { loadListedRequests } from './request-list.ts';
@@ -14,11 +15,27 @@ import { NEW_REQUEST_LABEL, renderHome, renderRestrictedHome } from './views/app
 const MAX_OPEN_REQUESTS = 30;
 const MAX_RECENT_REQUESTS = 5;
 
-/** Publishes a fresh Home tab whenever a user opens it. */
+/** Publishes a fresh Home tab whenever a user opens it, clicks in it, or submits a modal that it opened. */
 export function registerHomeListener(app: App, slack: SlackContext): void {
+  const publish = async (userId: string) =>
+    slack.clients.interactive.views.publish({ user_id: userId, view: await loadHome(slack, userId) });
   app.event('app_home_opened', async ({ event: { tab, user } }) => {
-    if (tab !== 'home') return;
-    await slack.clients.interactive.views.publish({ user_id: user, view: await loadHome(slack, user) });
+    if (tab === 'home') await publish(user);
+  });
+
+  // A submission does not say where its modal was opened, so this tracks who has not acted elsewhere since a click here.
+  const usersInHome = new Set<string>();
+  app.use(async ({ body, context: { userId = '' }, next }) => {
+    const viewType: unknown = 'view' in body ? body.view?.type : undefined;
+    if (viewType === 'home') usersInHome.add(userId);
+    if (viewType === undefined && body.type !== 'event_callback') usersInHome.delete(userId);
+    const shouldPublish = viewType === 'home' || (body.type === 'view_submission' && usersInHome.has(userId));
+    await next();
+    // The action has already been taken, so an error here must not make it look failed.
+    if (shouldPublish)
+      await publish(userId).catch((error: unknown) =>
+        reportError(slack, 'home update', error, { user: userId }),
+      );
   });
 }
 

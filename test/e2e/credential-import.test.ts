@@ -106,3 +106,15 @@ it('posts a decision about an archived request after a restart, if Slack did not
   await ada.waitForReply(card, /^@U0ADA.* as done/);
   expect(await readdir(join(app.dataDir, 'active'))).toEqual([]);
 });
+
+it.each([BUTTONS.markImportDone, BUTTONS.dismissImport])(
+  'updates App Home after a click on %s in it',
+  async (button) => {
+    const id = getRequestId(await migratePayments());
+    await ada.openApp();
+    const home = await ada.waitForHome((_, text) => text.includes(id));
+    if (button === BUTTONS.markImportDone) await home.click(button);
+    else await (await ada.openModal(FOLLOW_UP_CALLBACK_ID, () => home.click(button))).submit();
+    await ada.waitForHome(({ view }) => !listActionIds(view.blocks).includes(button));
+  },
+);
