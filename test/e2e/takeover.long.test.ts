@@ -74,7 +74,7 @@ it('asks only for the rejected input when the takeover of a primary and its stan
   const primaryRetry = await waitForConfirmation(ada, 'retry');
   // The modal asks only for the rejected SSH credential.
   expect(primaryRetry.hasField(FIELDS.rootPassword)).toBe(false);
-  expect(primaryRetry.getFieldText(FIELDS.credential)).not.toContain('[x] old-ssh');
+  expect(primaryRetry.getFieldText(FIELDS.credential)).not.toContain('[x]');
   await primaryRetry.select(FIELDS.credential, /ops-ssh/);
   // The target takes over the primary and rejects the standby.
   faults.inject('sh.takeOver', {

@@ -22,6 +22,8 @@ export interface TakeoverRequirements {
   /** Whether a password command is configured. */
   readonly arePasswordsProvided: boolean;
   readonly hostOptions: Omit<HostOptions, 'known'>;
+  /** The SSH credentials that the OCP has rejected, and that have not worked since. */
+  readonly rejectedCredentialIds: readonly number[];
   readonly clusters: readonly string[];
   /** The clusters that OBProxies log in to as proxyro. OCP resets that password unless it is supplied. */
   readonly proxied: readonly string[];

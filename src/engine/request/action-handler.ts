@@ -50,14 +50,8 @@ export async function prepareAction(
   if (takeover === undefined) return { unreachableOcps };
 
   const { role, clusterSpecs: clusters } = takeover;
-  const requirements = await fetchTakeoverRequirements(
-    getOcpByName(engine, getOcpName(request.spec, role)),
-    clusters,
-    {
-      proxied: request.spec.proxied ?? [],
-      arePasswordsProvided: engine.readPassword !== undefined,
-    },
-  );
+  const ocp = getOcpByName(engine, getOcpName(request.spec, role));
+  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, request.spec.proxied ?? []);
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
   return { unreachableOcps, clusters, prompts: deriveTakeoverPrompts(requirements, stored, true) };
 }

@@ -2,6 +2,7 @@
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import type { TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
@@ -12,23 +13,25 @@ import { findProvidedProxyroPasswords } from '../secrets/password-provider.ts';
  * Reads what an OCP needs in order to take these clusters over. Clusters in the result are keys
  * (`name:obClusterId`).
  *
- * @param options `proxied` lists the clusters that are declared to use an OBProxy. `arePasswordsProvided` is
- * set if a password command is configured.
+ * @param proxied The clusters that are declared to use an OBProxy.
  */
 export async function fetchTakeoverRequirements(
+  engine: Pick<EngineContext, 'readPassword' | 'ocpRecords'>,
   ocp: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
-  options: { readonly proxied: readonly string[]; readonly arePasswordsProvided: boolean },
+  proxied: readonly string[],
 ): Promise<TakeoverRequirements> {
   const { known: knownHosts, ...hostOptions } = await ocp.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   const isLinked = (cluster: ClusterSpec | Cluster) =>
-    options.proxied.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
+    proxied.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
+  const { rejectedCredentials = {} } = findOcpRecord(engine.ocpRecords.list(), ocp.name) ?? {};
   return {
     ocp: ocp.name,
-    arePasswordsProvided: options.arePasswordsProvided,
+    arePasswordsProvided: engine.readPassword !== undefined,
     hostOptions,
+    rejectedCredentialIds: Object.keys(rejectedCredentials).map(Number),
     clusters: clusters.map(getClusterKey),
     proxied: primaries.filter(isLinked).map(getClusterKey),
     unlinked: primaries.filter((cluster) => !isLinked(cluster)).map(getClusterKey),
@@ -50,13 +53,11 @@ export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promi
 
 /** Reads what the form must know about its target OCP. */
 export async function fetchTargetRequirements(
-  engine: Pick<EngineContext, 'readPassword'>,
+  engine: Pick<EngineContext, 'readPassword' | 'ocpRecords'>,
   ocp: OcpClient,
   clusters: readonly Cluster[],
 ) {
-  const takeoverRequirements = await fetchTakeoverRequirements(ocp, clusters, {
-    proxied: await findProvidedProxyroPasswords(engine, clusters),
-    arePasswordsProvided: engine.readPassword !== undefined,
-  });
+  const proxied = await findProvidedProxyroPasswords(engine, clusters);
+  const takeoverRequirements = await fetchTakeoverRequirements(engine, ocp, clusters, proxied);
   return { takeoverRequirements, backupSupport: await ocp.fetchBackupSupport() };
 }

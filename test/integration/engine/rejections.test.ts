@@ -1,9 +1,11 @@
 /** How an OCP's rejection, starting from its HTTP response, affects a migration's secrets and operations. */
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, assert, describe, expect, it } from 'vitest';
 import { deriveTakeoverPrompts } from '../../../src/domain/request/takeover-prompts.ts';
+import { prepareAction } from '../../../src/engine/request/action-handler.ts';
 import { addSecrets, loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
 import { fetchTakeoverRequirements } from '../../../src/engine/takeover/required-inputs.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
+import { renderTakeoverFields } from '../../../src/slack/form/fields/takeover.ts';
 import {
   createEngineHarness,
   type EngineHarness,
@@ -79,10 +81,7 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     expect(secrets['root@sys']).toEqual({ [PAYMENTS]: 'example-sys' });
 
     const clusterSpecs = request.migrations[0]?.clusterSpecs ?? [];
-    const requirements = await fetchTakeoverRequirements(harness.sh.ocp, clusterSpecs, {
-      proxied: [],
-      arePasswordsProvided: false,
-    });
+    const requirements = await fetchTakeoverRequirements(harness.engine(), harness.sh.ocp, clusterSpecs, []);
     expect(deriveTakeoverPrompts(requirements, secrets, true)).toMatchObject({
       isComplete: true,
       passwords: expect.arrayContaining([{ account: 'root@sys', clusters: [PAYMENTS] }]),
@@ -289,3 +288,26 @@ describe('a failed check of new hosts', () => {
     expect(clockCheckFailedFor).toMatch(/^logistics:/);
   });
 });
+
+it.each(['CRD08003', 'CRD08006'])(
+  "marks a rollback's SSH credential in the next dialog after %s, and does not preselect it",
+  async (code) => {
+    harness = await createEngineHarness();
+    const id = await stallOnRejectedTakeover(harness);
+    await harness.hz.updateState((state) => ({
+      ...state,
+      hosts: state.hosts.filter(({ name }) => !name.startsWith('payments')),
+    }));
+    harness.faults.inject('ocp.takeOver', await createRejection(replyWithError(400, code, 'No.')), 900);
+    await harness.click(id, GRACE, 'roll-back');
+    const preparation = await prepareAction(harness.engine(), await harness.run(id), GRACE, 'retry');
+    assert('prompts' in preparation, JSON.stringify(preparation));
+    const field = renderTakeoverFields(preparation.prompts, true).find(
+      ({ block_id }) => block_id === 'credential',
+    );
+    expect(JSON.stringify(field)).toMatch(
+      new RegExp(`"Rejected: [^}]*},"value":"${CREDENTIAL.credentialId}"`),
+    );
+    expect(field).not.toHaveProperty('element.initial_option');
+  },
+);

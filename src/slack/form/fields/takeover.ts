@@ -12,7 +12,7 @@ import {
   type TakeoverPrompts,
 } from '../../../domain/request/takeover-prompts.ts';
 import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
-import { SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
+import { compact, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
 import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 
@@ -39,7 +39,7 @@ export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isReco
   const renderPasswords = (account: DatabaseAccount) =>
     passwords
       .filter((prompt) => prompt.account === account)
-      .map((prompt) => renderPasswordField(prompt, prompts));
+      .map((prompt) => renderPasswordField(prompt, prompts, isRecovery));
   return [
     ...renderPasswords('root@sys'),
     ...(unlinked.length === 0 || isRecovery ? [] : [renderConnectionModeField(prompts)]),
@@ -51,14 +51,17 @@ export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isReco
 function renderPasswordField(
   prompt: PasswordPrompt,
   { ocp, clusters, isComplete }: TakeoverPrompts,
+  isRecovery: boolean,
 ): KnownBlock {
   const { account } = prompt;
   const clusterSuffix =
     prompt.clusters.length === clusters.length ? '' : ` for ${joinItems(prompt.clusters)}`;
   const singleClusterHints = {
     'root@sys': `OCP ${ocp} needs this password to take the cluster over.`,
-    'proxyro@sys':
-      'If you do not know this password, set a new one in the source OCP first: open OBProxy, then click Change Password of proxyro User.',
+    // During a recovery, the source may be down or no longer manage the cluster.
+    'proxyro@sys': isRecovery
+      ? 'OBProxies log in with this password. If you do not know it, ask the requester.'
+      : 'If you do not know this password, set a new one in the source OCP first: open OBProxy, then click Change Password of proxyro User.',
   };
   const multiClusterHint =
     prompt.clusters.length > MAX_PASSWORD_INPUTS
@@ -100,10 +103,20 @@ function getHostActionId(blockId: string, { ocp, isTargetChanged }: TakeoverInpu
  * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
  */
 function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
-  const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
+  const { ocp, newHosts, hostOptions, chosenHostSettings, rejectedCredentialIds } = prompts;
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
   const hint = `Enter the credential's ID. To find it in OCP ${ocp}, open Credential Management and select the Host tab.`;
+  const isRejected = (id?: number) => id !== undefined && rejectedCredentialIds.includes(id);
+  const initialId = isRejected(chosenHostSettings?.credentialId)
+    ? undefined
+    : chosenHostSettings?.credentialId;
+  const rejectedNames = credentials?.length
+    ? credentials.filter(({ id }) => isRejected(id)).map(({ name }) => name)
+    : rejectedCredentialIds.map((id) => `ID ${id}`);
+  const warning =
+    rejectedNames.length > 0 &&
+    `OCP ${ocp} rejected ${joinItems(rejectedNames)} earlier. Use another credential, or first fix the cause on the hosts or in OCP ${ocp}'s Credential Management.`;
   const toOptions = (resources: readonly NamedResource[]) =>
     resources
       .slice(0, SLACK_LIMITS.selectOptions)
@@ -112,15 +125,17 @@ function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
   return [
     credentials?.length
       ? buildSelect(
-          { ...toField(CREDENTIAL_BLOCK_ID), label },
-          toOptions(credentials),
-          chosenHostSettings?.credentialId,
+          { ...toField(CREDENTIAL_BLOCK_ID), label, ...(warning && { hint: warning }) },
+          toOptions(
+            credentials.map(({ id, name }) => ({ id, name: isRejected(id) ? `Rejected: ${name}` : name })),
+          ),
+          initialId,
         )
       : buildTextInput({
           ...toField(CREDENTIAL_BLOCK_ID),
           label,
-          hint,
-          initialValue: chosenHostSettings?.credentialId?.toString(),
+          hint: compact([warning, hint]).join(' '),
+          initialValue: initialId?.toString(),
         }),
     ...(types.length > 1
       ? [
