@@ -381,6 +381,26 @@ const OTHER_SCENARIOS = {
       return story;
     },
   },
+  'target-down-after-failed-takeover': {
+    tell: (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
+  },
+  'target-down-with-old-record': {
+    tell: (story) => rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
+  },
+  'handed-off-while-moving-out': {
+    tell: (story) =>
+      cancel(handOff(movingOut(story))).track(({ handoff }) =>
+        handoff ? [{ kind: 'handoff-task-failed' }] : [],
+      ),
+  },
+  'stalled-after-hand-off': {
+    needsQueue: true,
+    tell: (story) =>
+      failTask(
+        handOff(failedTakeover(story)).add({ type: 'resumed' }).next().start().run('move-out'),
+        {},
+      ).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
+  },
   'failed-again': {
     tell: (story) =>
       failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {

@@ -5,7 +5,7 @@ import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
 import type { Operation, StoredMigrationEvent } from '../request/events.ts';
 import type { MigrationHistory, StallRecord } from './history.ts';
 import type { Migration, MigrationState } from './migration.ts';
-import { hasUnmanagedCluster, mayHaveLeftSource } from './migration.ts';
+import { choosesDestination, hasUnmanagedCluster, mayHaveLeftSource } from './migration.ts';
 
 function addClusterId(
   { ids }: MigrationHistory,
@@ -61,11 +61,11 @@ function foldStallTime(
 
 /** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
 function foldFailure(
-  { firstFailureAt }: MigrationHistory,
+  { firstFailureAt, firstStallAt }: MigrationHistory,
   migration: MigrationState,
   stall: StallRecord,
 ): Partial<MigrationHistory> {
-  if (mayHaveLeftSource(migration)) return { stall };
+  if (mayHaveLeftSource(migration)) return { stall, firstStallAt: firstStallAt ?? stall.at };
   if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
   return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
 }
@@ -148,6 +148,7 @@ function foldEventDetails(
       };
       return {
         movedOutAt: history.movedOutAt ?? at,
+        firstStallAt: undefined,
         hasMovedOut: history.hasMovedOut || (isMoveOut && history.startedAt !== undefined),
         removedIds: { ...history.removedIds, ...removed },
       };
@@ -168,11 +169,12 @@ function foldEventDetails(
         isMoveOutUnconfirmed:
           history.isMoveOutUnconfirmed ||
           (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
-        isTakeoverUnconfirmed:
-          history.isTakeoverUnconfirmed ||
-          (operation.kind !== 'none' &&
-            operation.intent.kind === 'takeover' &&
-            after.operation.kind === 'none'),
+        ...(operation.kind !== 'none' &&
+          operation.intent.kind === 'takeover' &&
+          after.operation.kind === 'none' && {
+            unconfirmedTakeovers: [...(history.unconfirmedTakeovers ?? []), operation.intent.ocp],
+          }),
+        ...(choosesDestination(event.action) && { firstStallAt: undefined }),
         // A migration that has not left the source goes through the preflight checks again.
         startedAt: mayHaveLeftSource(before) ? history.startedAt : undefined,
       };

@@ -57,8 +57,10 @@ export interface MigrationHistory {
   readonly clustersWithDeletedHosts: readonly string[];
   /** Whether an operator continued without the source after it became unreachable during a move-out. */
   readonly isMoveOutUnconfirmed?: boolean | undefined;
-  /** Whether an operator has ever dropped a takeover whose end Moveout had not seen. */
-  readonly isTakeoverUnconfirmed?: boolean | undefined;
+  /** The OCPs in which an operator has dropped a takeover whose end Moveout had not seen. */
+  readonly unconfirmedTakeovers?: readonly OcpRole[];
+  /** When it first stalled since an operation was confirmed or a destination chosen. */
+  readonly firstStallAt?: string | undefined;
   /** The most recent OCP task. */
   readonly task?: { readonly intent: Operation; readonly id: number };
   /** The ID of the cluster's newest task before the last operation was sent. */

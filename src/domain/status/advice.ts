@@ -1,9 +1,16 @@
-/** The rules behind a problem's next step: how soon it is needed, how long to wait, and which buttons are risky. */
+/** The rules behind a problem's next step: how soon it is needed, how long to wait, and which actions answer it. */
 import type { ActionKind } from '../request/events.ts';
 import type { Problem } from './problem.ts';
 import { isBriefOutage, PROBLEMS } from './problem-rules.ts';
 import { getProblemSeverity } from './request-status.ts';
-import { findActiveStall, isAtRisk, listMigrationClusters, type RequestStatus } from './status.ts';
+import {
+  type ClusterStatus,
+  findActiveStall,
+  isAtRisk,
+  isUnmanaged,
+  listMigrationClusters,
+  type RequestStatus,
+} from './status.ts';
 
 /** How long an operator should wait for a problem to end by itself. The first reminder is due at the same time. */
 export const WAIT_LIMIT_MINUTES = 15;
@@ -28,25 +35,22 @@ export function getUrgency(problem: Problem, status: RequestStatus): Urgency {
     : 'later';
 }
 
-/** Whether the active migration is stalled without knowing whether a takeover has succeeded. */
-export function isTakeoverInDoubt(status: RequestStatus): boolean {
-  const stall = findActiveStall(status);
-  if (stall === undefined || !status.recovery?.mayBeTakenOver) return false;
-  return PROBLEMS[stall.code].fault === 'outage' || stall.code === 'outcome-unknown';
-}
-
-/** Whether an action would now override a check, or leave a cluster without an OCP. */
-export function isOverride(kind: ActionKind, status: RequestStatus): boolean {
-  if (kind === 'roll-back') return isTakeoverInDoubt(status);
-  if (kind === 'roll-forward')
-    return status.target === undefined || !status.recovery?.isReturning || isTakeoverInDoubt(status);
-  return kind === 'take-over-anyway' || kind === 'skip' || kind === 'resend';
-}
-
 /** Lists the available actions that answer a problem. The others concern the request, or another migration. */
 export function listProblemActions({ state, migrationIndex }: Problem, status: RequestStatus): ActionKind[] {
   const kinds = status.actions.map(({ kind }) => kind);
   if (state === 'blocked') return kinds.filter((kind) => kind === 'retry-blocked');
   if (state === 'delayed' || migrationIndex !== status.activeMigrationIndex) return [];
   return kinds.filter((kind) => kind !== 'retry-blocked' && kind !== 'pause' && kind !== 'cancel');
+}
+
+/** Lists a problem's clusters for display. While a takeover is in doubt, it is unknown whether they are unmanaged. */
+export function listProblemClusters({ migrationIndex }: Problem, status: RequestStatus): ClusterStatus[] {
+  const { ocpsInDoubt = [], operation } = status.recovery ?? {};
+  const isInDoubt =
+    migrationIndex === status.activeMigrationIndex &&
+    operation?.kind !== 'move-out' &&
+    ocpsInDoubt.length > 0;
+  return listMigrationClusters(status, migrationIndex).map((cluster) =>
+    isInDoubt && isUnmanaged(cluster) ? { ...cluster, management: { kind: 'unknown' } } : cluster,
+  );
 }

@@ -39,7 +39,8 @@ export function listClusterStatuses(
         observations[migrationIndex],
       );
       const evidence = { request, migration, key, observation, tracked };
-      const management = deriveManagement(evidence);
+      const successor = findSuccessor(request, trackedClusters, clusterSpec);
+      const management: Management = outcome && successor ? { kind: 'unknown' } : deriveManagement(evidence);
       const hasFailed = history.endedAt !== undefined && !hasSucceeded(migration);
       return {
         key,
@@ -55,7 +56,7 @@ export function listClusterStatuses(
         handedOffBy: outcome === 'handed-off' ? history.by : undefined,
         reason: history.reason,
         lastProblem: hasFailed ? describeLastStall(request.spec, migration, migrationIndex) : undefined,
-        externalChange: findExternalChange(evidence),
+        externalChange: (outcome && successor) ?? findExternalChange(evidence),
       };
     }),
   );
@@ -108,6 +109,20 @@ function addStalledOcp(
   const isOutage = stall?.code === 'ocp-unreachable' || stall?.code === 'ocp-inconclusive';
   if (!isOutage || stall.state !== 'stalled') return observation;
   return { ...observation, inconclusiveOcps: observation.inconclusiveOcps ?? [stall.ocp] };
+}
+
+/** Finds another request that is moving a cluster of an open request, which then no longer knows where it is. */
+function findSuccessor(
+  { id, endedAt }: MigrationRequest,
+  all: readonly ClusterFollowUps[],
+  clusterSpec: ClusterSpec,
+): ExternalChange | undefined {
+  const entry = all.find(
+    ({ cluster }) => cluster.isMigrating && cluster.request !== id && isSameCluster(clusterSpec, cluster),
+  );
+  return entry && endedAt === undefined
+    ? { kind: 'later-request', requestId: entry.cluster.request }
+    : undefined;
 }
 
 function findTracked(

@@ -55,6 +55,8 @@ export type Problem = ProblemCause & {
   /** `blocked`: it cannot start. `stalled`: it has started and cannot continue. `delayed`: it is neither yet. */
   readonly state: 'blocked' | 'stalled' | 'delayed';
   readonly since?: string | undefined;
+  /** When the same step first stalled. A retry or a brief recovery does not extend the time to wait. */
+  readonly firstStallAt?: string | undefined;
   /** The underlying failure, with OCP's own words. */
   readonly failure?: Failure | undefined;
   /** The OCP task that it concerns. `ocp` is the OCP's name. */
@@ -83,6 +85,7 @@ export function describeLastStall(
     migrationIndex,
     state: isBlocked ? 'blocked' : 'stalled',
     since: stall.at,
+    firstStallAt: migration.history.firstStallAt,
     failure: stall.failure,
     task: findTask(route, stall.attempt, stall.failure),
     retryUntil: isPending(migration)

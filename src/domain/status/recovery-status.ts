@@ -3,9 +3,11 @@ import { listSkippableSubtasks } from '../actions/recovery.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { listUnreadScopes } from '../follow-up/cluster-record.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
-import type { Operation } from '../request/events.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { ActionKind, Operation, RequestSpec } from '../request/events.ts';
 import { findActiveMigration, getOcpName, type MigrationRequest } from '../request/request.ts';
-import type { RequestObservations } from './observations.ts';
+import type { MigrationObservation, RequestObservations } from './observations.ts';
+import { describeLastStall, getProblemOcp } from './problem.ts';
 
 /** What the recovery actions would act on in the active migration. */
 export interface RecoveryStatus {
@@ -15,8 +17,9 @@ export interface RecoveryStatus {
     | undefined;
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
-  /** Whether a takeover may have reached an OCP, so that only its response shows that it lacks the clusters. */
-  readonly mayBeTakenOver: boolean;
+  /** The names of the OCPs that may have the clusters by now or still, and of those among them that do not say. */
+  readonly possibleManagers: readonly string[];
+  readonly ocpsInDoubt: readonly string[];
   readonly skippableSubtasks: readonly FailedSubtask[];
   /** The names of the hosts that the migration last stalled on. */
   readonly undeletedHosts: readonly string[];
@@ -31,11 +34,11 @@ export interface RecoveryStatus {
 /** Derives the recovery facts of the active migration; `undefined` if there is none. */
 export function deriveRecoveryStatus(
   request: MigrationRequest,
-  { trackedClusters = [] }: RequestObservations,
+  { trackedClusters = [], migrations = [] }: RequestObservations,
 ): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
-  const { operation, destination, history, sightings = [] } = migration;
+  const { operation, destination, history } = migration;
   const unsavedBackups = trackedClusters
     .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
     .filter(({ cluster }) => migration.clusters.includes(getClusterKey(cluster)))
@@ -45,10 +48,7 @@ export function deriveRecoveryStatus(
   const facts = {
     unsavedBackups,
     isReturning: destination === 'source',
-    mayBeTakenOver:
-      (operation.kind !== 'none' && operation.intent.kind === 'takeover') ||
-      history.isTakeoverUnconfirmed === true ||
-      sightings.length > 0,
+    ...findDoubts(request.spec, migration, migrations[request.migrations.indexOf(migration)]),
     skippableSubtasks: listSkippableSubtasks(migration),
     undeletedHosts: history.stall?.hosts ?? [],
   };
@@ -56,4 +56,37 @@ export function deriveRecoveryStatus(
   const { kind, ocp: role } = operation.intent;
   const taskId = operation.kind === 'task' ? operation.id : undefined;
   return { ...facts, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
+}
+
+function findDoubts(
+  spec: RequestSpec,
+  migration: Migration,
+  { inconclusiveOcps = [] }: MigrationObservation = {},
+): Pick<RecoveryStatus, 'possibleManagers' | 'ocpsInDoubt'> {
+  const { operation, history, sightings = [], stallReason } = migration;
+  const stall = stallReason && describeLastStall(spec, migration, 0);
+  const open = operation.kind === 'none' ? [] : [operation.intent.ocp];
+  const possibleManagers = [
+    ...[...open, ...(history.unconfirmedTakeovers ?? [])].map((role) => getOcpName(spec, role)),
+    ...sightings.map(({ ocp }) => ocp),
+    ...(stall?.code === 'record-exists' && stall.failure?.cause?.code !== 'stale-record' ? [stall.ocp] : []),
+  ];
+  const isUnanswered = stallReason === 'unreachable' || stallReason === 'outcome-unknown';
+  const silentOcps = [...inconclusiveOcps, stall && isUnanswered && getProblemOcp(stall)];
+  return { possibleManagers, ocpsInDoubt: possibleManagers.filter((ocp) => silentOcps.includes(ocp)) };
+}
+
+/** Whether an action would now override a check, or leave a cluster without an OCP. */
+export function isOverride(
+  kind: ActionKind,
+  {
+    source,
+    target,
+    recovery,
+  }: Pick<RequestSpec, 'source' | 'target'> & { readonly recovery?: RecoveryStatus | undefined },
+): boolean {
+  const hasRival = (destination: string) => recovery?.ocpsInDoubt.some((ocp) => ocp !== destination) === true;
+  if (kind === 'roll-back') return hasRival(source);
+  if (kind === 'roll-forward') return target === undefined || !recovery?.isReturning || hasRival(target);
+  return kind === 'take-over-anyway' || kind === 'skip' || kind === 'resend';
 }

@@ -31,7 +31,7 @@ import type { RequestObservations, StatusContext } from './observations.ts';
 import { findStall, listMigrationProblems, type Problem } from './problem.ts';
 import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
-import { deriveRecoveryStatus } from './recovery-status.ts';
+import { deriveRecoveryStatus, isOverride } from './recovery-status.ts';
 import {
   type ClusterStatus,
   type Estimate,
@@ -71,6 +71,8 @@ export function deriveRequestStatus(
     request,
     observations.migrations?.[activeMigrationIndex ?? -1]?.locations,
   );
+  const recovery = deriveRecoveryStatus(request, observations);
+  const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
   const isUnconfirmed = observations.migrations?.some((observation) => observation.isUnconfirmed) === true;
   const medianMs = getMedianDurationMs(spec, [
     ...(observations.pastMigrations ?? []),
@@ -85,7 +87,7 @@ export function deriveRequestStatus(
     requestedAt,
     approvedBy: approvals.map(({ user }) => user),
     decisions: request.decisions,
-    recovery: deriveRecoveryStatus(request, observations),
+    recovery,
     approval: phase === 'awaiting-approval' ? deriveApproval(request, context) : undefined,
     startsAt,
     startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],
@@ -120,7 +122,7 @@ export function deriveRequestStatus(
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed
       ? undefined
-      : recommendAction(actions, { problems, activeMigrationIndex, pause }),
+      : recommendAction(safeActions, { problems, activeMigrationIndex, pause, clusters }),
   };
 }
 
@@ -230,7 +232,10 @@ function deriveSeverity(
   const mainProblem = findMainProblem(status);
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
   const hasWarning =
-    problems.length > 0 || phase === 'incomplete' || (endedAt !== undefined && followUps.length > 0);
+    problems.length > 0 ||
+    phase === 'incomplete' ||
+    (phase === 'paused' && status.clusters.some(isUnmanaged)) ||
+    (endedAt !== undefined && followUps.length > 0);
   return hasWarning ? 'warning' : 'none';
 }
 
@@ -324,13 +329,15 @@ function findClockCheckRisk(
 
 function recommendAction(
   available: readonly ActionKind[],
-  status: Pick<RequestStatus, 'problems' | 'activeMigrationIndex' | 'pause'>,
+  status: Pick<RequestStatus, 'problems' | 'activeMigrationIndex' | 'pause' | 'clusters'>,
 ): ActionKind | undefined {
   const findAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
   const stall = findActiveStall(status);
   if (stall !== undefined) return findAvailable(PROBLEMS[stall.code].recommended);
   // After downtime, only a user can tell whether the request is still wanted.
   if (status.pause?.reason === 'downtime') return undefined;
+  // Resuming would look like the remedy for a cluster that still awaits its takeover.
+  if (status.pause !== undefined && status.clusters.some(isUnmanaged)) return undefined;
   const needsRetry = status.problems.some(
     (problem) => problem.state === 'blocked' && !isRetriedAutomatically(problem),
   );

@@ -1,6 +1,7 @@
 import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
 import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { isUnfinished } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
@@ -41,13 +42,22 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
       ),
     );
   const requestById = await loadRequestById(slack, query);
-  const matches = requestById
-    ? [requestById]
-    : openRequests.filter(({ spec }) => findClusterByName(spec, query));
+  const matches = requestById ? [requestById] : listRequestsFor(query, openRequests);
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
   return renderRequestStatus(await loadListedRequest(slack, request), query);
+}
+
+/** Prefers the requests that still have to migrate the named cluster to those that are done with it. */
+function listRequestsFor(name: string, requests: readonly MigrationRequest[]): MigrationRequest[] {
+  const all = requests.filter(({ spec }) => findClusterByName(spec, name));
+  const current = all.filter(({ migrations }) =>
+    migrations
+      .filter(isUnfinished)
+      .some(({ clusterSpecs }) => clusterSpecs.some((cluster) => matchesClusterName(name, cluster))),
+  );
+  return current.length > 0 ? current : all;
 }
 
 /** Handles an action that was typed as a command, such as `/moveout pause`, by showing the buttons for it. */

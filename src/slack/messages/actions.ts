@@ -31,7 +31,7 @@ interface ActionText {
   namedLabel?(name: string, status: RequestStatus): string;
   /** Replaces a label that is too long for a modal. */
   shortLabel?(status: RequestStatus): string;
-  /** Completes a sentence that begins with the label, for when the button is red. */
+  /** Says why the button is not safe, for when it is red. */
   risk?(status: RequestStatus): string;
   /** Completes a sentence that begins with the user, in mrkdwn. `names` are the clusters that it concerns. */
   report(decision: Decision & { readonly names: string }, status: RequestStatus): string;
@@ -60,7 +60,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   'take-over-anyway': {
     label: 'Take Over Anyway',
     namedLabel: (name) => `Take Over ${name} Anyway`,
-    risk: () => 'skips the check of the hosts, so two OCPs could then manage the same hosts.',
+    risk: () => 'it skips the check of the hosts, so two OCPs could then manage the same hosts.',
     report: ({ names }, { source }) =>
       `chose to take over ${names} although OCP ${source}'s inventory may still list the hosts.`,
   },
@@ -88,8 +88,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
           : `Keep ${name} in OCP ${status.source}`,
       ),
     shortLabel: (status) => (isActiveUnmanaged(status) ? 'Return to Source OCP' : 'Keep in Source OCP'),
-    risk: () =>
-      'is not safe now: a takeover may have reached the other OCP, so two OCPs could then manage the cluster.',
+    risk: (status) => formatRivals(status, status.source),
     report: ({ names }, { source }) => `chose to roll back the migration of ${names} to OCP ${source}.`,
   },
   'roll-forward': {
@@ -97,10 +96,10 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     namedLabel: (name, { target }) =>
       target === undefined ? `Move Out ${name} Anyway` : `Continue Migrating ${name} to OCP ${target}`,
     shortLabel: () => 'Continue to Target OCP',
-    risk: ({ source, target }) =>
-      target === undefined
-        ? 'leaves the cluster without monitoring or backups until someone takes it over.'
-        : `is not safe now: OCP ${source} may have the cluster, so two OCPs could then manage it.`,
+    risk: (status) =>
+      status.target === undefined
+        ? 'it leaves the cluster without monitoring or backups until someone takes it over.'
+        : formatRivals(status, status.target),
     report: ({ names }, { source, target }) =>
       target === undefined
         ? `chose to move ${names} out of OCP ${source} anyway.`
@@ -175,6 +174,11 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
     (candidate) => getTextLength(candidate) <= SLACK_LIMITS.viewButton,
   );
   return fitting ?? ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
+}
+
+function formatRivals({ recovery, source }: RequestStatus, destination: string): string {
+  const rival = recovery?.ocpsInDoubt.find((ocp) => ocp !== destination) ?? source;
+  return `OCP ${rival} may have the cluster, so two OCPs could then manage it.`;
 }
 
 function formatRetryLabel(status: RequestStatus): string {

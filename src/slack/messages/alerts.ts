@@ -1,4 +1,6 @@
 /** The wording of the thread's alerts and all-clears. */
+
+import { listProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
@@ -20,7 +22,7 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
   const reply = formatProblemReply(view, problem, mentions, [
-    ...formatFactLines(listMigrationClusters(status, problem.migrationIndex), view),
+    ...formatFactLines(listProblemClusters(problem, status), view),
     `*Problem:* ${text.problem}`,
     `*Next step:* ${text.nextStep}`,
     problem.state === 'blocked' &&
@@ -34,7 +36,7 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
 export function formatSharedAlert(view: RequestView, problem: Problem): Reply {
   return formatProblemReply(view, problem, '', [
     `*Problem:* ${formatProblem(problem, view).problem}`,
-    'The next step in the alert above also applies here.',
+    "The request's card has the next step and the buttons.",
   ]);
 }
 

@@ -10,6 +10,7 @@ import type {
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import { areBackupsOff, type FollowUp, isBackupPending, isChore } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
+import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
@@ -81,10 +82,12 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
       count === 1 && leftAt !== undefined
         ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
         : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. In ${formatOcpLink(context.spec?.target, context)}, open Clusters and click Take Over.`;
+    return `${names} ${impact}. Unless an OCP lists ${selectPlural(count, 'it', 'them')} by now, open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over.`;
   },
   'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
-    `A failed task still blocks ${names}. Retry or roll back ${formatTaskLink({ ocp: source, id: handoff?.task }, context)}.`,
+    handoff?.task === undefined
+      ? `The move-out of ${names} may still be running, and would leave it without an OCP. Check ${formatTaskLink({ ocp: source }, context)}, and take the cluster over once that has finished.`
+      : `A failed task still blocks ${names}. Retry or roll back ${formatTaskLink({ ocp: source, id: handoff.task }, context)}.`,
   'location-unknown'({ names, context }) {
     const links = Object.keys(context.consoles ?? {}).map((ocp) => formatOcpLink(ocp, context));
     return `Moveout cannot tell whether an OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
@@ -281,13 +284,16 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
 /** Opens the next step for a request's follow-ups: who must act, and when. */
 export function formatFollowUpOwner(view: RequestView): string {
   const unsettled = listUnsettledClusters(view.status);
-  const isUrgent = unsettled.some(isAtRisk);
+  const mayBeMovingOut = view.status.followUps.some(
+    ({ cluster, followUp }) => followUp.kind === 'handoff-task-failed' && cluster.handoff?.task === undefined,
+  );
+  const isUrgent = mayBeMovingOut || unsettled.some(isAtRisk);
   const owner = formatManualOwner(unsettled, view);
   if (owner !== undefined)
-    return `${owner} ${isUrgent ? '*Ask them now*, and do the following yourself if they do not answer.' : 'This *can wait* for them.'}`;
+    return `${owner} ${isUrgent ? `*Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.` : 'This *can wait* for them.'}`;
   if (isUrgent) return formatActNow(view);
   const cost = view.status.followUps.some(({ followUp }) => areBackupsOff(followUp))
-    ? 'Until then, *these backups do not run*.'
+    ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
     : `Until then, OCP ${view.status.source} cannot be shut down.`;
   return formatCanWait(view, cost);
 }

@@ -1,6 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { isTakeoverInDoubt } from '../../domain/status/advice.ts';
+import { listProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import {
@@ -9,6 +9,7 @@ import {
   isUnmanaged,
   listClustersInPhase,
   listMigrationClusters,
+  listUnsettledClusters,
   listWaitingClusters,
 } from '../../domain/status/status.ts';
 import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
@@ -67,7 +68,7 @@ function formatProblemHeadline(
   formatSince: typeof formatTime,
 ): string {
   const { status } = view;
-  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  const clusters = listProblemClusters(problem, status);
   const unmanaged = clusters.filter(isUnmanaged);
   const management = unmanaged[0]?.management;
   // Someone may have deleted it, or taken it over in an OCP that is not configured.
@@ -75,9 +76,7 @@ function formatProblemHeadline(
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   if (management?.kind === 'unmanaged') {
     const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
-    const isInDoubt = problem.migrationIndex === status.activeMigrationIndex && isTakeoverInDoubt(status);
-    const verb = isInDoubt ? 'may have' : selectPlural(unmanaged.length, 'has', 'have');
-    return `${name(unmanaged)} ${verb} had no monitoring or backups${since}`;
+    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
   if (problem.code !== 'managed-twice' && getProblemSeverity(problem, status) === 'critical')
     return `${name(clusters)} may have no monitoring or backups`;
@@ -112,6 +111,8 @@ function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
 function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
   const { pause } = status;
   const queued = name(listWaitingClusters(status));
+  const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
+  if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged, name)}`;
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
@@ -151,10 +152,13 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
   if (phase === 'rolled-back')
     return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
   const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
-  if (awaitingTakeover.length > 0)
-    return `${name(awaitingTakeover)} ${selectPlural(awaitingTakeover.length, 'is', 'are')} waiting for a manual takeover`;
+  if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover, name);
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
   const handedOff = listClustersInPhase(status, 'handed-off');
   if (handedOff.length > 0) return `Moveout stopped migrating ${name(handedOff)}`;
   return notMigrated;
+}
+
+function formatAwaitedTakeover(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
+  return `${name(clusters)} ${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups until a manual takeover`;
 }

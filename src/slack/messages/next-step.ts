@@ -52,9 +52,9 @@ export function listReleaseSteps(
   context: ViewContext & Partial<Pick<RequestView, 'spec'>>,
 ): string[] {
   const target = ocps.find((ocp) => ocp === context.spec?.target);
-  const hint = target === undefined ? '' : ` The approved one is OCP ${target}.`;
-  return [
-    `Choose the OCP that keeps the cluster: ${ocps.map((ocp) => formatOcpLink(ocp, context)).join(' or ')}.${hint}`,
-    'In the other OCP, open the cluster and click Migrate Cluster. That only releases it.',
-  ];
+  const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
+  const release = 'open the cluster and click Migrate Cluster. That only releases it from there';
+  if (target !== undefined)
+    return [`In ${links.join(' and ')}, ${release}, and OCP ${target} keeps it, as approved.`];
+  return [`Decide which OCP must give the cluster up: ${links.join(' or ')}.`, `In that OCP, ${release}.`];
 }

@@ -28,7 +28,10 @@ export function formatPauseText(view: RequestView): string {
   const steps = formatSteps([...texts.map(({ check }) => check), main.decision]);
   const unsettled = formatUnsettledLines(view);
   const owner = formatCanWait(view, `The queued clusters stay in OCP ${view.status.source} until then.`);
-  const opening = unsettled.length > 0 ? [...unsettled, '*After that:*'] : [`*Next step:* ${owner}`];
+  const opening =
+    unsettled.length > 0
+      ? [...unsettled, '*After that, for the queued clusters only:*']
+      : [`*Next step:* ${owner}`];
   return compact([...causes, ...opening, steps]).join('\n');
 }
 

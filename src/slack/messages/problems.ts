@@ -1,14 +1,17 @@
 /** The wording of each problem code: what is wrong, what to do next, and the all-clear. */
 
 import type { ActionKind } from '../../domain/request/events.ts';
-import { getUrgency, isOverride, listProblemActions } from '../../domain/status/advice.ts';
+import { getUrgency, listProblemActions } from '../../domain/status/advice.ts';
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';
+import { isOverride } from '../../domain/status/recovery-status.ts';
 import {
+  isAtRisk,
   isUnmanaged,
   listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
+  listUnsettledClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { compact, formatCode, type TextParts } from '../blocks/mrkdwn.ts';
@@ -52,13 +55,18 @@ interface ProblemWording<Code extends ProblemCode = ProblemCode> {
   allClear?(subject: { readonly ocp: string | undefined; readonly names: string }): string;
 }
 
+const NO_RESTART = 'That does not stop or restart the database.';
 const CHECK_MOVEOUT = "Run `/moveout doctor`, and ask Moveout's administrator to check its log.";
 
 const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = {
   'preflight-failed': {
     describe: ({ task }, { names, detail, ocpLink, taskLink, retry, giveUp }) => [
       [detail || `A preflight check of ${names} failed.`],
-      [`Open ${task ? taskLink : ocpLink}, and fix what blocks ${names}.`, retry, giveUp],
+      [
+        `Open ${task ? taskLink : ocpLink}, and see what blocks ${names}. Let any running task finish.`,
+        retry,
+        giveUp,
+      ],
     ],
   },
   rejected: {
@@ -80,7 +88,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       const subject = selectPlural(hosts.length, 'A host is', `${hosts.length} hosts are`);
       return [
         [`${subject} offline, so the ${nameTask(problem)} failed${failedAt}. See ${taskLink}.`],
-        [`Start ${hostList(hosts)}.`, retry, giveUp],
+        [`Start ${hostList(hosts)}. While a host is down, the database may lack a replica.`, retry, giveUp],
       ];
     },
   },
@@ -171,10 +179,10 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
         detail,
       ],
       [
-        `In ${ocpLink}, open Hosts and delete ${hostList(hosts)} from the inventory. The servers keep running, and Moveout then resumes.`,
+        `In ${ocpLink}, open the *Hosts* page and delete ${hostList(hosts)} from the inventory. That is safe: the servers keep running, and Moveout then resumes.`,
         escalate,
       ],
-      [DELETE_WARNING],
+      ['*Delete nothing on the Clusters page: that destroys the data.*'],
     ],
     allClear: () => 'The hosts no longer delay the takeover.',
   },
@@ -201,13 +209,13 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'managed-by-other-ocp': { describe: describeOtherOcp },
   'moved-externally': {
-    describe: (_, { names, ocpLink, retryButton }) => [
+    describe: (_, { names, ocpLink, retryButton, exitButton }) => [
       [`Someone moved, renamed or deleted ${names} in an OCP console.`],
       [
         `Check that ${names} accepts connections.`,
         `In ${ocpLink}, look in the Task Center for who made the change, and ask them.`,
         retryButton &&
-          `Click ${retryButton} only if the migration is still wanted and no other OCP manages the cluster.`,
+          `*Click no button until you know that no other OCP manages the cluster.* Then click ${retryButton} if the migration is still wanted${exitButton ? `, or else ${exitButton}` : ''}.`,
       ],
     ],
   },
@@ -226,7 +234,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'no-progress': { describe: describeIdleMigration },
   'storage-failed': {
     describe: (_, { detail }) => [
-      ['Moveout cannot save its own data, so it is sending nothing to OCP.', detail],
+      ['Moveout cannot save its own data, so it cannot start a move-out or a takeover.', detail],
       [
         "Ask Moveout's administrator to fix its storage, which `/moveout doctor` checks. Moveout then resumes by itself.",
       ],
@@ -248,19 +256,39 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
   const retried = problem.retriedAt && `Retried at ${phrases.time(problem.retriedAt)} without success.`;
   const risks = PROBLEMS[problem.code].likely
     .filter((kind) => phrases.button(kind) && isOverride(kind, status))
-    .map((kind) => `${phrases.button(kind)} ${ACTION_TEXTS[kind].risk?.(status)}`);
+    .map(
+      (kind) =>
+        `${SEVERITY_ICONS.warning} *The red button is not safe:* ${ACTION_TEXTS[kind].risk?.(status)}`,
+    );
   const urgency = getUrgency(problem, status);
+  const atRisk = urgency === 'now' ? [] : listUnsettledClusters(status).filter(isAtRisk);
+  const precedence =
+    atRisk.length > 0 &&
+    `*First get* ${formatClusters(atRisk)} *into exactly one OCP, now.* \`/moveout status\` shows how. As for ${phrases.names}:`;
   const lines =
     urgency === 'automatic'
-      ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts.']
+      ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts five minutes.']
       : [
           urgency === 'now' ? formatActNow(view) : formatCanWait(view, formatWaitingCost(problem, view)),
           formatSteps(steps),
           ...remarks,
           ...risks,
+          formatUnansweredRollback(phrases),
           formatButtonWait(problem, status),
         ];
-  return { problem: compact([...description, retried]).join(' '), nextStep: compact(lines).join('\n') };
+  return {
+    problem: compact([...description, retried]).join(' '),
+    nextStep: compact([precedence, ...lines]).join('\n'),
+  };
+}
+
+/** Explains the rollback button while it is unknown whether the source has released the clusters. */
+function formatUnansweredRollback({ button, clusters, status, source }: Phrases): string | false {
+  const isUnanswered =
+    status.recovery?.operation?.kind === 'move-out' &&
+    clusters.some(({ management }) => management.kind === 'unknown');
+  const rollBack = isUnanswered && button('roll-back');
+  return rollBack && `${rollBack} is safe, but fixes nothing until OCP ${source} responds.`;
 }
 
 /** Says what happens if no one acts on a problem that puts no cluster at risk. */
@@ -279,7 +307,7 @@ export function formatWaitingCost(problem: Problem, view: RequestView): string {
 function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
   if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
   const names = formatClusters(listMigrationClusters(status, migrationIndex));
-  return `The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with.`;
+  return `*No button acts on* ${names} *yet.* The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with.`;
 }
 
 /** Formats the sentence of an all-clear that says what has changed. The code was stored, so it may be unknown. */
@@ -325,7 +353,7 @@ function createPhrases(problem: Problem, view: RequestView) {
   const rollBackButton = !isOverride('roll-back', status) && button('roll-back');
   const forwardButton = !isOverride('roll-forward', status) && button('roll-forward');
   const exitButton = rollBackButton || forwardButton;
-  const limit = formatWaitLimit(since, view);
+  const limit = formatWaitLimit(problem.firstStallAt ?? since, view);
   const ifNotFixed =
     getUrgency(problem, status) === 'now' ? `If this is not fixed by ${limit}` : 'If you cannot fix this';
   return {
@@ -351,7 +379,7 @@ function createPhrases(problem: Problem, view: RequestView) {
       (isRetriedAutomatically(problem)
         ? `Click ${retryButton}, or leave that to Moveout.`
         : `Click ${retryButton}.`),
-    giveUp: exitButton && `${ifNotFixed}, click ${exitButton}. The database is not restarted.`,
+    giveUp: exitButton && `${ifNotFixed}, click ${exitButton}. ${NO_RESTART}`,
     escalate: `${ifNotFixed}, contact OCP ${ocp}'s administrator.`,
   };
 }
@@ -373,24 +401,21 @@ function describeOldRecord(
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
     detail,
   ];
-  if (exitButton)
-    return [
-      description,
-      [`Click ${exitButton}. The database is not restarted, and the old record can wait.`],
-      [DELETE_WARNING],
-    ];
   // Deletion is advised only for a record whose status shows that it no longer controls the cluster.
-  if (failure?.cause?.code === 'stale-record')
-    return [
-      description,
-      [`Delete that old record in ${ocpLink}.`, retry],
-      ['*Delete nothing else: on a cluster, Delete destroys the data.*'],
-    ];
-  return [
-    description,
-    [`Ask OceanBase support how to clear the old record in ${ocpLink}.`, retry],
-    [DELETE_WARNING],
-  ];
+  const [cleanup, warning] =
+    failure?.cause?.code === 'stale-record'
+      ? [
+          `Delete that old record in ${ocpLink}.`,
+          '*Never delete anything but that record: it destroys the data.*',
+        ]
+      : [
+          `Ask OceanBase support how to clear the old record in ${ocpLink}.`,
+          "*Do not delete the old record: that can destroy the cluster's data.*",
+        ];
+  const steps = exitButton
+    ? [`Click ${exitButton}. ${NO_RESTART} The old record can wait.`]
+    : [cleanup, retry];
+  return [description, steps, [warning]];
 }
 
 function describeUnreachableOcp(
@@ -410,7 +435,10 @@ function describeUnreachableOcp(
       dependentCount > 0 &&
         `The ${formatCount(dependentCount, 'cluster')} already migrated ${selectPlural(dependentCount, 'depends', 'depend')} on OCP ${ocp} too.`,
     ],
-    [`Check ${ocpLink}. Moveout resumes as soon as it responds.`, formatOutageLimit(ocp, phrases)],
+    [
+      `Check whether ${ocpLink} is running. Moveout resumes as soon as it responds.`,
+      formatOutageLimit(ocp, phrases),
+    ],
   ];
 }
 
@@ -434,7 +462,7 @@ function describeIdleMigration(
       detail,
     ],
     [
-      `${isOcpAtFault ? `Check ${ocpLink}.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
+      `${isOcpAtFault ? `Check whether ${ocpLink} is running.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
       isOcpAtFault && escalate,
     ],
   ];

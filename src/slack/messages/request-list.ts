@@ -1,11 +1,11 @@
 /** Formats requests for lists, such as command responses and App Home. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { listProblemClusters } from '../../domain/status/advice.ts';
 import { findMainProblem, SEVERITY_RANK } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
   listClustersInPhase,
-  listMigrationClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
@@ -100,7 +100,7 @@ function formatMainProblem(request: ListedRequest): string[] {
   const { status, cardLink } = request;
   const mainProblem = findMainProblem(status);
   if (mainProblem === undefined) return [];
-  const clusters = listMigrationClusters(status, mainProblem.migrationIndex);
+  const clusters = listProblemClusters(mainProblem, status);
   const { problem, nextStep } = formatProblem(mainProblem, request);
   const buttonNote =
     status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;

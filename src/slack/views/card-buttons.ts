@@ -1,9 +1,10 @@
 /** The buttons of a card and its alerts: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
 import { isRequestAction } from '../../domain/request/events.ts';
-import { isOverride, listProblemActions } from '../../domain/status/advice.ts';
+import { listProblemActions } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { PROBLEMS } from '../../domain/status/problem-rules.ts';
+import { isOverride } from '../../domain/status/recovery-status.ts';
 import { findActiveStall, type RequestStatus } from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';

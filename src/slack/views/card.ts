@@ -3,6 +3,7 @@ import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
 import { isChore } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
+import { listProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
@@ -18,7 +19,6 @@ import {
 } from '../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
-import { formatCardActionLabel } from '../messages/actions.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
@@ -112,7 +112,7 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
   return {
-    fields: listFacts(listMigrationClusters(status, problem.migrationIndex), view),
+    fields: listFacts(listProblemClusters(problem, status), view),
     lines: [`*Problem:* ${text.problem}`, `*Next step:* ${text.nextStep}`],
     notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
   };
@@ -295,9 +295,9 @@ function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus)
 function formatManualTakeover({ status, spec }: RequestView): TextParts {
   if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
   return [
-    `${formatMention(spec.requester)} ${status.target === undefined ? 'knows which OCP that is, and ' : ''}has the \`root@sys\` password for the takeover.`,
+    `Ask ${formatMention(spec.requester)} for the \`root@sys\` password${status.target === undefined ? ' and for the new OCP. Do not guess the OCP' : ''}.`,
     status.endedAt !== undefined &&
-      `*${formatCardActionLabel('mark-taken-over', status)}* stops all reminders, and takes nothing over. Click it only after a takeover in an OCP that Moveout cannot see.`,
+      `${SEVERITY_ICONS.warning} *The red button takes nothing over*, and stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`,
   ];
 }
 

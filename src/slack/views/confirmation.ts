@@ -1,8 +1,10 @@
 /** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
 import type { KnownBlock } from '@slack/types';
+import { choosesDestination } from '../../domain/migration/migration.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import {
   type ClusterStatus,
+  findActiveStall,
   isManagedTwice,
   isUnmanaged,
   listActiveClusters,
@@ -50,7 +52,10 @@ export function renderConfirmation(
 ): KnownBlock[] {
   const paragraphs = compact([
     ...unreachableOcps.map((ocp) => formatUnreachableWarning(ocp, view)),
-    ...DESCRIPTIONS[kind](view),
+    (kind === 'retry' || choosesDestination(kind)) &&
+      findActiveStall(view.status)?.code === 'moved-externally' &&
+      '⚠️ *Continue only if you know that no other OCP manages the cluster.* Moveout cannot see an OCP that is not in its settings.',
+    ...DESCRIPTIONS[kind](view, unreachableOcps),
   ]);
   const blocks = buildSections(
     paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
@@ -63,7 +68,9 @@ export function renderConfirmation(
   ];
 }
 
-const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => TextParts>> = {
+const DESCRIPTIONS: Readonly<
+  Record<ActionKind, (view: RequestView, unreachableOcps: readonly string[]) => TextParts>
+> = {
   approve: describeApproval,
   reject: ({ status, spec }) => [
     `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
@@ -89,7 +96,7 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => TextParts
 function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
   const names = formatClusters(listActiveClusters(status));
   const advice =
-    ocp === status.target && !status.recovery?.mayBeTakenOver
+    ocp === status.target && !status.recovery?.possibleManagers.includes(ocp)
       ? 'Moveout has no takeover open there. Continue unless someone has started one in its console.'
       : `Continue only if OCP ${ocp}'s administrator confirms that it does not, or will release the cluster there as soon as OCP ${ocp} is back.`;
   return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, two OCPs will manage the same cluster. ${advice} Do not shut down OCP ${ocp}: it may manage other clusters.`;
@@ -246,7 +253,7 @@ function describeSkip(view: RequestView): TextParts {
   ];
 }
 
-function describeRollBack(view: RequestView): TextParts {
+function describeRollBack(view: RequestView, unreachableOcps: readonly string[]): TextParts {
   const { status, spec } = view;
   const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ scope, ...cluster }) =>
     formatBackupScope(cluster, scope, { spec }),
@@ -258,6 +265,7 @@ function describeRollBack(view: RequestView): TextParts {
   return [
     operation?.kind === 'takeover' &&
       operation.taskId !== undefined &&
+      !unreachableOcps.includes(operation.ocp) &&
       `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over. Deleting only that record does not affect the database.`,
     active.some(isUnmanaged)
       ? `OCP ${source} takes over ${names} again, and monitoring resumes. The database is not restarted. Moveout recreates the backup strategies there, and lists any that you must set up manually.`

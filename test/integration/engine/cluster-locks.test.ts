@@ -54,6 +54,10 @@ it.each([
   // The first request must not touch the record or the secrets while the second is moving the cluster.
   const record = findPayments()?.cluster;
   expect(record).toMatchObject({ request: second, isMigrating: true });
+  expect(getRequestStatus(harness.engine(), await harness.loadRequest(first)).clusters[0]).toMatchObject({
+    management: { kind: 'unknown' },
+    externalChange: { requestId: second },
+  });
   await harness.restart();
   await harness.click(first, GRACE, 'resume');
   expect((await harness.run(first)).migrations[1]?.outcome).toBe('migrated');

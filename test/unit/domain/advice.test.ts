@@ -1,7 +1,8 @@
 /** How urgent a problem is, and which actions are risky. */
 import { expect, it } from 'vitest';
 import type { ActionKind } from '../../../src/domain/request/events.ts';
-import { getUrgency, isOverride, type Urgency } from '../../../src/domain/status/advice.ts';
+import { getUrgency, type Urgency } from '../../../src/domain/status/advice.ts';
+import { isOverride } from '../../../src/domain/status/recovery-status.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { UNRESTRICTED_SCHEDULE } from '../../fixtures/requests.ts';
 import { buildFixture, type FixtureName, listFixtures } from '../../gallery/requests.ts';
@@ -67,4 +68,23 @@ it('never recommends an override', () => {
 it('recommends retrying a blocked migration only if Moveout cannot do that itself', () => {
   expect(buildFixture('problem-preflight-failed').view.status.recommendedAction).toBeUndefined();
   expect(buildFixture('blocked-by-password').view.status.recommendedAction).toBe('retry-blocked');
+});
+
+it.each<FixtureName>(['target-down-after-failed-takeover', 'target-down-with-old-record'])(
+  'treats a rollback as an override in %s',
+  (name) => {
+    expect(isOverride('roll-back', buildFixture(name).view.status)).toBe(true);
+  },
+);
+
+it('does not extend the time to wait after a failed retry', () => {
+  const [first] = buildFixture('problem-task-failed').view.status.problems;
+  expect(buildFixture('failed-again').view.status.problems).toMatchObject([{ firstStallAt: first?.since }]);
+});
+
+it('does not recommend resuming while a cluster awaits its manual takeover', () => {
+  expect(buildFixture('paused-after-hand-off').view.status).toMatchObject({
+    severity: 'warning',
+    recommendedAction: undefined,
+  });
 });
