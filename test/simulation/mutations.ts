@@ -872,4 +872,25 @@ export const MUTATIONS: readonly PlantedBug[] = [
     search: 'QUIET_HOURS * HOUR_MS',
     replacement: '0',
   },
+  {
+    title: 'posts alerts without buttons',
+    seed: 33,
+    file: 'slack/views/reply.ts',
+    search: '[...blocks, ...buttons]',
+    replacement: 'blocks',
+  },
+  {
+    title: 'leaves the buttons on an alert that was answered',
+    seed: 37,
+    file: 'slack/thread/open-alerts.ts',
+    search: 'const result = await thread.edit(',
+    replacement: 'const result = problem && await thread.edit(',
+  },
+  {
+    title: 'keeps a critical alert out of the channel',
+    seed: 33,
+    file: 'slack/thread/publisher.ts',
+    search: 'reply_broadcast: true',
+    replacement: 'reply_broadcast: false',
+  },
 ];

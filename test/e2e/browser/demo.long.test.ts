@@ -22,6 +22,7 @@ import {
   openDemoPage,
   tabTo,
 } from '../../support/demo-page.ts';
+import { rejectWith } from '../../support/fault-injector.ts';
 import { serveOcp } from '../../support/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
@@ -209,4 +210,21 @@ test('rehearses a host failure in practice mode', async (browser) => {
   await hostButton.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Retry' }).click();
   await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
+});
+
+test('rolls a failed takeover back from its alert on a phone, without scrolling', async (browser) => {
+  const app = await startApp({});
+  app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
+  const card = await startMigration(app, 'payments');
+  const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
+  const page = await openDemoPage(browser, app.slack.url, 'phone');
+  const alert = page.locator(`main [data-ts="${ts}"]`);
+  const button = alert.getByRole('button', { name: /^Return/ });
+  await expect.poll(() => isInView(button), { timeout: 60_000 }).toBe(true);
+  expect(await isInView(alert.locator('code').first())).toBe(true);
+  await button.click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Return/ })
+    .waitFor();
 });
