@@ -1,7 +1,7 @@
 /** Assembles the Slack app: its API clients, listeners and publisher. */
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
-import { toOcpConsole } from '../config/ocp-config.ts';
+import { toConsoleUrl } from '../config/ocp-config.ts';
 import type { EngineContext, EngineServices } from '../engine/context.ts';
 import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
@@ -196,7 +196,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
 
 function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): SlackContext['consoles'] {
   if (config.ocps.length > 0 || ocpPanelUrl === undefined) return config.consoles;
-  return Object.fromEntries(engine.ocps.map(({ name }) => [name, toOcpConsole(ocpPanelUrl)]));
+  return Object.fromEntries(engine.ocps.map(({ name }) => [name, toConsoleUrl(ocpPanelUrl)]));
 }
 
 function createCardLinkFetcher(

@@ -19,7 +19,7 @@ import {
   tryParseUrl,
 } from './env.ts';
 import { findIgnoredSettings } from './ignored-settings.ts';
-import { EXAMPLE_OCP_NAMES, loadOcpConfigs, toOcpConsole } from './ocp-config.ts';
+import { EXAMPLE_OCP_NAMES, loadOcpConfigs, toConsoleUrl } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
 import { findUnknownSettings } from './unknown-settings.ts';
 
@@ -167,7 +167,7 @@ export function loadConfig(env: Environment = process.env) {
     ocps: ocps.map((ocp) => ({ ...ocp, isReadOnly: isPractice })),
     /** By OCP name. Practice mode has none, because nothing simulated may link to a real console. */
     consoles: Object.fromEntries(
-      isPractice ? [] : ocps.map((ocp) => [ocp.name, toOcpConsole(ocp.consoleUrl ?? ocp.url)]),
+      isPractice ? [] : ocps.map((ocp) => [ocp.name, toConsoleUrl(ocp.consoleUrl ?? ocp.url)]),
     ),
     passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
     secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],

@@ -80,7 +80,7 @@ function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
 }
 
 /** Derives a console's addresses. They have no credentials, and no characters that end a link or format text in Slack. */
-export function toOcpConsole(address: URL | string): OcpConsole {
+export function toConsoleUrl(address: URL | string): OcpConsole {
   const { origin, pathname } = new URL(address);
   const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
   const url = `${origin}${pathname.replace(/\/+$/, '')}`.replaceAll(/[|*~`]/g, encode);

@@ -2,8 +2,8 @@
 import {
   formatAlert,
   formatAllClear,
-  formatOutdatedAlert,
   formatReplacedAlert,
+  formatStaleClickNotice,
 } from '../../src/slack/messages/alerts.ts';
 import {
   formatChannelFallback,
@@ -82,7 +82,7 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     name: 'an alert in the channel that a reminder has replaced',
     content: renderReply(formatReplacedAlert(stalled, problem, formatOperatorMentions(stalled))),
   })),
-  { name: 'a click on an earlier alert', content: formatOutdatedAlert(stalled, 'MO-3QF0T1').join('\n') },
+  { name: 'a click on an earlier alert', content: formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n') },
   { name: 'publishing failed', content: formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text },
   { name: 'credential file', content: formatCredentialComment(spec, 'payments:1001', '(How to import it.)') },
   { name: 'credential files of several clusters', content: formatCredentialThreadIntro('hz', 5) },

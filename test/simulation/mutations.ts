@@ -313,9 +313,9 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'notes a reply as posted before posting it',
     seed: 728,
     file: 'slack/thread/replies.ts',
-    search: 'for (const reply of replies) await postBelowProgress(thread, reply);',
+    search: 'for (const reply of replies) await postAndTrackReply(thread, reply);',
     replacement:
-      'await thread.save(cursor);\n    for (const reply of replies) await postBelowProgress(thread, reply);',
+      'await thread.save(cursor);\n    for (const reply of replies) await postAndTrackReply(thread, reply);',
   },
   {
     title: 'sends no direct message if the channel rejects a reply',

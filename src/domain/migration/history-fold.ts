@@ -97,7 +97,7 @@ function foldEventDetails(
     knownLocations: after.knownLocations,
     destination: after.destination,
   };
-  const circumstances = { seq, at, attempt: operation, state };
+  const circumstances = { seq, at, operationBefore: operation, state };
   switch (event.type) {
     case 'scheduled':
       // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.

@@ -15,7 +15,7 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
   /** The migration had already failed to start since the last operator decision. */
   readonly isRepeat?: true;
   /** The operation that was open before the stall. */
-  readonly attempt: OperationRecord;
+  readonly operationBefore: OperationRecord;
   /** The migration as the stall left it. Descriptions use this, so that later events do not change them. */
   readonly state: {
     readonly operation: OperationRecord;

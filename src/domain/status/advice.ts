@@ -44,7 +44,7 @@ export function listProblemActions({ state, migrationIndex }: Problem, status: R
 }
 
 /** Lists a problem's clusters for display. While a takeover is in doubt, it is unknown whether they are unmanaged. */
-export function listProblemClusters({ migrationIndex }: Problem, status: RequestStatus): ClusterStatus[] {
+export function describeProblemClusters({ migrationIndex }: Problem, status: RequestStatus): ClusterStatus[] {
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
   const isInDoubt =
     migrationIndex === status.activeMigrationIndex &&

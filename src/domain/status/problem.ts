@@ -87,7 +87,7 @@ export function describeLastStall(
     since: stall.at,
     firstStallAt: migration.history.firstStallAt,
     failure: stall.failure,
-    task: findTask(route, stall.attempt, stall.failure),
+    task: findTask(route, stall.operationBefore, stall.failure),
     retryUntil: isPending(migration)
       ? new Date(Date.parse(stall.at) + MAX_START_DELAY_MS).toISOString()
       : undefined,
@@ -95,7 +95,11 @@ export function describeLastStall(
   };
 }
 
-function findTask(route: Route, operation: StallRecord['attempt'], { cause }: Failure = {}): Problem['task'] {
+function findTask(
+  route: Route,
+  operation: StallRecord['operationBefore'],
+  { cause }: Failure = {},
+): Problem['task'] {
   if (cause?.code === 'other-task-failed') return { ocp: cause.ocp, id: cause.taskId };
   return operation.kind === 'task'
     ? { ocp: getOcpName(route, operation.intent.ocp), id: operation.id }
@@ -104,7 +108,7 @@ function findTask(route: Route, operation: StallRecord['attempt'], { cause }: Fa
 
 function classifyStall(route: Route, stall: StallRecord): ProblemCause {
   const { reason, failure, task, state, hosts = [] } = stall;
-  const intent = stall.attempt.kind === 'none' ? undefined : stall.attempt.intent;
+  const intent = stall.operationBefore.kind === 'none' ? undefined : stall.operationBefore.intent;
   const { kind, ocp: role } = getAttemptedOperation(state, intent?.ocp);
   const attempt = {
     ocp: failure?.ocp ?? getOcpName(route, role),

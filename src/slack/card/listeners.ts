@@ -12,7 +12,7 @@ import { handleFollowUpClick, registerFollowUpListeners } from '../follow-up/lis
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
 import { formatSubmitLabel } from '../messages/actions.ts';
-import { formatOutdatedAlert } from '../messages/alerts.ts';
+import { formatStaleClickNotice } from '../messages/alerts.ts';
 import { formatOutdatedCard } from '../messages/errors.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
@@ -170,7 +170,7 @@ async function redirectStaleAlert(
     slack,
     click.trigger_id,
     { title: 'Earlier Alert', callbackId: toCardActionId(action) },
-    async () => formatOutdatedAlert(view, formatLink(await slack.fetchCardLink(id), id)),
+    async () => formatStaleClickNotice(view, formatLink(await slack.fetchCardLink(id), id)),
   );
   return true;
 }

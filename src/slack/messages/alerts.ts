@@ -1,6 +1,6 @@
 /** The wording of the thread's alerts and all-clears. */
 
-import { listProblemClusters } from '../../domain/status/advice.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
@@ -22,7 +22,7 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
   const reply = formatProblemReply(view, problem, mentions, [
-    ...formatFactLines(listProblemClusters(problem, status), view),
+    ...formatFactLines(describeProblemClusters(problem, status), view),
     `*Problem:* ${text.problem}`,
     `*Next step:* ${text.nextStep}`,
     problem.state === 'blocked' &&
@@ -48,7 +48,7 @@ export function formatReplacedAlert(view: RequestView, problem: Problem, mention
 }
 
 /** Formats what remains of an alert once it is out of date: a record without an icon or instructions. */
-export function formatAlertRecord(view: RequestView, problem: Problem, mentions: string): string {
+export function formatClosedAlert(view: RequestView, problem: Problem, mentions: string): string {
   const dated = { ...view, hasFullDates: true };
   return [
     `*Earlier alert* for ${mentions}. The request's card has the current state.`,
@@ -57,7 +57,7 @@ export function formatAlertRecord(view: RequestView, problem: Problem, mentions:
 }
 
 /** Formats the response to a click on an alert that is out of date. `cardLink` is mrkdwn. */
-export function formatOutdatedAlert(view: RequestView, cardLink: string): string[] {
+export function formatStaleClickNotice(view: RequestView, cardLink: string): string[] {
   return [
     'This alert is out of date, so your click had no effect. The current state is:',
     `${getStatusIcon(view.status)} *${formatHeadline(view)}*`,

@@ -131,7 +131,7 @@ export function formatFollowUpGroup(
     cluster,
     names,
     count: labels.length,
-    scopes: formatScopes(group, names, context),
+    scopes: formatGroupScopes(group, names, context),
     ocp: ocp === undefined ? 'the managing OCP' : formatOcpLink(ocp, context),
     context,
   });
@@ -173,7 +173,7 @@ function findNeighborLabel(key: string, context: FollowUpContext): string {
 /** A line names this many tenants. It counts them if there are more. */
 const MAX_NAMED_TENANTS = 2;
 
-function formatScopes(group: FollowUpGroup, clusterNames: string, context: FollowUpContext): string {
+function formatGroupScopes(group: FollowUpGroup, clusterNames: string, context: FollowUpContext): string {
   const items = group.flatMap(({ cluster, followUp }) =>
     'strategy' in followUp ? { cluster, key: followUp.strategy.scope } : [],
   );
@@ -282,7 +282,7 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
 }
 
 /** Opens the next step for a request's follow-ups: who must act, and when. */
-export function formatFollowUpOwner(view: RequestView): string {
+export function formatFollowUpOpening(view: RequestView): string {
   const unsettled = listUnsettledClusters(view.status);
   const mayBeMovingOut = view.status.followUps.some(
     ({ cluster, followUp }) => followUp.kind === 'handoff-task-failed' && cluster.handoff?.task === undefined,
@@ -303,7 +303,7 @@ export function formatUnsettledLines(view: RequestView): string[] {
   const followUps = view.status.followUps.filter(({ followUp }) => !isChore(followUp));
   return followUps.length === 0
     ? []
-    : [`*Next step:* ${formatFollowUpOwner(view)}`, ...formatFollowUpLines(followUps, view)];
+    : [`*Next step:* ${formatFollowUpOpening(view)}`, ...formatFollowUpLines(followUps, view)];
 }
 
 /** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */
@@ -316,7 +316,7 @@ function formatFollowUpAlert(
   return {
     text: compact([
       `${prefix} *${impact} ${formatNames(labels, 3)}*`,
-      `*Next step:* ${formatFollowUpOwner({ ...view, status: { ...view.status, followUps } })}`,
+      `*Next step:* ${formatFollowUpOpening({ ...view, status: { ...view.status, followUps } })}`,
       ...formatFollowUpLines(followUps, view),
       ...remarks,
     ]).join('\n'),
@@ -377,7 +377,7 @@ export function formatDailyReminder(
   const notification = `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`;
   const text = compact([
     notification,
-    `*Next step:* ${formatFollowUpOwner(view)}`,
+    `*Next step:* ${formatFollowUpOpening(view)}`,
     ...lines.slice(0, MAX_REMINDER_LINES).map((line) => `☐ ${line}`),
     lines.length > MAX_REMINDER_LINES && 'Run `/moveout status` to see the rest.',
   ]).join('\n');

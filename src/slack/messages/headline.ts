@@ -1,6 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { listProblemClusters } from '../../domain/status/advice.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import {
@@ -68,7 +68,7 @@ function formatProblemHeadline(
   formatSince: typeof formatTime,
 ): string {
   const { status } = view;
-  const clusters = listProblemClusters(problem, status);
+  const clusters = describeProblemClusters(problem, status);
   const unmanaged = clusters.filter(isUnmanaged);
   const management = unmanaged[0]?.management;
   // Someone may have deleted it, or taken it over in an OCP that is not configured.

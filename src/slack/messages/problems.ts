@@ -60,73 +60,81 @@ const CHECK_MOVEOUT = "Run `/moveout doctor`, and ask Moveout's administrator to
 
 const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = {
   'preflight-failed': {
-    describe: ({ task }, { names, detail, ocpLink, taskLink, retry, giveUp }) => [
+    describe: ({ task }, { names, detail, ocpLink, taskLink, retry, alternative }) => [
       [detail || `A preflight check of ${names} failed.`],
       [
         `Open ${task ? taskLink : ocpLink}, and see what blocks ${names}. Let any running task finish.`,
         retry,
-        giveUp,
+        alternative,
       ],
     ],
   },
   rejected: {
-    describe: ({ ocp, operation }, { names, detail, ocpLink, retry, giveUp }) => [
+    describe: ({ ocp, operation }, { names, detail, ocpLink, retry, alternative }) => [
       [`OCP ${ocp} did not accept the ${operation} of ${names}.`, detail],
-      [`Fix what ${ocpLink} reported.`, retry, giveUp],
+      [`Fix what ${ocpLink} reported.`, retry, alternative],
     ],
   },
   'credentials-rejected': {
-    describe: ({ ocp }, { names, detail, retryButton, giveUp }) => [
+    describe: ({ ocp }, { names, detail, retryButton, alternative }) => [
       [`OCP ${ocp} cannot take over ${names} with the current credentials.`, detail],
-      [retryButton && `Click ${retryButton} and enter the credentials again.`, giveUp],
+      [retryButton && `Click ${retryButton} and enter the credentials again.`, alternative],
     ],
   },
   'record-exists': { describe: describeOldRecord },
   'host-offline': {
-    describe(problem, { failedAt, hostList, taskLink, retry, giveUp }) {
+    describe(problem, { failedAt, hostList, taskLink, retry, alternative }) {
       const { hosts } = problem;
       const subject = selectPlural(hosts.length, 'A host is', `${hosts.length} hosts are`);
       return [
         [`${subject} offline, so the ${nameTask(problem)} failed${failedAt}. See ${taskLink}.`],
-        [`Start ${hostList(hosts)}. While a host is down, the database may lack a replica.`, retry, giveUp],
+        [
+          `Start ${hostList(hosts)}. While a host is down, the database may lack a replica.`,
+          retry,
+          alternative,
+        ],
       ];
     },
   },
   'clock-skew': {
-    describe: ({ ocp, task }, { names, detail, failedHosts, ocpLink, taskLink, retry, giveUp }) => [
+    describe: ({ ocp, task }, { names, detail, failedHosts, ocpLink, taskLink, retry, alternative }) => [
       [`The clock check of ${task ? taskLink : ocpLink} failed for the hosts of ${names}.`, detail],
-      [`Check the time on ${failedHosts || 'these hosts'}. ${formatClockCheckAdvice(ocp)}`, retry, giveUp],
+      [
+        `Check the time on ${failedHosts || 'these hosts'}. ${formatClockCheckAdvice(ocp)}`,
+        retry,
+        alternative,
+      ],
     ],
   },
   'host-check-failed': {
-    describe: ({ ocp }, { names, detail, failedHosts, taskLink, retry, giveUp }) => [
+    describe: ({ ocp }, { names, detail, failedHosts, taskLink, retry, alternative }) => [
       [`OCP ${ocp} could not add ${failedHosts || 'the hosts'} for ${names}.`, detail],
       [
         `Open ${taskLink}, and fix the cause in its log. If it names none, the network may be blocking OCP's clock check.`,
         retry,
-        giveUp,
+        alternative,
       ],
     ],
   },
   'task-failed': {
-    describe(problem, { detail, failedAt, failedHosts, taskLink, retry, giveUp }) {
+    describe(problem, { detail, failedAt, failedHosts, taskLink, retry, alternative }) {
       const { subtasks, ocp } = problem;
       const names = [...new Set(subtasks.map(({ name }) => name))].map((name) => formatSubtaskName({ name }));
       const steps =
         names.length > 0 && `Failed step: ${joinItems(names, 3)}${failedHosts && ` on ${failedHosts}`}.`;
       return [
         [`The ${nameTask(problem)} task in OCP ${ocp} failed${failedAt}.`, steps, detail],
-        [`Open ${taskLink}, and fix the cause.`, retry, giveUp],
+        [`Open ${taskLink}, and fix the cause.`, retry, alternative],
       ];
     },
   },
   'task-rolled-back': {
-    describe: ({ operation, ocp }, { taskLink, retryButton, giveUp }) => [
+    describe: ({ operation, ocp }, { taskLink, retryButton, alternative }) => [
       [`The ${operation} task was rolled back or aborted in OCP ${ocp}, but not by Moveout.`],
       [
         `Open ${taskLink}, and find out who stopped it and why.`,
         retryButton && `If the ${operation} is still wanted, click ${retryButton}.`,
-        giveUp,
+        alternative,
       ],
     ],
   },
@@ -166,7 +174,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       [phrases.detail, `The migration of ${phrases.names} is waiting.`],
       [
         `Check ${phrases.names} in ${phrases.ocpLink}. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
-        formatOutageLimit(ocp, phrases),
+        formatOutageAdvice(ocp, phrases),
       ],
     ],
     allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
@@ -209,13 +217,13 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'managed-by-other-ocp': { describe: describeOtherOcp },
   'moved-externally': {
-    describe: (_, { names, ocpLink, retryButton, exitButton }) => [
+    describe: (_, { names, ocpLink, retryButton, alternativeButton }) => [
       [`Someone moved, renamed or deleted ${names} in an OCP console.`],
       [
         `Check that ${names} accepts connections.`,
         `In ${ocpLink}, look in the Task Center for who made the change, and ask them.`,
         retryButton &&
-          `*Click no button until you know that no other OCP manages the cluster.* Then click ${retryButton} if the migration is still wanted${exitButton ? `, or else ${exitButton}` : ''}.`,
+          `*Click no button until you know that no other OCP manages the cluster.* Then click ${retryButton} if the migration is still wanted${alternativeButton ? `, or else ${alternativeButton}` : ''}.`,
       ],
     ],
   },
@@ -352,7 +360,7 @@ function createPhrases(problem: Problem, view: RequestView) {
   const retryButton = button(state === 'blocked' ? 'retry-blocked' : 'retry');
   const rollBackButton = !isOverride('roll-back', status) && button('roll-back');
   const forwardButton = !isOverride('roll-forward', status) && button('roll-forward');
-  const exitButton = rollBackButton || forwardButton;
+  const alternativeButton = rollBackButton || forwardButton;
   const limit = formatWaitLimit(problem.firstStallAt ?? since, view);
   const ifNotFixed =
     getUrgency(problem, status) === 'now' ? `If this is not fixed by ${limit}` : 'If you cannot fix this';
@@ -373,13 +381,13 @@ function createPhrases(problem: Problem, view: RequestView) {
     failedHosts: hostList([...new Set(failedHosts)]),
     button,
     retryButton,
-    exitButton,
+    alternativeButton,
     retry:
       retryButton &&
       (isRetriedAutomatically(problem)
         ? `Click ${retryButton}, or leave that to Moveout.`
         : `Click ${retryButton}.`),
-    giveUp: exitButton && `${ifNotFixed}, click ${exitButton}. ${NO_RESTART}`,
+    alternative: alternativeButton && `${ifNotFixed}, click ${alternativeButton}. ${NO_RESTART}`,
     escalate: `${ifNotFixed}, contact OCP ${ocp}'s administrator.`,
   };
 }
@@ -395,7 +403,7 @@ function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-
 
 function describeOldRecord(
   { ocp, failure }: ProblemWith<'record-exists'>,
-  { names, detail, ocpLink, retry, exitButton }: Phrases,
+  { names, detail, ocpLink, retry, alternativeButton }: Phrases,
 ): Explanation {
   const description = [
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
@@ -412,8 +420,8 @@ function describeOldRecord(
           `Ask OceanBase support how to clear the old record in ${ocpLink}.`,
           "*Do not delete the old record: that can destroy the cluster's data.*",
         ];
-  const steps = exitButton
-    ? [`Click ${exitButton}. ${NO_RESTART} The old record can wait.`]
+  const steps = alternativeButton
+    ? [`Click ${alternativeButton}. ${NO_RESTART} The old record can wait.`]
     : [cleanup, retry];
   return [description, steps, [warning]];
 }
@@ -437,15 +445,15 @@ function describeUnreachableOcp(
     ],
     [
       `Check whether ${ocpLink} is running. Moveout resumes as soon as it responds.`,
-      formatOutageLimit(ocp, phrases),
+      formatOutageAdvice(ocp, phrases),
     ],
   ];
 }
 
 /** Another destination helps only if the OCP that is out is the one that should take the clusters over. */
-function formatOutageLimit(ocp: string, { status, clusters, giveUp, escalate }: Phrases): string {
+function formatOutageAdvice(ocp: string, { status, clusters, alternative, escalate }: Phrases): string {
   const destination = status.recovery?.isReturning ? status.source : status.target;
-  return (ocp === destination && clusters.some(isUnmanaged) && giveUp) || escalate;
+  return (ocp === destination && clusters.some(isUnmanaged) && alternative) || escalate;
 }
 
 function describeIdleMigration(

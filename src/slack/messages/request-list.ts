@@ -1,6 +1,6 @@
 /** Formats requests for lists, such as command responses and App Home. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { listProblemClusters } from '../../domain/status/advice.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import { findMainProblem, SEVERITY_RANK } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
@@ -100,7 +100,7 @@ function formatMainProblem(request: ListedRequest): string[] {
   const { status, cardLink } = request;
   const mainProblem = findMainProblem(status);
   if (mainProblem === undefined) return [];
-  const clusters = listProblemClusters(mainProblem, status);
+  const clusters = describeProblemClusters(mainProblem, status);
   const { problem, nextStep } = formatProblem(mainProblem, request);
   const buttonNote =
     status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;

@@ -39,7 +39,7 @@ function hasElapsed(time: string, durationMs: number, now: Date): boolean {
 type AlertSubject = Pick<AlertEpisode, 'migrationIndex' | 'code' | 'state'>;
 
 /** A migration has one episode for its stalls and the watchdog, whatever the codes, and one for each other delay. */
-export function isEpisodeOf(episode: AlertSubject, problem: AlertSubject): boolean {
+export function isSameEpisode(episode: AlertSubject, problem: AlertSubject): boolean {
   if (problem.code === 'internal-error') return episode.code === problem.code;
   const getKind = ({ state, code }: AlertSubject) =>
     state === 'delayed' && code !== 'no-progress' ? code : 'standstill';
@@ -53,7 +53,7 @@ function recordAlert(
   notice: AlertEpisode['notice'] = 'mention',
 ): AlertEpisode[] {
   const { migrationIndex, code, state } = problem;
-  const previous = episodes.find((episode) => isEpisodeOf(episode, problem));
+  const previous = episodes.find((episode) => isSameEpisode(episode, problem));
   const step = code === 'slow-subtask' ? findCurrentStep(status.steps[migrationIndex]) : undefined;
   const episode: AlertEpisode = {
     migrationIndex,
@@ -80,7 +80,7 @@ export function planStallAlert(
   problem: Problem,
   isRepeat: boolean,
 ): AlertPlan {
-  const episode = episodes.find((candidate) => isEpisodeOf(candidate, problem));
+  const episode = episodes.find((candidate) => isSameEpisode(candidate, problem));
   if (episode !== undefined && (isRepeat || isSameStall(episode, problem, view.status)))
     return { replies: [], episodes };
   const notice = chooseNotice(view.status, episodes, problem);
@@ -120,7 +120,7 @@ function chooseNotice(
       other.code === problem.code &&
       other.failure?.kind === problem.failure?.kind &&
       Date.parse(problem.since ?? '') - Date.parse(other.since ?? '') <= SHARED_ALERT_MS &&
-      episodes.some((episode) => isEpisodeOf(episode, other)),
+      episodes.some((episode) => isSameEpisode(episode, other)),
   );
   if (similar.length === 0) return 'mention';
   return similar.some(({ failure }) => isDeepStrictEqual(failure, problem.failure)) ? 'none' : 'line';
@@ -136,7 +136,7 @@ export function planDelayAlerts(
   let episodes = openEpisodes;
   for (const problem of view.status.problems) {
     if (problem.state !== 'delayed' || isBriefOutage(problem)) continue;
-    const episode = episodes.find((candidate) => isEpisodeOf(candidate, problem));
+    const episode = episodes.find((candidate) => isSameEpisode(candidate, problem));
     const isRepeat = episode !== undefined && !hasEscalated(episode, problem, view.status);
     if (isRepeat && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
     replies.push(formatAlert(view, problem, formatOperatorMentions(view, isRepeat ? admins : [])));
@@ -160,7 +160,7 @@ export function planReminder(
     status.phase === 'paused'
       ? undefined
       : findMainProblem({ ...status, problems: status.problems.filter(({ state }) => state !== 'delayed') });
-  const episode = problem && episodes.find((candidate) => isEpisodeOf(candidate, problem));
+  const episode = problem && episodes.find((candidate) => isSameEpisode(candidate, problem));
   if (episode !== undefined && !hasElapsed(episode.alertedAt, FIRST_REMINDER_DELAY_MS, now)) return undefined;
   // A stall that keeps clearing and recurring counts from its first time.
   const since = episode?.state === 'stalled' ? episode.since : status.attentionSince;
@@ -229,7 +229,7 @@ export function planAllClears(
 /** Whether an episode's problem still exists, or it is too early to tell. */
 function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
   const { migrationIndex, code, state, slowStep } = episode;
-  if (status.problems.some((problem) => isEpisodeOf(episode, problem))) return true;
+  if (status.problems.some((problem) => isSameEpisode(episode, problem))) return true;
   if (code === 'internal-error') return false;
   // A migration that has run into another problem has not recovered.
   if (

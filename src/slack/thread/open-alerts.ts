@@ -1,10 +1,10 @@
 /** Keeps the newest alert of each problem as current as the card, and takes the buttons off all others. */
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import type { Cursor, OpenAlert } from '../../ports/storage.ts';
-import { formatAlert, formatAlertRecord, formatReplacedAlert } from '../messages/alerts.ts';
+import { formatAlert, formatClosedAlert, formatReplacedAlert } from '../messages/alerts.ts';
 import type { Reply } from '../messages/reply.ts';
 import type { RequestView } from '../messages/view-context.ts';
-import { isEpisodeOf } from './alerts.ts';
+import { isSameEpisode } from './alerts.ts';
 import type { Thread } from './thread.ts';
 
 /** Describes an alert that is about to be posted. The first critical one of a problem also goes to the channel. */
@@ -15,13 +15,13 @@ export function toOpenAlert(
   const { migrationIndex, code, state } = problem;
   const isBroadcast =
     getProblemSeverity(problem, view.status) === 'critical' &&
-    !alerts.some((alert) => alert.isBroadcast && isEpisodeOf(alert, problem));
+    !alerts.some((alert) => alert.isBroadcast && isSameEpisode(alert, problem));
   return {
     migrationIndex,
     code,
     state,
     mentions,
-    record: formatAlertRecord(view, problem, mentions),
+    record: formatClosedAlert(view, problem, mentions),
     isBroadcast,
   };
 }
@@ -33,8 +33,9 @@ export async function syncAlerts(thread: Thread, view: RequestView): Promise<voi
   for (const alert of alerts) {
     const isNewest = isNewestAlert(alert, alerts);
     // The channel must not see an alert end while its problem lasts.
-    const isOpen = (isNewest || alert.isBroadcast) && episodes.some((episode) => isEpisodeOf(episode, alert));
-    const problem = isOpen && view.status.problems.find((candidate) => isEpisodeOf(alert, candidate));
+    const isOpen =
+      (isNewest || alert.isBroadcast) && episodes.some((episode) => isSameEpisode(episode, alert));
+    const problem = isOpen && view.status.problems.find((candidate) => isSameEpisode(alert, candidate));
     const format = isNewest ? formatAlert : formatReplacedAlert;
     const result = await thread.edit(
       alert.ts,
@@ -52,5 +53,5 @@ export function isAlertReplaced(ts: string, { alerts = [] }: Cursor): boolean {
 }
 
 function isNewestAlert(alert: OpenAlert, alerts: readonly OpenAlert[]): boolean {
-  return alerts.findLast((other) => isEpisodeOf(other, alert)) === alert;
+  return alerts.findLast((other) => isSameEpisode(other, alert)) === alert;
 }

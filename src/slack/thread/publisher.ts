@@ -26,7 +26,7 @@ import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { planDailyReminder } from './daily-reminder.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
-import { postBelowProgress, syncReplies } from './replies.ts';
+import { postAndTrackReply, syncReplies } from './replies.ts';
 import type { EditResult, Thread } from './thread.ts';
 import { planTimeline } from './timeline.ts';
 
@@ -144,7 +144,7 @@ export function createPublisher(
     const { publishAlertedAt } = thread.getCursor();
     if (publishAlertedAt === undefined) return;
     if (getAgeMs(failureTimes.get(request.id) ?? publishAlertedAt) < ALL_CLEAR_DELAY_MS) return;
-    await postBelowProgress(thread, formatPublishRecovery(request.id, mentionEveryone(request)));
+    await postAndTrackReply(thread, formatPublishRecovery(request.id, mentionEveryone(request)));
     await thread.save({ publishAlertedAt: undefined });
     failureTimes.delete(request.id);
   }

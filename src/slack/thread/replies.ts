@@ -21,7 +21,7 @@ export async function syncReplies(
       await thread.save(unsaved);
       await syncProgress(thread, progress);
     }
-    for (const reply of replies) await postBelowProgress(thread, reply);
+    for (const reply of replies) await postAndTrackReply(thread, reply);
     unsaved = { ...unsaved, ...cursor };
     if (replies.length > 0) await thread.save(unsaved);
   }
@@ -35,7 +35,7 @@ export async function syncReplies(
 }
 
 /** Posts a reply, and notes that the progress message is no longer the last one. Resolves to its `ts`. */
-export async function postBelowProgress(thread: Thread, reply: Reply): Promise<string> {
+export async function postAndTrackReply(thread: Thread, reply: Reply): Promise<string> {
   const { progress, alerts = [] } = thread.getCursor();
   const alert = reply.alert && toOpenAlert(reply.alert, alerts);
   const ts = await thread.post(alert?.isBroadcast ? { ...reply, isBroadcast: true } : reply);
@@ -50,7 +50,7 @@ async function syncChecklist(thread: Thread, view: RequestView): Promise<void> {
   const { checklistTs } = thread.getCursor();
   if (checklistTs !== undefined) await thread.edit(checklistTs, formatChecklist(view));
   else if (needsChecklist(view))
-    await thread.save({ checklistTs: await postBelowProgress(thread, formatChecklist(view)) });
+    await thread.save({ checklistTs: await postAndTrackReply(thread, formatChecklist(view)) });
 }
 
 /** The credential import alone needs no checklist, because the card shows it with its button. */

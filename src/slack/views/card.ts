@@ -3,7 +3,7 @@ import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
 import { isChore } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
-import { listProblemClusters } from '../../domain/status/advice.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
@@ -26,7 +26,7 @@ import { formatDatabases, formatImpact, formatManagement, formatPerCluster } fro
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import {
   formatFollowUpGroup,
-  formatFollowUpOwner,
+  formatFollowUpOpening,
   formatPendingBackups,
   formatUnsettledLines,
   getFollowUpIcon,
@@ -112,7 +112,7 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
   return {
-    fields: listFacts(listProblemClusters(problem, status), view),
+    fields: listFacts(describeProblemClusters(problem, status), view),
     lines: [`*Problem:* ${text.problem}`, `*Next step:* ${text.nextStep}`],
     notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
   };
@@ -274,7 +274,7 @@ function describeOpenWork(view: RequestView): CardBody {
   return {
     fields,
     lines: [
-      groups.length > 0 && `*Next step:* ${formatFollowUpOwner(view)}`,
+      groups.length > 0 && `*Next step:* ${formatFollowUpOpening(view)}`,
       ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `${bullet}${formatFollowUpGroup(group, view)}`),
       formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
       ...formatManualTakeover(view),

@@ -19,7 +19,7 @@ import {
   type FollowUpGroup,
   formatChecklistItem,
   formatFollowUpGroup,
-  formatFollowUpOwner,
+  formatFollowUpOpening,
   formatImportInstruction,
   formatImportItem,
   getFollowUpIcon,
@@ -116,7 +116,7 @@ export function renderCardImports(view: RequestView): KnownBlock[] {
   const isNextStep = endedAt !== undefined && followUps.length + credentialImports.length === 1;
   return credentialImports.map((item) => ({
     ...buildSection(
-      `${isNextStep ? `*Next step:* ${formatFollowUpOwner(view)}\n` : '☐ '}${formatImportInstruction(item, view)}`,
+      `${isNextStep ? `*Next step:* ${formatFollowUpOpening(view)}\n` : '☐ '}${formatImportInstruction(item, view)}`,
     ),
     accessory: renderImportButton('complete-import', item),
   }));
