@@ -1,6 +1,5 @@
 /** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
 import * as z from 'zod';
-import type { OcpConsole } from '../domain/cluster/ocp-resources.ts';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
 import {
   createPatternSchema,
@@ -79,13 +78,11 @@ function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
   });
 }
 
-/** Derives a console's addresses. They have no credentials, and no characters that end a link or format text in Slack. */
-export function toConsoleUrl(address: URL | string): OcpConsole {
+/** Derives a console's address. It has no credentials, and no characters that end a link or format text in Slack. */
+export function toConsoleUrl(address: URL | string): string {
   const { origin, pathname } = new URL(address);
   const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
-  const url = `${origin}${pathname.replace(/\/+$/, '')}`.replaceAll(/[|*~`]/g, encode);
-  // OceanBase's deployer prints this address after a takeover.
-  return { url, taskUrlPrefix: `${url}/task/` };
+  return `${origin}${pathname.replace(/\/+$/, '')}`.replaceAll(/[|*~`]/g, encode);
 }
 
 export function listOcpSettingNames(ocp: string): string[] {

@@ -1,5 +1,4 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
-import type { OcpConsole } from '../domain/cluster/ocp-resources.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { Engine } from '../ports/engine.ts';
@@ -19,8 +18,8 @@ interface SlackAppConfig {
   /** MOVEOUT_ADMINS. Its user groups are only mentioned, so they must never be expanded. */
   readonly admins: readonly string[];
   readonly schedulePolicy: SchedulePolicy;
-  /** By OCP name. */
-  readonly consoles: Readonly<Record<string, OcpConsole>>;
+  /** The URL of each console's start page, by OCP name. */
+  readonly consoles: Readonly<Record<string, string>>;
   /** How often the publisher updates messages; see `domain/planner/timeouts.ts`. */
   readonly intervals: Readonly<
     Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs' | 'debounceMs', number>

@@ -13,6 +13,7 @@ import type { RequestView } from '../../src/slack/messages/view-context.ts';
 import {
   ADA,
   buildClusterSpec,
+  CONSOLES,
   EXAMPLE_SPEC,
   GRACE,
   PAYMENTS,
@@ -68,12 +69,6 @@ interface CardScenario {
   readonly needsQueue?: true;
 }
 
-const CONSOLES = Object.fromEntries(
-  ['hz', 'sh'].map((ocp) => [
-    ocp,
-    { url: `https://${ocp}.example`, taskUrlPrefix: `https://${ocp}.example/task/` },
-  ]),
-);
 const NO_TARGET = { target: undefined };
 const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
 const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };

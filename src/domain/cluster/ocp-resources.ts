@@ -12,11 +12,3 @@ export interface OcpResources {
   readonly arbitration: readonly string[] | undefined;
   readonly hosts: readonly Readonly<{ name: string; address: string; services: readonly Service[] }>[];
 }
-
-/** Where users find an OCP's console. The addresses contain no credentials. */
-export interface OcpConsole {
-  /** The start page. */
-  readonly url: string;
-  /** Followed by a task's ID, this is the task's page. */
-  readonly taskUrlPrefix: string;
-}

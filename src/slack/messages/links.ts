@@ -10,7 +10,7 @@ type LinkContext = Pick<ViewContext, 'consoles'>;
 
 /** Formats `OCP hz` as a link to its console's start page. `undefined` is the target of a request that has none. */
 export function formatOcpLink(ocp: string | undefined, { consoles }: LinkContext): string {
-  return ocp === undefined ? 'the new OCP' : formatLink(consoles?.[ocp]?.url, `OCP ${ocp}`);
+  return ocp === undefined ? 'the new OCP' : formatLink(consoles?.[ocp], `OCP ${ocp}`);
 }
 
 /** Formats `task 4012 in OCP hz` as a link to its page. Without an ID, it points to the Task Center. */
@@ -19,8 +19,9 @@ export function formatTaskLink(
   context: LinkContext,
 ): string {
   if (id === undefined) return `the task in the Task Center of ${formatOcpLink(ocp, context)}`;
-  const prefix = context.consoles?.[ocp]?.taskUrlPrefix;
-  return formatLink(prefix && `${prefix}${id}`, `task ${id} in OCP ${ocp}`);
+  const url = context.consoles?.[ocp];
+  // OceanBase's deployer prints this address after a takeover. No other page has a confirmed one.
+  return formatLink(url && `${url}/task/${id}`, `task ${id} in OCP ${ocp}`);
 }
 
 /** Names all of these hosts, each with its address if the name identifies one host of these clusters. */

@@ -1,4 +1,3 @@
-import type { OcpConsole } from '../../domain/cluster/ocp-resources.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 
@@ -9,8 +8,8 @@ export interface ViewContext {
   readonly timezone: string;
   /** Gives every time its full date, for text that is read much later. */
   readonly hasFullDates?: boolean;
-  /** By OCP name. An OCP without one is named, but not linked. */
-  readonly consoles?: Readonly<Record<string, OcpConsole | undefined>>;
+  /** The URL of each console's start page, by OCP name. An OCP without one is named, but not linked. */
+  readonly consoles?: Readonly<Record<string, string | undefined>>;
 }
 
 /** Everything that a view of one request renders from. */

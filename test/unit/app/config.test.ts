@@ -57,10 +57,10 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE }, { data: DATABASE }],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${TLS}` }, { data: `${DATABASE}?${TLS}` }],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE, OCP_NAMES: 'example' }, { data: 'data/example' }],
-    [WORKSPACE, { consoles: { hz: { url: OCP.OCP_HZ_URL, taskUrlPrefix: `${OCP.OCP_HZ_URL}/task/` } } }],
+    [WORKSPACE, { consoles: { hz: OCP.OCP_HZ_URL } }],
     [
       { ...WORKSPACE, OCP_HZ_CONSOLE_URL: 'https://console/a|<b> *`/?#' },
-      { consoles: { hz: { taskUrlPrefix: 'https://console/a%7C%3Cb%3E%20%2A%60/task/' } } },
+      { consoles: { hz: 'https://console/a%7C%3Cb%3E%20%2A%60' } },
     ],
     [{ MOVEOUT_APPROVAL_TTL: '90m' }, { approvalTtlMs: 5_400_000 }],
     [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { users: ['U1'], groups: ['S1', 'S2'] } }],
