@@ -32,11 +32,14 @@ const alertEpisodeSchema = z.object({
 /** A problem that the thread has alerted, and that awaits an all-clear or a decision. Times are ISO 8601. */
 export type AlertEpisode = Readonly<z.infer<typeof alertEpisodeSchema>>;
 
-const openAlertSchema = alertEpisodeSchema.pick({ migrationIndex: true, code: true, state: true }).extend({
+const openAlertSchema = z.object({
   ts: z.string(),
-  /** Formatted, like `record`, which is what the message will say once it is out of date. */
+  /** Absent for the notice about a pause. */
+  problem: alertEpisodeSchema.pick({ migrationIndex: true, code: true, state: true }).optional(),
+  /** In mrkdwn. */
   mentions: z.string(),
-  record: z.string(),
+  /** What the message will say once it is out of date. */
+  closedText: z.string(),
   isBroadcast: z.boolean(),
 });
 

@@ -33,6 +33,7 @@ const offersRollback = (message: MessageSnapshot) => listCardActions(message).in
 it('rolls a failed takeover back from its alert, which then loses its buttons', async () => {
   const { card, alert } = await failTakeover('analytics');
   expect(alert.broadcast).toBe(true);
+  expect(JSON.stringify(alert.blocks)).toContain(`<${app.slack.ocpPanelUrl}|`);
   await clickAndReadDenial(guest, alert, 'roll-back');
   const confirmation = await openCardModal(grace, alert, 'roll-back');
   await confirmation.select(FIELDS.credential, /ops-ssh/);

@@ -54,8 +54,8 @@ const listed = (name: FixtureName, size?: Size) => toListed(buildFixture(name, s
 const tracked = (name: FixtureName, size?: Size) =>
   buildFixture(name, size).observations.trackedClusters ?? [];
 
-const { now, timezone } = buildFixture('completed').view;
-const CONTEXT = { now, timezone };
+const { now, timezone, consoles = {} } = buildFixture('completed').view;
+const CONTEXT = { now, timezone, consoles };
 const BUTTON = buildButton(NEW_REQUEST_LABEL, 'open', 'selection');
 const OPEN_REQUESTS = [
   listed('scheduled'),

@@ -609,7 +609,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'reminds after five minutes',
     seed: 14,
     file: 'slack/thread/alerts.ts',
-    search: 'FIRST_REMINDER_DELAY_MS = 15',
+    search: 'FIRST_REMINDER_DELAY_MS = WAIT_LIMIT_MINUTES',
     replacement: 'FIRST_REMINDER_DELAY_MS = 5',
   },
   {
@@ -884,7 +884,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     seed: 37,
     file: 'slack/thread/open-alerts.ts',
     search: 'const result = await thread.edit(',
-    replacement: 'const result = problem && await thread.edit(',
+    replacement: 'const result = current && await thread.edit(',
   },
   {
     title: 'keeps a critical alert out of the channel',

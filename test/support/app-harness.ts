@@ -106,6 +106,7 @@ export async function startAppHarness({
   };
   async function start(channel = CHANNEL) {
     const { context, createPanel } = await startMoveout({
+      ocpPanelUrl: slack.ocpPanelUrl,
       config,
       shutdownHooks,
       slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },

@@ -8,7 +8,7 @@ import type { Reply } from '../../src/slack/messages/reply.ts';
 import { syncReplies } from '../../src/slack/thread/replies.ts';
 import type { EditResult, Thread } from '../../src/slack/thread/thread.ts';
 import { planTimeline } from '../../src/slack/thread/timeline.ts';
-import { UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
+import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
 
 /** The administrator whom reminders mention. */
 export const ADMIN = 'U0ADMIN';
@@ -25,7 +25,7 @@ function createSnapshotView(request: MigrationRequest, snapshot: RequestSnapshot
   const now = new Date(snapshot.now);
   const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, snapshot.observations, context);
-  return { now, timezone: 'UTC', spec: request.spec, status };
+  return { now, timezone: 'UTC', consoles: CONSOLES, spec: request.spec, status };
 }
 
 /** Holds only the replies and the cursor as it would be stored, so every sync is like one after a restart. */

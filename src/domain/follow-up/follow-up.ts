@@ -28,7 +28,7 @@ export type FollowUp =
   | { readonly kind: 'backups-off' | 'first-backup'; readonly strategy: TrackedStrategy }
   /** The first backup has been started. This is the only follow-up that asks nothing of anyone. */
   | { readonly kind: 'backup-pending'; readonly strategy: TrackedStrategy }
-  /** The migration was handed off, and its failed task still blocks the cluster. */
+  /** The migration was handed off, and its move-out task has failed or is still running. */
   | { readonly kind: 'handoff-task-failed' }
   /** It is unknown whether any OCP manages the cluster. */
   | { readonly kind: 'location-unknown' }

@@ -15,7 +15,7 @@ import {
 /** How long an operator should wait for a problem to end by itself. The first reminder is due at the same time. */
 export const WAIT_LIMIT_MINUTES = 15;
 
-/** When someone must act. `automatic`: Moveout is retrying, and alerts if that does not help. */
+/** When someone must act. `automatic`: no one has been alerted yet, because the outage is brief. */
 export type Urgency = 'now' | 'later' | 'automatic';
 
 /** A problem can wait only if exactly one OCP is known to manage each of its clusters. */

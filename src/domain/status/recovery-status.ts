@@ -17,8 +17,9 @@ export interface RecoveryStatus {
     | undefined;
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
-  /** The names of the OCPs that may have the clusters by now or still, and of those among them that do not say. */
+  /** The names of the OCPs that may have the clusters: those with an unfinished operation, a sighting or a record. */
   readonly possibleManagers: readonly string[];
+  /** Those of them that give no clear answer now. */
   readonly ocpsInDoubt: readonly string[];
   readonly skippableSubtasks: readonly FailedSubtask[];
   /** The names of the hosts that the migration last stalled on. */

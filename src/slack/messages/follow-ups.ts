@@ -46,6 +46,7 @@ import {
   formatManualOwner,
   formatSteps,
   listReleaseSteps,
+  RECORD_DELETE_WARNING,
 } from './next-step.ts';
 import { formatProblemEnd } from './problems.ts';
 import type { Reply } from './reply.ts';
@@ -137,7 +138,9 @@ export function formatFollowUpGroup(
   });
   // A request's own messages name the owner in their next step.
   const owner = context.spec === undefined && group.length === 1 && !isChore(followUp) && cluster.handoff?.by;
-  return owner ? `${formatMention(owner)} is finishing this migration manually. ${line}` : line;
+  return owner
+    ? `${formatMention(owner)} is finishing this migration manually, so ask them first. ${line}`
+    : line;
 }
 
 function applyCatalog<K extends Kind>(kind: K, facts: GroupFacts<K>): string {
@@ -278,7 +281,7 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
 
 /** Names the records that unfinished takeovers have left in an OCP. `clusters` are keys. */
 export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]): string {
-  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Deleting only that record does not affect the database.`;
+  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Deleting only that record does not affect the database.\n${RECORD_DELETE_WARNING}`;
 }
 
 /** Opens the next step for a request's follow-ups: who must act, and when. */
@@ -292,10 +295,17 @@ export function formatFollowUpOpening(view: RequestView): string {
   if (owner !== undefined)
     return `${owner} ${isUrgent ? `*Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.` : 'This *can wait* for them.'}`;
   if (isUrgent) return formatActNow(view);
-  const cost = view.status.followUps.some(({ followUp }) => areBackupsOff(followUp))
-    ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
-    : `Until then, OCP ${view.status.source} cannot be shut down.`;
-  return formatCanWait(view, cost);
+  return formatCanWait(view, formatChoreCost(view));
+}
+
+function formatChoreCost({ status: { followUps } }: RequestView): string {
+  if (followUps.some(({ followUp }) => areBackupsOff(followUp)))
+    return 'Until then, *these backups do not run*, so do not wait past the next morning.';
+  if (followUps.some(({ followUp }) => 'strategy' in followUp))
+    return 'Until then, these backups may be off.';
+  return followUps.length > 0
+    ? 'Until then, two OCPs share a host.'
+    : "Until then, OCP lacks the clusters' other passwords.";
 }
 
 /** Formats the next step for the clusters that are not safely in one OCP after their migration; empty if all are. */
@@ -303,7 +313,21 @@ export function formatUnsettledLines(view: RequestView): string[] {
   const followUps = view.status.followUps.filter(({ followUp }) => !isChore(followUp));
   return followUps.length === 0
     ? []
-    : [`*Next step:* ${formatFollowUpOpening(view)}`, ...formatFollowUpLines(followUps, view)];
+    : [
+        `*Next step:* ${formatFollowUpOpening(view)}`,
+        ...formatFollowUpLines(followUps, view),
+        ...formatTakeoverNeeds(view),
+      ];
+}
+
+/** The consequence of the red button next to an unmanaged cluster. */
+export const TAKEN_OVER_WARNING = `${SEVERITY_ICONS.warning} *The red button takes nothing over*, and stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`;
+
+/** Says who has what a takeover in the console needs; empty if no cluster awaits one. */
+export function formatTakeoverNeeds({ status, spec }: RequestView): string[] {
+  if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
+  const ocp = status.target === undefined ? ' and for the new OCP. Do not guess the OCP' : '';
+  return [`Ask ${formatMention(spec.requester)} for the \`root@sys\` password${ocp}.`];
 }
 
 /** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */

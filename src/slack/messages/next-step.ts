@@ -11,6 +11,9 @@ import type { RequestView, ViewContext } from './view-context.ts';
 /** It always gets a line of its own. */
 export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the data.*';
 
+/** Replaces it where an old record may be deleted. */
+export const RECORD_DELETE_WARNING = '*Deleting anything other than that record destroys the data.*';
+
 /** Opens a next step that cannot wait. */
 export function formatActNow({ spec }: RequestView): string {
   return `${formatMention(spec.requester)} or whoever is on call must *act now*.`;

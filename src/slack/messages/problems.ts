@@ -20,14 +20,7 @@ import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import {
-  formatClusters,
-  formatCount,
-  formatNames,
-  formatSubtaskName,
-  joinItems,
-  selectPlural,
-} from './lists.ts';
+import { formatClusters, formatCount, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
 import {
   DELETE_WARNING,
   formatActNow,
@@ -35,6 +28,7 @@ import {
   formatSteps,
   formatWaitLimit,
   listReleaseSteps,
+  RECORD_DELETE_WARNING,
 } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -179,7 +173,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     ],
     allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
   },
-  'non-ocp-failure': { describe: (_, { detail }) => [[detail], [CHECK_MOVEOUT]] },
+  'non-ocp-failure': { describe: (_, { detail, manualLimit }) => [[detail], [CHECK_MOVEOUT, manualLimit]] },
   'hosts-not-deleted': {
     describe: ({ hosts }, { source, names, detail, ocpLink, hostList, escalate }) => [
       [
@@ -195,9 +189,9 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     allClear: () => 'The hosts no longer delay the takeover.',
   },
   'hosts-unreadable': {
-    describe: ({ hosts }, { source, detail, ocpLink, escalate }) => [
+    describe: ({ hosts }, { source, detail, ocpLink, hostList, escalate }) => [
       [
-        `Moveout cannot check whether OCP ${source}'s inventory still lists ${formatNames(hosts)}, so the takeover has not started.`,
+        `Moveout cannot check whether OCP ${source}'s inventory still lists ${hostList(hosts)}, so the takeover has not started.`,
         detail,
       ],
       [
@@ -234,23 +228,27 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       ],
       [
         `Open ${taskLink}, and read the step's log. The migration continues when the step finishes.`,
-        `If the log shows no progress, contact OCP ${ocp}'s administrator.`,
+        `If the log shows no progress, contact OCP ${ocp}'s administrator now.`,
       ],
     ],
     allClear: ({ ocp }) => `The slow step in OCP ${ocp} has ended.`,
   },
   'no-progress': { describe: describeIdleMigration },
   'storage-failed': {
-    describe: (_, { detail }) => [
+    describe: (_, { detail, manualLimit }) => [
       ['Moveout cannot save its own data, so it cannot start a move-out or a takeover.', detail],
       [
         "Ask Moveout's administrator to fix its storage, which `/moveout doctor` checks. Moveout then resumes by itself.",
+        manualLimit,
       ],
     ],
     allClear: () => 'Moveout can save its data again.',
   },
   'internal-error': {
-    describe: () => [['Moveout hit an internal error and keeps retrying.'], [CHECK_MOVEOUT]],
+    describe: (_, { manualLimit }) => [
+      ['Moveout hit an internal error and keeps retrying.'],
+      [CHECK_MOVEOUT, manualLimit],
+    ],
     allClear: () => 'The internal error has stopped.',
   },
 };
@@ -268,17 +266,24 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
       (kind) =>
         `${SEVERITY_ICONS.warning} *The red button is not safe:* ${ACTION_TEXTS[kind].risk?.(status)}`,
     );
+  // The problem may be older than the outage.
+  const needsFix = PROBLEMS[problem.code].recommended.length > 0;
+  const silentOcp = status.recovery?.ocpsInDoubt.find((ocp) => ocp === getProblemOcp(problem));
+  const outageStep =
+    needsFix &&
+    silentOcp &&
+    `OCP ${silentOcp} now gives no clear answer. Check whether ${phrases.ocpLink} is running.`;
   const urgency = getUrgency(problem, status);
   const atRisk = urgency === 'now' ? [] : listUnsettledClusters(status).filter(isAtRisk);
   const precedence =
     atRisk.length > 0 &&
-    `*First get* ${formatClusters(atRisk)} *into exactly one OCP, now.* \`/moveout status\` shows how. As for ${phrases.names}:`;
+    `*First get* ${formatClusters(atRisk)} *into exactly one OCP, now.* The request's card shows how, below its buttons. As for ${phrases.names}:`;
   const lines =
     urgency === 'automatic'
       ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts five minutes.']
       : [
           urgency === 'now' ? formatActNow(view) : formatCanWait(view, formatWaitingCost(problem, view)),
-          formatSteps(steps),
+          formatSteps([outageStep, ...steps]),
           ...remarks,
           ...risks,
           formatUnansweredRollback(phrases),
@@ -362,8 +367,9 @@ function createPhrases(problem: Problem, view: RequestView) {
   const forwardButton = !isOverride('roll-forward', status) && button('roll-forward');
   const alternativeButton = rollBackButton || forwardButton;
   const limit = formatWaitLimit(problem.firstStallAt ?? since, view);
-  const ifNotFixed =
-    getUrgency(problem, status) === 'now' ? `If this is not fixed by ${limit}` : 'If you cannot fix this';
+  const isUrgent = getUrgency(problem, status) === 'now';
+  const ifNotFixed = isUrgent ? `If this is not fixed by ${limit}` : 'If you cannot fix this';
+  const escalate = `${ifNotFixed}, contact OCP ${ocp}'s administrator.`;
   return {
     view,
     status,
@@ -387,8 +393,11 @@ function createPhrases(problem: Problem, view: RequestView) {
       (isRetriedAutomatically(problem)
         ? `Click ${retryButton}, or leave that to Moveout.`
         : `Click ${retryButton}.`),
-    alternative: alternativeButton && `${ifNotFixed}, click ${alternativeButton}. ${NO_RESTART}`,
-    escalate: `${ifNotFixed}, contact OCP ${ocp}'s administrator.`,
+    alternative: alternativeButton
+      ? `${ifNotFixed}, click ${alternativeButton}. ${NO_RESTART}`
+      : isUrgent && escalate,
+    escalate,
+    manualLimit: isUrgent && `${ifNotFixed}, follow "Moveout is down" in its on-call runbook.`,
   };
 }
 
@@ -403,7 +412,7 @@ function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-
 
 function describeOldRecord(
   { ocp, failure }: ProblemWith<'record-exists'>,
-  { names, detail, ocpLink, retry, alternativeButton }: Phrases,
+  { names, detail, ocpLink, retry, alternative, alternativeButton }: Phrases,
 ): Explanation {
   const description = [
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
@@ -412,17 +421,14 @@ function describeOldRecord(
   // Deletion is advised only for a record whose status shows that it no longer controls the cluster.
   const [cleanup, warning] =
     failure?.cause?.code === 'stale-record'
-      ? [
-          `Delete that old record in ${ocpLink}.`,
-          '*Never delete anything but that record: it destroys the data.*',
-        ]
+      ? [`Delete that old record in ${ocpLink}.`, RECORD_DELETE_WARNING]
       : [
           `Ask OceanBase support how to clear the old record in ${ocpLink}.`,
           "*Do not delete the old record: that can destroy the cluster's data.*",
         ];
   const steps = alternativeButton
     ? [`Click ${alternativeButton}. ${NO_RESTART} The old record can wait.`]
-    : [cleanup, retry];
+    : [cleanup, retry, alternative];
   return [description, steps, [warning]];
 }
 
@@ -458,7 +464,7 @@ function formatOutageAdvice(ocp: string, { status, clusters, alternative, escala
 
 function describeIdleMigration(
   { failure, isAwaitingHosts }: ProblemWith<'no-progress'>,
-  { source, names, detail, ocpLink, escalate }: Phrases,
+  { source, names, detail, ocpLink, escalate, manualLimit }: Phrases,
 ): Explanation {
   const isOcpAtFault = failure?.origin === undefined;
   return [
@@ -471,7 +477,7 @@ function describeIdleMigration(
     ],
     [
       `${isOcpAtFault ? `Check whether ${ocpLink} is running.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
-      isOcpAtFault && escalate,
+      isOcpAtFault ? escalate : manualLimit,
     ],
   ];
 }

@@ -10,8 +10,8 @@ export interface Reply {
   readonly topic?: ReplyTopic;
   /** Whether it also appears in the channel. */
   readonly isBroadcast?: boolean;
-  /** Set for an alert, which has its problem's buttons and is kept up to date. */
-  readonly alert?: { readonly view: RequestView; readonly problem: Problem; readonly mentions: string };
+  /** Set for an alert, which has buttons and is kept up to date. Without a problem, it is about the pause. */
+  readonly alert?: { readonly view: RequestView; readonly problem?: Problem; readonly mentions: string };
 }
 
 /**

@@ -109,13 +109,13 @@ export function formatRetainedHosts(
 }
 
 /** Tells the operators that the request has paused, and what to do next. */
-export function formatPauseNotice(view: RequestView, extraUserIds: readonly string[] = []): Reply {
+export function formatPauseNotice(view: RequestView, mentions = formatOperatorMentions(view)): Reply {
   const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
-  return formatHeadlineReply(view, formatOperatorMentions(view, extraUserIds), [
+  const reply = formatHeadlineReply(view, mentions, [
     ...(clusters.length > 0 ? formatFactLines(clusters, view) : []),
     formatPauseText(view),
-    "The buttons are on the request's card.",
   ]);
+  return { ...reply, alert: { view, mentions } };
 }
 
 /** Formats the final message of a request. It leaves the chores to the checklist. */

@@ -6,7 +6,7 @@ export interface ViewContext {
   readonly now: Date;
   /** An IANA name, such as `Asia/Shanghai`. */
   readonly timezone: string;
-  /** Gives every time its full date, for text that is read much later. */
+  /** Gives every time its full date and no age, for text that is read much later. */
   readonly hasFullDates?: boolean;
   /** The URL of each console's start page, by OCP name. An OCP without one is named, but not linked. */
   readonly consoles?: Readonly<Record<string, string | undefined>>;

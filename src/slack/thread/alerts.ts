@@ -6,6 +6,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { findProblemRule, isBriefOutage } from '../../domain/status/problem-rules.ts';
@@ -20,7 +21,7 @@ import type { RequestView } from '../messages/view-context.ts';
 
 /** How long a problem must be gone before the thread says so. */
 export const ALL_CLEAR_DELAY_MS = 60_000;
-const FIRST_REMINDER_DELAY_MS = 15 * 60_000;
+const FIRST_REMINDER_DELAY_MS = WAIT_LIMIT_MINUTES * 60_000;
 /** Migrations that are blocked in the same way within this time share one mention. */
 const SHARED_ALERT_MS = 5 * 60_000;
 
@@ -170,7 +171,12 @@ export function planReminder(
       : hasElapsed(since, FIRST_REMINDER_DELAY_MS, now);
   if (!isDue) return undefined;
   const reminder = { lastReminder: { since, at: now.toISOString() } };
-  if (problem === undefined) return { ...reminder, episodes, replies: [formatPauseNotice(view, admins)] };
+  if (problem === undefined)
+    return {
+      ...reminder,
+      episodes,
+      replies: [formatPauseNotice(view, formatOperatorMentions(view, admins))],
+    };
   return {
     ...reminder,
     episodes: recordAlert(episodes, problem, view),

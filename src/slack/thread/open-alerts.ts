@@ -1,8 +1,9 @@
-/** Keeps the newest alert of each problem as current as the card, and takes the buttons off all others. */
+/** Keeps the newest alert of each problem or pause as current as the card, and takes the buttons off all others. */
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import type { Cursor, OpenAlert } from '../../ports/storage.ts';
 import { formatAlert, formatClosedAlert, formatReplacedAlert } from '../messages/alerts.ts';
 import type { Reply } from '../messages/reply.ts';
+import { formatPauseNotice } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { isSameEpisode } from './alerts.ts';
 import type { Thread } from './thread.ts';
@@ -12,18 +13,13 @@ export function toOpenAlert(
   { view, problem, mentions }: NonNullable<Reply['alert']>,
   alerts: readonly OpenAlert[],
 ): Omit<OpenAlert, 'ts'> {
+  const closedText = formatClosedAlert(view, problem, mentions);
+  if (problem === undefined) return { mentions, closedText, isBroadcast: false };
   const { migrationIndex, code, state } = problem;
   const isBroadcast =
     getProblemSeverity(problem, view.status) === 'critical' &&
-    !alerts.some((alert) => alert.isBroadcast && isSameEpisode(alert, problem));
-  return {
-    migrationIndex,
-    code,
-    state,
-    mentions,
-    record: formatClosedAlert(view, problem, mentions),
-    isBroadcast,
-  };
+    !alerts.some((alert) => alert.isBroadcast && isAbout(alert, problem));
+  return { problem: { migrationIndex, code, state }, mentions, closedText, isBroadcast };
 }
 
 /** Edits the open alerts, and forgets those that will not change again. */
@@ -32,18 +28,27 @@ export async function syncAlerts(thread: Thread, view: RequestView): Promise<voi
   const remaining: OpenAlert[] = [];
   for (const alert of alerts) {
     const isNewest = isNewestAlert(alert, alerts);
+    const isOngoing = alert.problem
+      ? episodes.some((episode) => isAbout(alert, episode))
+      : view.status.phase === 'paused';
     // The channel must not see an alert end while its problem lasts.
-    const isOpen =
-      (isNewest || alert.isBroadcast) && episodes.some((episode) => isSameEpisode(episode, alert));
-    const problem = isOpen && view.status.problems.find((candidate) => isSameEpisode(alert, candidate));
-    const format = isNewest ? formatAlert : formatReplacedAlert;
-    const result = await thread.edit(
-      alert.ts,
-      problem ? format(view, problem, alert.mentions) : { text: alert.record },
-    );
+    const isOpen = isOngoing && (isNewest || alert.isBroadcast);
+    const current = isOpen && formatCurrentAlert(alert, view, isNewest);
+    const result = await thread.edit(alert.ts, current || { text: alert.closedText });
     if (isOpen && result !== 'deleted') remaining.push(alert);
   }
   await thread.save({ alerts: remaining.length > 0 ? remaining : undefined });
+}
+
+/** Returns `undefined` while the problem is gone but may still recur. */
+function formatCurrentAlert(alert: OpenAlert, view: RequestView, isNewest: boolean): Reply | undefined {
+  if (alert.problem === undefined) return formatPauseNotice(view, alert.mentions);
+  const problem = view.status.problems.find((candidate) => isAbout(alert, candidate));
+  return problem && (isNewest ? formatAlert : formatReplacedAlert)(view, problem, alert.mentions);
+}
+
+function isAbout({ problem }: OpenAlert, other: OpenAlert['problem']): boolean {
+  return problem && other ? isSameEpisode(problem, other) : problem === other;
 }
 
 /** Whether a newer alert has taken the place of the reply `ts`. One that is newer than all was just posted. */
@@ -53,5 +58,5 @@ export function isAlertReplaced(ts: string, { alerts = [] }: Cursor): boolean {
 }
 
 function isNewestAlert(alert: OpenAlert, alerts: readonly OpenAlert[]): boolean {
-  return alerts.findLast((other) => isSameEpisode(other, alert)) === alert;
+  return alerts.findLast((other) => isAbout(other, alert.problem)) === alert;
 }

@@ -34,7 +34,7 @@ export async function syncReplies(
   await syncResults(thread, view);
 }
 
-/** Posts a reply, and notes that the progress message is no longer the last one. Resolves to its `ts`. */
+/** Posts a reply, and notes an alert and that the progress message is no longer last. Resolves to its `ts`. */
 export async function postAndTrackReply(thread: Thread, reply: Reply): Promise<string> {
   const { progress, alerts = [] } = thread.getCursor();
   const alert = reply.alert && toOpenAlert(reply.alert, alerts);

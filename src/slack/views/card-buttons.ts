@@ -29,8 +29,9 @@ export function renderCardButtons(status: RequestStatus, isPrivate = false): Act
   return renderButtonRow(actions, listLikelyActions(status), status);
 }
 
-/** Renders those of the card's actions that concern one problem. Empty if there are none. */
-export function renderAlertButtons(problem: Problem, status: RequestStatus): ActionsBlock[] {
+/** Renders those of the card's actions that concern one problem, which may be none. A pause gets them all. */
+export function renderAlertButtons(problem: Problem | undefined, status: RequestStatus): ActionsBlock[] {
+  if (problem === undefined) return [renderCardButtons(status)];
   const isActive = problem.migrationIndex === status.activeMigrationIndex;
   const own = compact<CardAction>([isActive && 'task', ...listProblemActions(problem, status)]);
   const actions = listCardActions(status).filter((action) => own.includes(action));

@@ -28,9 +28,11 @@ import {
   formatFollowUpGroup,
   formatFollowUpOpening,
   formatPendingBackups,
+  formatTakeoverNeeds,
   formatUnsettledLines,
   getFollowUpIcon,
   groupFollowUps,
+  TAKEN_OVER_WARNING,
 } from '../messages/follow-ups.ts';
 import { formatHeadline } from '../messages/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../messages/icons.ts';
@@ -270,6 +272,7 @@ function describeOpenWork(view: RequestView): CardBody {
   const { status } = view;
   const groups = groupFollowUps(status.followUps);
   const fields = listFacts(listClustersOfConcern(status), view, NO_MONITORING);
+  const needs = formatTakeoverNeeds(view);
   const bullet = groups.length === 1 && listUnsettledClusters(status).length > 0 ? '' : '☐ ';
   return {
     fields,
@@ -277,7 +280,8 @@ function describeOpenWork(view: RequestView): CardBody {
       groups.length > 0 && `*Next step:* ${formatFollowUpOpening(view)}`,
       ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `${bullet}${formatFollowUpGroup(group, view)}`),
       formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
-      ...formatManualTakeover(view),
+      ...needs,
+      needs.length > 0 && status.endedAt !== undefined && TAKEN_OVER_WARNING,
     ],
   };
 }
@@ -289,16 +293,6 @@ function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus)
   if (progress.done > 0)
     return followUps.length > 0 ? clusters.filter(({ phase }) => phase === 'migrated') : [];
   return clusters.filter(({ phase }) => phase === 'rolled-back' || phase === 'handed-off');
-}
-
-/** Says what a takeover in the console needs, and what the red button next to it does. */
-function formatManualTakeover({ status, spec }: RequestView): TextParts {
-  if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
-  return [
-    `Ask ${formatMention(spec.requester)} for the \`root@sys\` password${status.target === undefined ? ' and for the new OCP. Do not guess the OCP' : ''}.`,
-    status.endedAt !== undefined &&
-      `${SEVERITY_ICONS.warning} *The red button takes nothing over*, and stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`,
-  ];
 }
 
 function formatFooter(view: RequestView, { notice }: CardOptions): string {

@@ -29,7 +29,7 @@ import {
   joinItems,
   selectPlural,
 } from '../messages/lists.ts';
-import { DELETE_WARNING, formatSteps } from '../messages/next-step.ts';
+import { DELETE_WARNING, formatSteps, listReleaseSteps } from '../messages/next-step.ts';
 import { CANARY_NOTICE } from '../messages/pause.ts';
 import { formatClockCheckRisk } from '../messages/problems.ts';
 import { hasSeveralMigrations } from '../messages/progress-line.ts';
@@ -266,9 +266,9 @@ function describeRollBack(view: RequestView, unreachableOcps: readonly string[])
     operation?.kind === 'takeover' &&
       operation.taskId !== undefined &&
       !unreachableOcps.includes(operation.ocp) &&
-      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over. Deleting only that record does not affect the database.`,
+      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over.`,
     active.some(isUnmanaged)
-      ? `OCP ${source} takes over ${names} again, and monitoring resumes. The database is not restarted. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
+      ? `OCP ${source} takes over ${names} again, and monitoring resumes. That does not stop or restart the database. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
       : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
     active.some(isUnmanaged) &&
       unsavedBackups.length > 0 &&
@@ -311,8 +311,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
       : formatOcpLink(status.target, view);
   const operation = recovery?.operation;
   return compact([
-    managedTwice.length > 0 &&
-      `Choose the OCP that keeps ${formatClusters(managedTwice)}. In the other OCP's console, use Migrate Cluster.`,
+    ...(managedTwice.length > 0 ? listReleaseSteps(compact([source, status.target]), view) : []),
     managedTwice.length === 0 &&
       operation?.taskId !== undefined &&
       `Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`,

@@ -10,6 +10,7 @@ import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
 import { formatStaleRecordAdvice } from '../messages/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
+import { formatOcpLink } from '../messages/links.ts';
 import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatProxyStep } from '../messages/proxy-step.ts';
 import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
@@ -115,6 +116,7 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
 
 /** Formats the steps that come before the migration of the clusters without an OBProxy. */
 function formatPreparations({
+  consoles = {},
   ocp,
   remaining,
   proxyGroups,
@@ -129,10 +131,10 @@ function formatPreparations({
     entries.length > 0 &&
       [`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n'),
     hidden.length > 0 &&
-      `In OCP ${ocp}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
+      `In ${formatOcpLink(ocp, { consoles })}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
     ...arbitration.map(
       (address) =>
-        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In OCP ${ocp}, open Arbitration Service.`,
+        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${formatOcpLink(ocp, { consoles })}, open Arbitration Service.`,
     ),
     ...proxyGroups.map((group) => formatProxyStep(ocp, group)),
   ]);

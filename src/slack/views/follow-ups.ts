@@ -24,6 +24,7 @@ import {
   formatImportItem,
   getFollowUpIcon,
   groupFollowUps,
+  TAKEN_OVER_WARNING,
 } from '../messages/follow-ups.ts';
 import { formatCount } from '../messages/lists.ts';
 import type { RequestView, ViewContext } from '../messages/view-context.ts';
@@ -91,7 +92,11 @@ function formatGroup(group: FollowUpGroup, context: ViewContext): string {
 
 function renderRow(item: OpenFollowUp, context: ViewContext): KnownBlock {
   const accessory = renderRowButton(item);
-  return { ...buildSection(formatGroup([item], context)), ...(accessory && { accessory }) };
+  const caution =
+    item.followUp.kind === 'unmanaged'
+      ? ` Run \`/moveout status ${item.cluster.request}\` for the details.\n${TAKEN_OVER_WARNING}`
+      : '';
+  return { ...buildSection(`${formatGroup([item], context)}${caution}`), ...(accessory && { accessory }) };
 }
 
 function renderRowButton({ cluster, followUp }: OpenFollowUp): Button | undefined {

@@ -21,6 +21,7 @@ import {
   locatePanel,
   openDemoPage,
   tabTo,
+  VIEWPORTS,
 } from '../../support/demo-page.ts';
 import { rejectWith } from '../../support/fault-injector.ts';
 import { serveOcp } from '../../support/ocp-harness.ts';
@@ -221,10 +222,12 @@ test('rolls a failed takeover back from its alert on a phone, without scrolling'
   const alert = page.locator(`main [data-ts="${ts}"]`);
   const button = alert.getByRole('button', { name: /^Return/ });
   await expect.poll(() => isInView(button), { timeout: 60_000 }).toBe(true);
-  expect(await isInView(alert.locator('code').first())).toBe(true);
+  const { height } = (await alert.boundingBox()) ?? {};
+  expect(height).toBeLessThan(VIEWPORTS.phone.height);
   await button.click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Return/ })
-    .waitFor();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox').selectOption({ label: 'ops-ssh' });
+  await dialog.getByRole('button', { name: /^Return/ }).click();
+  await waitForCardAction(app.ada, 'summary', card, { timeoutMs: 60_000 });
+  expect((await app.getStatus(card)).phase).toBe('rolled-back');
 });

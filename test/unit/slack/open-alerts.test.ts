@@ -1,6 +1,7 @@
 /** Which alerts have buttons, and which also appear in the channel. */
 import { expect, it } from 'vitest';
 import type { Reply } from '../../../src/slack/messages/reply.ts';
+import { planReminder } from '../../../src/slack/thread/alerts.ts';
 import { isAlertReplaced } from '../../../src/slack/thread/open-alerts.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';
 import { buildFixture, type Size } from '../../gallery/requests.ts';
@@ -73,4 +74,26 @@ it('edits only one alert for migrations that are blocked in the same way', async
   const { thread, listAlerts } = await startThread((story) => block(block(block(story))), 'batch');
   expect(listAlerts()).toHaveLength(3);
   expect(thread.getCursor().alerts).toHaveLength(1);
+});
+
+it('gives the newest notice about a pause the buttons, until the request is resumed', async () => {
+  const { story, thread } = await startThread((story) => story.add({ type: 'paused' }, 'moveout'));
+  await thread.sync(story.wait(16));
+  expect(thread.replies.slice(-2).map(findButtons)).toEqual([undefined, expect.anything()]);
+  await thread.sync(story.add({ type: 'resumed' }));
+  expect(thread.replies.filter(findButtons)).toEqual([]);
+});
+
+it('tells the channel when two OCPs manage a cluster after its migration, and when that ends', async () => {
+  const { story, thread } = await startThread((story) => story.migrate());
+  await thread.sync(story.track(() => [{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]));
+  await thread.sync(story.track(() => []));
+  const broadcasts = thread.posts.filter(({ isBroadcast }) => isBroadcast);
+  expect(broadcasts.map(({ topic }) => topic?.kind)).toEqual(['managed-twice', 'managed-once']);
+});
+
+it('mentions a user group of administrators in a reminder', () => {
+  const { view } = buildFixture('problem-task-failed');
+  const later = { ...view, now: new Date(view.now.getTime() + 3_600_000) };
+  expect(planReminder(later, {}, ['S0ONCALL'])?.replies[0]?.text).toContain('<!subteam^S0ONCALL>');
 });
