@@ -790,7 +790,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'keeps quiet when a stall gets another cause',
-    seed: 250,
+    seed: 312,
     file: 'slack/thread/alerts.ts',
     search: 'episode.code === problem.code &&\n    episode.ocp === getProblemOcp(problem) &&',
     replacement: '',

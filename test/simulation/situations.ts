@@ -608,4 +608,11 @@ export const SITUATIONS: readonly Situation[] = [
   ...THREADS,
   ...FOLLOW_UPS,
   ...FIRST_BACKUPS,
+  // A stall that is already critical gets another cause.
+  {
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      fail({ on: 'stalled', after: 20 }, 'sh', 'refused', 700),
+    ],
+  },
 ];

@@ -43,14 +43,19 @@ export function listProblemActions({ state, migrationIndex }: Problem, status: R
   return kinds.filter((kind) => kind !== 'retry-blocked' && kind !== 'pause' && kind !== 'cancel');
 }
 
-/** Lists a problem's clusters for display. While a takeover is in doubt, it is unknown whether they are unmanaged. */
-export function describeProblemClusters({ migrationIndex }: Problem, status: RequestStatus): ClusterStatus[] {
+/** Lists a problem's clusters for display. If an OCP may have taken them over unseen, their manager is unknown. */
+export function describeProblemClusters(
+  { migrationIndex, code }: Problem,
+  status: RequestStatus,
+): ClusterStatus[] {
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
   const isInDoubt =
     migrationIndex === status.activeMigrationIndex &&
     operation?.kind !== 'move-out' &&
     ocpsInDoubt.length > 0;
   return listMigrationClusters(status, migrationIndex).map((cluster) =>
-    isInDoubt && isUnmanaged(cluster) ? { ...cluster, management: { kind: 'unknown' } } : cluster,
+    (isInDoubt || code === 'moved-externally') && isUnmanaged(cluster)
+      ? { ...cluster, management: { kind: 'unknown' } }
+      : cluster,
   );
 }

@@ -49,7 +49,7 @@ export function formatReplacedAlert(view: RequestView, problem: Problem, mention
 
 /** Formats what remains of an alert once it is out of date: a record without an icon or instructions. */
 export function formatClosedAlert(view: RequestView, problem: Problem | undefined, mentions: string): string {
-  const dated = { ...view, hasFullDates: true };
+  const dated = { ...view, hasFullDates: true, consoles: {} };
   if (problem === undefined) return `*Earlier notice* for ${mentions}\n> ${formatHeadline(dated)}`;
   return [
     `*Earlier alert* for ${mentions}. The request's card has the current state.`,

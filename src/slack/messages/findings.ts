@@ -13,6 +13,7 @@ import { groupBy } from '../../lib/grouping.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
+import { formatHosts } from './links.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
 import { formatClockCheckAdvice, formatClockCheckRisk } from './problems.ts';
 import type { RequestView } from './view-context.ts';
@@ -25,8 +26,8 @@ export function formatWarnings({ spec, status }: RequestView, maxNames?: number)
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
   const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
-    const text = formatClusterWarning(group[0].warning);
     const affected = group.map(({ cluster }) => cluster);
+    const text = formatClusterWarning(group[0].warning, affected);
     return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters, maxNames)}: ${text}`;
   });
   const emptyTarget = spec.isTargetEmpty && spec.target;
@@ -59,7 +60,7 @@ export function formatSkippedClusters(
 }
 
 /** Formats a warning as whole sentences in mrkdwn, without an icon or the name of its cluster. */
-export function formatClusterWarning(warning: ClusterWarning): string {
+export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: readonly ClusterSpec[]): string {
   switch (warning.code) {
     case 'unrecognized':
       return `A newer version of Moveout added a warning that this version cannot describe (${formatCode(warning.storedCode)}).`;
@@ -72,7 +73,7 @@ export function formatClusterWarning(warning: ClusterWarning): string {
     case 'unknown-hosts-retained':
       return `Staying in OCP ${warning.ocp}'s inventory: ${formatNames(warning.hosts)}. Moveout could not check in ${formatOcps(warning.unreadableOcps)} whether other services use ${selectPlural(warning.hosts.length, 'this host', 'these hosts')}.`;
     case 'hosts-offline': {
-      const names = formatNames(warning.hosts);
+      const names = formatHosts(warning.hosts, clusterSpecs);
       const [state, hosts] =
         warning.hosts.length === 1
           ? [`Host ${names} is offline.`, 'the host']

@@ -83,7 +83,7 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
       count === 1 && leftAt !== undefined
         ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
         : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. Unless an OCP lists ${selectPlural(count, 'it', 'them')} by now, open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over.`;
+    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. Then open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over.`;
   },
   'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
     handoff?.task === undefined
@@ -321,7 +321,7 @@ export function formatUnsettledLines(view: RequestView): string[] {
 }
 
 /** The consequence of the red button next to an unmanaged cluster. */
-export const TAKEN_OVER_WARNING = `${SEVERITY_ICONS.warning} *The red button takes nothing over*, and stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`;
+export const TAKEN_OVER_WARNING = `${SEVERITY_ICONS.warning} *The red button does not fix this.* It only stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`;
 
 /** Says who has what a takeover in the console needs; empty if no cluster awaits one. */
 export function formatTakeoverNeeds({ status, spec }: RequestView): string[] {

@@ -72,8 +72,9 @@ function formatProblemHeadline(
   const unmanaged = clusters.filter(isUnmanaged);
   const management = unmanaged[0]?.management;
   // Someone may have deleted it, or taken it over in an OCP that is not configured.
-  if (problem.code === 'moved-externally' && unmanaged.length > 0)
-    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
+  const missing = listMigrationClusters(status, problem.migrationIndex).filter(isUnmanaged);
+  if (problem.code === 'moved-externally' && missing.length > 0)
+    return `${name(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   if (management?.kind === 'unmanaged') {
     const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;

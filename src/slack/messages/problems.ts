@@ -20,7 +20,14 @@ import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import { formatClusters, formatCount, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatSubtaskName,
+  joinItems,
+  selectPlural,
+} from './lists.ts';
 import {
   DELETE_WARNING,
   formatActNow,
@@ -79,14 +86,14 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'host-offline': {
     describe(problem, { failedAt, hostList, taskLink, retry, alternative }) {
       const { hosts } = problem;
-      const subject = selectPlural(hosts.length, 'A host is', `${hosts.length} hosts are`);
+      const subject = selectPlural(
+        hosts.length,
+        `Host ${formatNames(hosts)} is`,
+        `Hosts ${formatNames(hosts)} are`,
+      );
       return [
         [`${subject} offline, so the ${nameTask(problem)} failed${failedAt}. See ${taskLink}.`],
-        [
-          `Start ${hostList(hosts)}. While a host is down, the database may lack a replica.`,
-          retry,
-          alternative,
-        ],
+        [`Start ${hostList(hosts)}.`, retry, alternative],
       ];
     },
   },
@@ -236,7 +243,10 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'no-progress': { describe: describeIdleMigration },
   'storage-failed': {
     describe: (_, { detail, manualLimit }) => [
-      ['Moveout cannot save its own data, so it cannot start a move-out or a takeover.', detail],
+      [
+        'Moveout cannot save its own data, so it cannot start a takeover. A cluster that has moved out stays without monitoring or backups.',
+        detail,
+      ],
       [
         "Ask Moveout's administrator to fix its storage, which `/moveout doctor` checks. Moveout then resumes by itself.",
         manualLimit,
@@ -313,7 +323,10 @@ export function formatWaitingCost(problem: Problem, view: RequestView): string {
   const count = listClustersInPhase(view.status, 'queued').filter(
     ({ migrationIndex }) => migrationIndex !== problem.migrationIndex,
   ).length;
-  return `Waiting delays only this migration${count > 0 ? ` and ${formatCount(count, 'queued cluster')}` : ''}.`;
+  const delay = `Waiting delays this migration${count > 0 ? ` and ${formatCount(count, 'queued cluster')}` : ''}.`;
+  return problem.code === 'host-offline'
+    ? `${delay} *The offline host is a separate incident for whoever is on call*, because the database may lack a replica.`
+    : delay;
 }
 
 /** Says when a stalled migration gets its buttons; `undefined` unless they now act on another one. */
@@ -397,7 +410,9 @@ function createPhrases(problem: Problem, view: RequestView) {
       ? `${ifNotFixed}, click ${alternativeButton}. ${NO_RESTART}`
       : isUrgent && escalate,
     escalate,
-    manualLimit: isUrgent && `${ifNotFixed}, follow "Moveout is down" in its on-call runbook.`,
+    manualLimit:
+      isUrgent &&
+      `${ifNotFixed}, look for the cluster in ${formatOcpLink(status.source, view)} and ${formatOcpLink(status.target, view)}. If neither has it, follow "Moveout is down" in Moveout's \`docs/on-call.md\`.`,
   };
 }
 
