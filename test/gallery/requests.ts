@@ -354,12 +354,10 @@ const OTHER_SCENARIOS = {
   },
   'blocked-by-password': {
     tell: (story) =>
-      story
-        .begin()
-        .stall({
-          reason: 'blocked',
-          failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
-        }),
+      story.begin().stall({
+        reason: 'blocked',
+        failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
+      }),
   },
   'source-down-during-move-out': {
     tell: (story) => movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
