@@ -177,6 +177,13 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: 'await syncCard(stored, current);',
     replacement: 'if (cursor.episodes?.length) return false;',
   },
+  {
+    title: 'waives the source of a move-out without a target',
+    regression: 97,
+    file: 'domain/migration/migration.ts',
+    search: "action === 'roll-forward' && migration.approvedDestination === 'target'",
+    replacement: "action === 'roll-forward'",
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [

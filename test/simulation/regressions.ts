@@ -754,4 +754,19 @@ export const REGRESSIONS = {
       { on: 'move-out-succeeded', do: 'ocp', ocp: 'hz', mode: 'timeout', scope: 'task-list', seconds: 500 },
     ],
   },
+  'a move-out without a target does not end while its source is unreachable': {
+    setup: { requests: [{ migrations: ['payments'], hasNoTarget: true }] },
+    steps: [
+      { on: 'move-out-sent', do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 70, do: 'click', button: 'roll-forward' },
+    ],
+  },
+  'a move-out without a target does not end after a rollback that the source has not answered': {
+    setup: { requests: [{ migrations: ['payments'], hasNoTarget: true }] },
+    steps: [
+      { on: 'move-out-sent', do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+      { on: 'stalled', after: 400, do: 'click', button: 'roll-forward' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

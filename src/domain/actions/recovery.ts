@@ -70,10 +70,10 @@ export function listRecoveryActions(
     operation.kind !== 'succeeded'
   )
     actions.push('roll-back');
-  // An operator may also continue without a source that became unreachable during the move-out.
+  // An operator may also go on to the takeover without a source that became unreachable during the move-out.
   if (
     (destination === 'source' && operation.kind !== 'succeeded') ||
-    (isMovingOut && stallReason === 'unreachable')
+    (isMovingOut && stallReason === 'unreachable' && destination === 'target')
   )
     actions.push('roll-forward');
   return actions;

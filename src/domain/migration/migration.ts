@@ -195,8 +195,8 @@ export function getRecoveryDestination(
 export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
   if (stallReason === undefined) return undefined;
-  // The source may still manage the cluster.
-  if (action === 'roll-forward') return 'source';
+  // The source may still manage the cluster. Without a target nothing competes with it, and it cannot be waived.
+  if (action === 'roll-forward' && migration.approvedDestination === 'target') return 'source';
   const destination = getRecoveryDestination(migration, action);
   // Retrying a move-out takes nothing over, and it cannot finish until the source responds.
   const isRetryingMoveOut =
