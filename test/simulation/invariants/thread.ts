@@ -380,9 +380,17 @@ export function clearsOnlyEndedAlerts(post: Post, subject: Subject, world: World
   const isDownAgain =
     operation.kind === 'task' &&
     listDownOcps(world, now() - 45 * SECOND).includes(OCP_BY_ROLE[operation.intent.ocp]);
+  // A migration that is canceled while blocked keeps its stall, and the all-clear for storage waits with the closing message.
+  const isAboutStorage =
+    migration.outcome === 'not-migrated' &&
+    world.faults.list('storage').length === 0 &&
+    posts.some(
+      ({ topic }) =>
+        topic?.kind === 'alert' && topic.migrationIndex === index && topic.code === 'storage-failed',
+    );
   const isStillStalled =
     (isDownAgain && hadOnly(world, isRefusal, 'slow-subtask')) ||
-    (stallReason !== undefined && getIdleMs(subject, world) > MINUTE);
+    (stallReason !== undefined && !isAboutStorage && getIdleMs(subject, world) > MINUTE);
   return (hasAlert && !isStillStalled) || mayRepeatMessages(world);
 }
 
