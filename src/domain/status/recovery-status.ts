@@ -19,7 +19,7 @@ export interface RecoveryStatus {
   readonly isReturning: boolean;
   /** The names of the OCPs that may have the clusters: those with an unfinished operation, a sighting or a record. */
   readonly possibleManagers: readonly string[];
-  /** Those of them that give no clear answer now. */
+  /** The possible managers that give no clear answer now. */
   readonly ocpsInDoubt: readonly string[];
   readonly skippableSubtasks: readonly FailedSubtask[];
   /** The names of the hosts that the migration last stalled on. */

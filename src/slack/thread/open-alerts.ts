@@ -51,7 +51,7 @@ function isAbout({ problem }: OpenAlert, other: OpenAlert['problem']): boolean {
   return problem && other ? isSameEpisode(problem, other) : problem === other;
 }
 
-/** Whether a newer alert has taken the place of the reply `ts`. One that is newer than all was just posted. */
+/** Whether a newer alert has taken the place of the reply `ts`. A reply that is not stored yet counts as current. */
 export function isAlertReplaced(ts: string, { alerts = [] }: Cursor): boolean {
   const alert = alerts.find((candidate) => candidate.ts === ts);
   return alert === undefined ? alerts.some((other) => other.ts > ts) : !isNewestAlert(alert, alerts);
