@@ -305,7 +305,7 @@ function formatChoreCost({ status: { followUps } }: RequestView): string {
     return 'Until then, these backups may be off.';
   return followUps.length > 0
     ? 'Until then, two OCPs share a host.'
-    : "Until then, OCP lacks the clusters' other passwords.";
+    : 'Until then, OCP lacks the exported passwords.';
 }
 
 /** Formats the next step for the clusters that are not safely in one OCP after their migration; empty if all are. */
