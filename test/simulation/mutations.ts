@@ -174,8 +174,8 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     title: 'closes a request with an unconfirmed location while an alert is open',
     regression: 94,
     file: 'slack/thread/publisher.ts',
-    search: 'await syncCard(stored, current);',
-    replacement: 'if (cursor.episodes?.length) return false;',
+    search: 'await syncButtons(stored);\n    return true;',
+    replacement: 'return !cursor.episodes?.length;',
   },
   {
     title: 'waives the source of a move-out without a target',
@@ -370,8 +370,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: "believes the rejection of a gateway's duplicate",
     seed: 126,
     file: 'domain/planner/reactions.ts',
-    search: 'return mayHaveTakenEffect(context, write)',
-    replacement: 'return false',
+    search: '=> mayHaveTakenEffect(context, write)',
+    replacement: '=> false',
   },
   {
     title: 'ignores a single added host',

@@ -769,4 +769,19 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 400, do: 'click', button: 'roll-forward' },
     ],
   },
+  'a rejection that cannot be checked is an unknown outcome': {
+    setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', seconds: 20, scope: 'writes' },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'timeout', seconds: 50 },
+    ],
+  },
+  'an alert loses its buttons while the closing message waits for a location': {
+    setup: { requests: [{ migrations: ['payments'] }], isSourceBare: true },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 50, do: 'click', button: 'cancel' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -8,7 +8,7 @@ import { explainStaleRecord } from '../cluster/precheck.ts';
 import type { Failure } from '../migration/failure.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { isOperationDone } from '../migration/location.ts';
-import { isUnresponsive, readListing } from '../observation/presence.ts';
+import { readListing } from '../observation/presence.ts';
 import { attempt, read } from '../observation/snapshot.ts';
 import type { MigrationEvent } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
@@ -33,11 +33,12 @@ export function planReaction(context: PlannerContext, result: WriteResult): Plan
     }
     case 'accepted':
       return planAcceptance(context, write, result);
-    case 'rejected':
+    case 'rejected': {
       // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
-      return mayHaveTakenEffect(context, write)
-        ? planAcceptance(context, write, {})
-        : planRejection(context, write, result.failure);
+      const check = attempt(() => mayHaveTakenEffect(context, write));
+      if (!('value' in check)) return undefined;
+      return check.value ? planAcceptance(context, write, {}) : planRejection(context, write, result.failure);
+    }
     case 'unknown':
       return undefined;
   }
@@ -54,31 +55,25 @@ function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt
   );
 }
 
-/** Whether a fresh read shows the effect of a write, or is inconclusive. If OCP no longer responds, it does not. */
+/** Whether a fresh read shows the effect of a write, or is inconclusive. */
 function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean {
   const { snapshot, migration } = context;
   const { ocp } = write;
-  const result = attempt(() => {
-    if (write.kind === 'recover-task') {
-      const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
-      return state !== undefined && state !== 'failed' && state !== 'unknown';
-    }
-    if (write.kind === 'delete-hosts') {
-      const hosts = read(snapshot, { kind: 'hosts', ocp });
-      const isKept = ({ id, status }: InventoryHost) =>
-        status !== 'DELETING' && write.hosts.some((host) => host.id === id);
-      return hosts.length > 0 && !hosts.some(isKept);
-    }
-    const { observation } = observeMigration(context);
-    const { operation } = migration;
-    const isDown = observation.reports.some(
-      (report) => report.ocp === ocp && isUnresponsive(report.presence),
-    );
-    if (isDown || operation.kind === 'none') return false;
-    const { task, isListed } = observation;
-    return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
-  });
-  return 'value' in result && result.value;
+  if (write.kind === 'recover-task') {
+    const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
+    return state !== undefined && state !== 'failed' && state !== 'unknown';
+  }
+  if (write.kind === 'delete-hosts') {
+    const hosts = read(snapshot, { kind: 'hosts', ocp });
+    const isKept = ({ id, status }: InventoryHost) =>
+      status !== 'DELETING' && write.hosts.some((host) => host.id === id);
+    return hosts.length > 0 && !hosts.some(isKept);
+  }
+  const { observation } = observeMigration(context);
+  const { operation } = migration;
+  if (operation.kind === 'none') return false;
+  const { task, isListed } = observation;
+  return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
 }
 
 function planRejection(context: PlannerContext, write: Write, failure: Failure): Plan {

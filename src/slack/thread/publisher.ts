@@ -26,6 +26,7 @@ import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { planDailyReminder } from './daily-reminder.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
+import { syncAlerts } from './open-alerts.ts';
 import { postAndTrackReply, syncReplies } from './replies.ts';
 import type { EditResult, Thread } from './thread.ts';
 import { planTimeline } from './timeline.ts';
@@ -156,11 +157,18 @@ export function createPublisher(
     const cursor = await loadCursor(request.id);
     const isOverdue = clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
     if (cursor.postedSeq >= request.seq || isOverdue) return false;
-    // The card must lose its buttons without waiting for an OCP.
-    const current = await syncCard(stored, cursor);
+    // The buttons must go without waiting for an OCP.
+    await syncButtons(stored);
     if ((await engine.checkLocations(request)) === 'checked') return false;
-    await syncCard(stored, current);
+    await syncButtons(stored);
     return true;
+  }
+
+  /** Updates the card and the open alerts, and posts no reply. */
+  async function syncButtons(stored: StoredRequest): Promise<void> {
+    const { request } = stored;
+    const cursor = await syncCard(stored, await loadCursor(request.id));
+    if (cursor.card) await syncAlerts(openThread(request, cursor.card, cursor), createView(request));
   }
 
   /** Updates the card, and then the replies. */
