@@ -74,6 +74,7 @@ export function getTextLength(text: string): number {
 
 /** Truncates text to `limit` code points, ending in `…`. Call it before escaping, or it may split an entity. */
 export function truncate(text: string, limit: number): string {
+  if (text.length <= limit) return text;
   const codePoints = Array.from(text);
   return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
@@ -96,5 +97,5 @@ export type TextParts = readonly (string | false | undefined)[];
 
 /** Removes `false`, `''` and `undefined`, so that a list can contain entries like `isNew && 'It is new.'`. */
 export function compact<T>(items: readonly (T | false | '' | undefined)[]): T[] {
-  return items.flatMap((item) => (item === false || item === '' || item === undefined ? [] : [item]));
+  return items.filter((item): item is T => item !== false && item !== '' && item !== undefined);
 }

@@ -1,6 +1,7 @@
 /** Formats times and durations. A time always carries its zone, because readers may live in another one. */
 import { DateTime } from 'luxon';
 import prettyMilliseconds from 'pretty-ms';
+import { DAY_MS } from '../../domain/schedule/calendar.ts';
 import type { ViewContext } from './view-context.ts';
 
 const formatInZone = (time: DateTime, format: string) =>
@@ -9,11 +10,13 @@ const formatInZone = (time: DateTime, format: string) =>
 const toDateTime = (date: Date | string, zone: string) =>
   DateTime.fromJSDate(new Date(date), { zone }).setLocale('en-US');
 
+const toDayNumber = ({ year, month, day }: DateTime) => Date.UTC(year, month - 1, day) / DAY_MS;
+
 /** Formats a time: `21:14 UTC` today, `Thursday 01:20 UTC+8` within six days, and otherwise with its date. */
 export function formatTime(date: Date | string, { now, timezone, hasFullDates }: ViewContext): string {
   if (hasFullDates) return formatFullTime(date, { timezone });
   const time = toDateTime(date, timezone);
-  const daysAway = Math.abs(time.startOf('day').diff(toDateTime(now, timezone).startOf('day'), 'days').days);
+  const daysAway = Math.abs(toDayNumber(time) - toDayNumber(toDateTime(now, timezone)));
   if (daysAway === 0) return formatInZone(time, 'HH:mm');
   return formatInZone(time, daysAway > 6 ? 'cccc, MMMM d, HH:mm' : 'cccc HH:mm');
 }

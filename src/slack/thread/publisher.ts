@@ -38,6 +38,7 @@ type MessageRef = NonNullable<Cursor['card']>;
 
 /** Compares cursors as they are stored, which drops undefined fields. */
 const isSameCursor = (a: Cursor, b: Cursor) =>
+  JSON.stringify(a) === JSON.stringify(b) ||
   isDeepStrictEqual(JSON.parse(JSON.stringify(a)), JSON.parse(JSON.stringify(b)));
 
 /**
