@@ -127,7 +127,7 @@ function chooseNotice(
   return similar.some(({ failure }) => isDeepStrictEqual(failure, problem.failure)) ? 'none' : 'line';
 }
 
-/** Plans the alerts for delays, such as a slow subtask. Each is due at once, and then hourly. */
+/** Plans the alerts that no event causes: for a delay at once and then hourly, and for a stall that has become critical. */
 export function planDelayAlerts(
   view: RequestView,
   openEpisodes: readonly AlertEpisode[],
@@ -136,9 +136,10 @@ export function planDelayAlerts(
   const replies: Reply[] = [];
   let episodes = openEpisodes;
   for (const problem of view.status.problems) {
-    if (problem.state !== 'delayed' || isBriefOutage(problem)) continue;
+    if (problem.state === 'blocked' || isBriefOutage(problem)) continue;
     const episode = episodes.find((candidate) => isSameEpisode(candidate, problem));
     const isRepeat = episode !== undefined && !hasEscalated(episode, problem, view.status);
+    if (problem.state === 'stalled' && (episode === undefined || isRepeat)) continue;
     if (isRepeat && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
     replies.push(formatAlert(view, problem, formatOperatorMentions(view, isRepeat ? admins : [])));
     episodes = recordAlert(episodes, problem, view);

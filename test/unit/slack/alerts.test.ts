@@ -35,6 +35,16 @@ it('marks a stall as critical only if a cluster is or may be unmanaged', async (
   expect(await unmanaged.syncMentions()).toEqual(['🚨']);
 });
 
+it('mentions the operators again, once, when the cluster of a stalled migration is seen gone', async () => {
+  const { story, syncMentions } = await startThread((story) =>
+    story.start().run('move-out').stall({ reason: 'task-failed' }),
+  );
+  story.wait(1).observe({ locations: Object.fromEntries(story.keys.map((key) => [key, 'none'])) });
+  expect(await syncMentions()).toEqual(['🚨']);
+  story.wait(1);
+  expect(await syncMentions()).toEqual([]);
+});
+
 it('reminds the operators and administrators after 15 minutes, and then hourly', async () => {
   const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
   expect(await thread.sync(story.wait(14))).toEqual([]);
