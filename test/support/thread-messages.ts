@@ -2,7 +2,7 @@
 import { foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { AlertEpisode } from '../../src/ports/storage.ts';
 import { createRequestView } from '../../src/slack/request-view.ts';
-import { planDelayAlerts, planReminder } from '../../src/slack/thread/alerts.ts';
+import { planObservedAlerts, planReminder } from '../../src/slack/thread/alerts.ts';
 import { planTimeline } from '../../src/slack/thread/timeline.ts';
 import type { EngineHarness } from './engine-harness.ts';
 import { createSlackContext } from './slack-context.ts';
@@ -33,6 +33,6 @@ export async function replayThread(harness: EngineHarness, id: string) {
 /** Lists the texts of the alerts that are due now, assuming that none has been posted yet. */
 export function listDueAlertTexts(harness: EngineHarness, request: MigrationRequest): string[] {
   const view = createRequestView(createSlackContext(harness.engine()), request);
-  const plans = [planDelayAlerts(view, [], []), planReminder(view, {}, [])];
+  const plans = [planObservedAlerts(view, [], []), planReminder(view, {}, [])];
   return plans.flatMap((plan) => plan?.replies.map(({ text }) => text) ?? []);
 }

@@ -128,7 +128,7 @@ function chooseNotice(
 }
 
 /** Plans the alerts that no event causes: for a delay at once and then hourly, and for a stall that has become critical. */
-export function planDelayAlerts(
+export function planObservedAlerts(
   view: RequestView,
   openEpisodes: readonly AlertEpisode[],
   admins: readonly string[],

@@ -18,7 +18,7 @@ import {
   type AlertPlan,
   closeDecidedEpisode,
   planAllClears,
-  planDelayAlerts,
+  planObservedAlerts,
   planReminder,
   planStallAlert,
 } from './alerts.ts';
@@ -127,7 +127,7 @@ export function planTimeline(
   const view = createView(request);
   entries.push(planBackupsOffReplies(view, cursor.backupsOff));
   add(planAllClears(view, episodes, view.now));
-  add(planDelayAlerts(view, episodes, admins));
+  add(planObservedAlerts(view, episodes, admins));
   const reminder = planReminder(view, { ...cursor, episodes }, admins);
   if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
   entries.push(planManagedTwiceReplies(view, trackedClusters, { alertedIds: cursor.managedTwice, admins }));
