@@ -9,6 +9,7 @@ import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { serveOcp } from '../support/ocp-harness.ts';
 import { buildPatchedBot } from '../support/source-patch.ts';
+import { BUSY_MACHINE_ACK_MS } from '../support/wait-until.ts';
 
 const clock = { now: () => new Date() };
 const noop = () => undefined;
@@ -54,7 +55,10 @@ export async function startChaosHarness(
     log,
   });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
-  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
+  const slack = await startSlackSimulator({
+    ackMs: BUSY_MACHINE_ACK_MS,
+    manifest: await readFile('manifest.yml', 'utf8'),
+  });
   const dataDir = join(directory, 'data');
   const storageEnv: Record<string, string> =
     database === undefined

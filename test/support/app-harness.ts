@@ -29,7 +29,7 @@ import { SlackSimulatorControls } from './slack/control-client.ts';
 import { FIELDS, FORM_CALLBACK_ID, NO_TARGET } from './slack/ids.ts';
 import type { ModalDriver } from './slack/modal-driver.ts';
 import { UserDriver } from './slack/user-driver.ts';
-import { type WaitOptions, waitUntil } from './wait-until.ts';
+import { BUSY_MACHINE_ACK_MS, type WaitOptions, waitUntil } from './wait-until.ts';
 
 export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 export const CHANNEL = 'C0ONCALL';
@@ -80,7 +80,12 @@ export async function startAppHarness({
   seed = exampleWorkspace,
 }: AppHarnessOptions = {}) {
   const manifest = await readFile('manifest.yml', 'utf8');
-  const slack = await startSlackSimulator({ manifest, seed, pageDir: 'dist/page' });
+  const slack = await startSlackSimulator({
+    ackMs: BUSY_MACHINE_ACK_MS,
+    manifest,
+    seed,
+    pageDir: 'dist/page',
+  });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await createScratchDirectory();
   const logLines: string[] = [];

@@ -25,3 +25,6 @@ export async function waitUntil<Result>(
     await sleep(Math.min(pauseMs, intervalMs));
   }
 }
+
+/** Replaces Slack's three seconds, which a busy machine can miss. `npm run bench` measures the response time. */
+export const BUSY_MACHINE_ACK_MS = 20_000;

@@ -30,7 +30,7 @@ export const LIMITS = {
   confirm: { title: 100, text: 300, button: 30 },
   /** The bot must acknowledge a command, click, submission or option load within this time. */
   ackMs: 3_000,
-  trigger: { uses: 1, ttlMs: 3_000 },
+  trigger: { uses: 1 },
   responseUrl: { uses: 5, ttlMs: 30 * 60_000 },
   socket: { connections: 10, ticketMs: 30_000, pingMs: 10_000, drainMs: 10_000, closeTimeoutMs: 500 },
   fileBytes: 50_000_000,

@@ -23,7 +23,7 @@ export interface SlackSimulatorOptions {
   readonly seed?: WorkspaceSeed;
   /** Returns the time in milliseconds since the epoch. Tests override it to make tokens expire. */
   readonly now?: () => number;
-  /** How long the bot has to acknowledge an envelope. Defaults to Slack's 3,000 ms. */
+  /** How long the bot has to acknowledge an envelope, and to open a modal. Defaults to Slack's 3,000 ms. */
   readonly ackMs?: number;
 }
 

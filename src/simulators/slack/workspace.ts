@@ -19,7 +19,7 @@ interface WorkspaceOptions {
   readonly manifest: AppManifest;
   /** Returns the time in milliseconds since the epoch. */
   readonly now?: (() => number) | undefined;
-  /** How long the bot has to acknowledge an envelope. */
+  /** How long the bot has to acknowledge an envelope, and to open a modal. */
   readonly ackMs?: number | undefined;
 }
 
@@ -59,6 +59,7 @@ export function createWorkspace(options: WorkspaceOptions) {
     /** Each trigger ID allows opening one modal, and maps to the ID of the user who will see it. */
     triggers: new ExpiringTokens<string>(now, {
       ...LIMITS.trigger,
+      ttlMs: ackMs,
       errorCodes: {
         unknown: 'invalid_trigger_id',
         used: 'exchanged_trigger_id',
