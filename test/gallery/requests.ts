@@ -415,6 +415,22 @@ const OTHER_SCENARIOS = {
   'takeover-outcome-unknown': {
     tell: (story) => story.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
   },
+  'managed-twice-during-rollback': {
+    tell: (story) =>
+      takingOver(story)
+        .stall({ reason: 'unreachable' })
+        .choose('roll-back')
+        .stall({ reason: 'managed-twice', locations: story.locate('both') }),
+  },
+  'move-out-unanswered': {
+    tell: (story) =>
+      story
+        .begin()
+        .start()
+        .send('move-out')
+        .stall({ reason: 'outcome-unknown' })
+        .observe({ locations: story.locate('source') }),
+  },
   'stalled-with-follow-ups': {
     needsQueue: true,
     tell: (story) =>

@@ -52,9 +52,11 @@ export function formatSteps(parts: TextParts): string {
 /** Lists the steps that leave a cluster with only one of the OCPs that manage it. */
 export function listReleaseSteps(
   ocps: readonly string[],
-  context: ViewContext & Partial<Pick<RequestView, 'spec'>>,
+  context: ViewContext & Partial<RequestView>,
 ): string[] {
-  const target = ocps.find((ocp) => ocp === context.spec?.target);
+  // After a rollback, the approval no longer says where the operators want the cluster.
+  const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
+  const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
   const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
   const release = 'open the cluster and click Migrate Cluster. That only releases it from there';
   if (target !== undefined)

@@ -3,13 +3,19 @@ import type { ProxyGroup } from '../../domain/cluster/proxy-group.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { SEVERITY_ICONS } from './icons.ts';
+import { formatOcpLink } from './links.ts';
 import { formatCount, formatNames, selectPlural } from './lists.ts';
+import type { ViewContext } from './view-context.ts';
 
 /** A command must fit into one section to be copied in one piece. */
 const MAX_ARGUMENTS_LENGTH = 2_800;
 
 /** Formats the step as several lines of mrkdwn. */
-export function formatProxyStep(ocp: string, { proxies, migrations, omitted }: ProxyGroup): string {
+export function formatProxyStep(
+  ocp: string,
+  { proxies, migrations, omitted }: ProxyGroup,
+  context: Pick<ViewContext, 'consoles'>,
+): string {
   const names = formatNames(
     proxies.map(({ name }) => name),
     proxies.length,
@@ -30,7 +36,7 @@ export function formatProxyStep(ocp: string, { proxies, migrations, omitted }: P
     hasClusters &&
       `• Save the ${commandNoun} below first. Moveout cannot list these clusters after the move-out of the ${noun}.`,
     ...commands,
-    `• In OCP ${ocp}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} until the last item of this step is done.`,
+    `• In ${formatOcpLink(ocp, context)}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} until the last item of this step is done.`,
     hasClusters && `• Run the saved ${commandNoun} right away, and wait until every cluster is migrated.`,
     `• In the new OCP, open OBProxy, and click Take Over for ${names}.`,
   ]).join('\n');

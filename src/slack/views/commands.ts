@@ -9,6 +9,7 @@ import {
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { ClusterPhase } from '../../domain/status/status.ts';
 import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
@@ -122,8 +123,10 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     .flat()
     .filter((cluster) => matchesClusterName(query, cluster))
     .map(getClusterKey);
+  const affected = status.problems.flatMap((problem) => describeProblemClusters(problem, status));
   const lines = status.clusters
     .filter(({ key }) => migrations.length > 1 && keys.includes(key))
+    .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
       `${formatClusters([cluster])} · *${CLUSTER_PHASE_LABELS[cluster.phase]}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
       `*Database:* ${formatDatabase(cluster, request)} · *Managed by:* ${formatManagement(cluster)}`,

@@ -136,7 +136,7 @@ function formatPreparations({
       (address) =>
         `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${formatOcpLink(ocp, { consoles })}, open Arbitration Service.`,
     ),
-    ...proxyGroups.map((group) => formatProxyStep(ocp, group)),
+    ...proxyGroups.map((group) => formatProxyStep(ocp, group, { consoles })),
   ]);
 }
 

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import { listSimilarCommands } from '../../../src/slack/messages/commands.ts';
+import { formatManagement } from '../../../src/slack/messages/facts.ts';
 import { formatChecklistLines, formatFollowUpLines } from '../../../src/slack/messages/follow-ups.ts';
 import { SEVERITY_ICONS } from '../../../src/slack/messages/icons.ts';
 import {
@@ -61,4 +62,11 @@ it("keeps the buttons of many open requests within Slack's limits", () => {
     Array(60).fill(buildFixture('problem-ocp-unreachable', 'large').view),
   );
   expect(parseMessageBlocks(JSON.parse(JSON.stringify(blocks)))).toHaveLength(blocks.length);
+});
+
+it('agrees with the card about a cluster that may have been taken over unseen', () => {
+  const { view } = buildFixture('takeover-outcome-unknown', 'batch');
+  const stalled = view.status.clusters.find(({ phase }) => phase === 'stalled');
+  const [line] = renderRequestStatus(view, stalled?.key ?? '').blocks;
+  expect(JSON.stringify(line)).toContain(formatManagement({ management: { kind: 'unknown' } }));
 });
