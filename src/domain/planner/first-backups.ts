@@ -7,7 +7,8 @@ import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-recor
 import { toObservedBackups } from '../follow-up/observed-backup.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { read } from '../observation/snapshot.ts';
-import type { Command, Plan, PlannerContext, Write, WriteResult } from './plan.ts';
+import type { Command, Plan, PlannerContext } from './plan.ts';
+import type { Write, WriteResult } from './write.ts';
 
 /** A cluster that has been taken over. `listed` is its record in the OCP that manages it now. */
 export interface ArrivedCluster {

@@ -1,13 +1,8 @@
 /** The planner's input and output. Commands can contain secrets, so they are never logged or stored. */
 
-import type { ClusterSummary } from '../cluster/cluster.ts';
-import type { MoveOutParams } from '../cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { TakeoverParams } from '../cluster/precheck.ts';
-import type { Task } from '../cluster/task.ts';
-import type { BackupOutcome, BackupReport, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { BackupReport } from '../follow-up/backup-strategy.ts';
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
-import type { RemainingHost } from '../hosts/deletion.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { Query, Snapshot } from '../observation/snapshot.ts';
@@ -17,65 +12,7 @@ import type { SentSecrets } from '../request/secrets.ts';
 import type { Calendar } from '../schedule/calendar.ts';
 import type { MigrationMemory } from './memory.ts';
 import type { Timeouts } from './timeouts.ts';
-
-/** A call to an OCP that changes something, or whose result must reach the requester. */
-export type Write = { readonly ocp: string } & (
-  | {
-      readonly kind: 'deliver-credentials';
-      readonly clusterSpec: ClusterSpec;
-      readonly record: ClusterSummary;
-    }
-  | { readonly kind: 'move-out'; readonly clusterId: number; readonly params: MoveOutParams }
-  | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
-  | { readonly kind: 'takeover'; readonly params: TakeoverParams }
-  | {
-      readonly kind: 'recover-task';
-      readonly action: 'retry' | 'skip' | 'roll-back' | 'abort';
-      readonly taskId: number;
-      /** The subtasks to skip. */
-      readonly subtaskIds: readonly number[];
-    }
-  | {
-      readonly kind: 'create-strategy';
-      readonly clusterId: number;
-      readonly trackedId: string;
-      readonly strategy: BackupStrategy;
-    }
-  | {
-      readonly kind: 'start-backup';
-      readonly clusterId: number;
-      readonly tenantId: number;
-      readonly trackedId: string;
-      readonly strategy: BackupStrategy;
-    }
-);
-
-/** What an OCP returned for a write that it accepted. */
-export interface Receipt {
-  /** The task of a move-out or takeover. */
-  readonly task?: Pick<Task, 'id' | 'clusterId'>;
-  /** The name of the credential file. */
-  readonly file?: string;
-  readonly strategy?: BackupOutcome;
-}
-
-export interface SendCommand {
-  readonly kind: 'send';
-  readonly write: Write;
-  /** Withdraws the stored intent if the write turns out not to have been sent. */
-  readonly deferral?: MigrationEvent;
-}
-
-/** What became of a write. */
-export type WriteResult = SendCommand &
-  (
-    | ({ readonly outcome: 'accepted' } & Receipt)
-    | {
-        readonly outcome: 'rejected' | 'not-sent' | 'unknown';
-        readonly failure: Failure;
-        readonly retryAfterMs?: number | undefined;
-      }
-  );
+import type { SendCommand, Write, WriteResult } from './write.ts';
 
 /** Something for the executor to do. */
 export type Command =

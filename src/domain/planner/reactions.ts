@@ -16,8 +16,9 @@ import type { SentSecrets } from '../request/secrets.ts';
 import { extendBackoff, planOutage } from './delays.ts';
 import { planAfterFirstBackup } from './first-backups.ts';
 import { observeMigration } from './observation.ts';
-import type { Plan, PlannerContext, Receipt, Write, WriteResult } from './plan.ts';
+import type { Plan, PlannerContext } from './plan.ts';
 import { record, remember } from './plan.ts';
+import type { Receipt, Write, WriteResult } from './write.ts';
 
 /** Returns the events that follow from a write; `undefined` if only an observation can show what became of it. */
 export function planReaction(context: PlannerContext, result: WriteResult): Plan | undefined {

@@ -1,0 +1,70 @@
+/** The writes that the planner can ask for, and their results. */
+
+import type { ClusterSummary } from '../cluster/cluster.ts';
+import type { MoveOutParams } from '../cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { TakeoverParams } from '../cluster/precheck.ts';
+import type { Task } from '../cluster/task.ts';
+import type { BackupOutcome, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { RemainingHost } from '../hosts/deletion.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { MigrationEvent } from '../request/events.ts';
+
+/** A call to an OCP that changes something, or whose result must reach the requester. */
+export type Write = { readonly ocp: string } & (
+  | {
+      readonly kind: 'deliver-credentials';
+      readonly clusterSpec: ClusterSpec;
+      readonly record: ClusterSummary;
+    }
+  | { readonly kind: 'move-out'; readonly clusterId: number; readonly params: MoveOutParams }
+  | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
+  | { readonly kind: 'takeover'; readonly params: TakeoverParams }
+  | {
+      readonly kind: 'recover-task';
+      readonly action: 'retry' | 'skip' | 'roll-back' | 'abort';
+      readonly taskId: number;
+      /** The subtasks to skip. */
+      readonly subtaskIds: readonly number[];
+    }
+  | {
+      readonly kind: 'create-strategy';
+      readonly clusterId: number;
+      readonly trackedId: string;
+      readonly strategy: BackupStrategy;
+    }
+  | {
+      readonly kind: 'start-backup';
+      readonly clusterId: number;
+      readonly tenantId: number;
+      readonly trackedId: string;
+      readonly strategy: BackupStrategy;
+    }
+);
+
+/** What an OCP returned for a write that it accepted. */
+export interface Receipt {
+  /** The task of a move-out or takeover. */
+  readonly task?: Pick<Task, 'id' | 'clusterId'>;
+  /** The name of the credential file. */
+  readonly file?: string;
+  readonly strategy?: BackupOutcome;
+}
+
+export interface SendCommand {
+  readonly kind: 'send';
+  readonly write: Write;
+  /** Withdraws the stored intent if the write turns out not to have been sent. */
+  readonly deferral?: MigrationEvent;
+}
+
+/** What became of a write. */
+export type WriteResult = SendCommand &
+  (
+    | ({ readonly outcome: 'accepted' } & Receipt)
+    | {
+        readonly outcome: 'rejected' | 'not-sent' | 'unknown';
+        readonly failure: Failure;
+        readonly retryAfterMs?: number | undefined;
+      }
+  );
