@@ -370,8 +370,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: "believes the rejection of a gateway's duplicate",
     seed: 126,
     file: 'domain/planner/reactions.ts',
-    search: '=> mayHaveTakenEffect(context, write)',
-    replacement: '=> false',
+    search: 'mayHaveTakenEffect(context, write) ?? needsConfirmation(result)',
+    replacement: 'false',
   },
   {
     title: 'ignores a single added host',

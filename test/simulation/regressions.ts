@@ -769,7 +769,7 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 400, do: 'click', button: 'roll-forward' },
     ],
   },
-  'a rejection that cannot be checked is an unknown outcome': {
+  'the rejection of a duplicate move-out is not believed while the source is unreadable': {
     setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
     steps: [
       { on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', seconds: 20, scope: 'writes' },
@@ -783,5 +783,13 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
       { on: 'stalled', after: 50, do: 'click', button: 'cancel' },
     ],
+  },
+  'a move-out that is denied for lack of permission is a rejection, not an unknown outcome': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'forbidden', seconds: 400 }],
+  },
+  'the rejection of a move-out is recorded once the source is readable again': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'error-500', seconds: 400 }],
   },
 } satisfies Record<string, Scenario>;

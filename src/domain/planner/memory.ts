@@ -11,6 +11,7 @@ import type { Migration } from '../migration/migration.ts';
 import type { Sighting } from '../request/events.ts';
 import type { MigrationObservation } from '../status/observations.ts';
 import type { Timeouts } from './timeouts.ts';
+import type { WriteResult } from './write.ts';
 
 /** A condition, and since when it has held. */
 export interface Timer {
@@ -47,6 +48,8 @@ export interface MigrationMemory extends LastObservation {
   readonly delay?: Delay | undefined;
   /** Set after a write that was not sent. It is not repeated before `until`. */
   readonly backoff?: (Delay & { readonly intervalMs: number; readonly until: number }) | undefined;
+  /** The rejection of the open move-out, until a read confirms it or finds a task. */
+  readonly rejection?: WriteResult | undefined;
   /** When a recovery action was last sent to OCP. */
   readonly recoverySentAt?: number | undefined;
   /** When the wait for a blocked migration's next preflight check began. */

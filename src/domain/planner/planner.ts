@@ -20,7 +20,7 @@ import { planMoveOut, planTakeover } from './operations.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, record, remember } from './plan.ts';
 import { planRecheck } from './preparation.ts';
-import { planReaction } from './reactions.ts';
+import { needsConfirmation, planReaction } from './reactions.ts';
 import { describeFailedTask, planTaskRecovery } from './task-recovery.ts';
 import type { Lane } from './turns.ts';
 import { findLane, planSchedule, planWaiting } from './turns.ts';
@@ -30,7 +30,8 @@ export function planMigration(input: PlannerContext, lane: Lane): Plan {
   const memory = forgetOutdated(input);
   const plan = planWith(input, memory, (context) => {
     // The result of a write counts even if the migration has changed lanes with it.
-    const reaction = context.result && planReaction(context, context.result);
+    const result = context.result ?? (context.migration.stallReason ? undefined : memory.rejection);
+    const reaction = result && planReaction(context, result);
     if (reaction !== undefined) return reaction;
     if (findLane(context) !== lane) return lane === 'active' ? planSchedule(context) : {};
     const { observation, memory: observed } = observeMigration(context);
@@ -160,6 +161,8 @@ function forgetOutdated({ memory, migration, result }: PlannerContext): Migratio
       sightings: memory.sightings?.filter(({ ocp }) => !migration.waivedOcps?.includes(ocp)),
     }),
     ...(result !== undefined && result.outcome !== 'not-sent' && { backoff: undefined }),
+    ...(result !== undefined && { rejection: needsConfirmation(result) ? result : undefined }),
+    ...(migration.operation.kind !== 'sent' && { rejection: undefined }),
     migration,
   };
 }

@@ -8,7 +8,7 @@ import { explainStaleRecord } from '../cluster/precheck.ts';
 import type { Failure } from '../migration/failure.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { isOperationDone } from '../migration/location.ts';
-import { readListing } from '../observation/presence.ts';
+import { isUnresponsive, readListing } from '../observation/presence.ts';
 import { attempt, read } from '../observation/snapshot.ts';
 import type { MigrationEvent } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
@@ -34,15 +34,24 @@ export function planReaction(context: PlannerContext, result: WriteResult): Plan
     }
     case 'accepted':
       return planAcceptance(context, write, result);
-    case 'rejected': {
+    case 'rejected':
       // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
-      const check = attempt(() => mayHaveTakenEffect(context, write));
-      if (!('value' in check)) return undefined;
-      return check.value ? planAcceptance(context, write, {}) : planRejection(context, write, result.failure);
-    }
+      return (mayHaveTakenEffect(context, write) ?? needsConfirmation(result))
+        ? planAcceptance(context, write, {})
+        : planRejection(context, write, result.failure);
     case 'unknown':
       return undefined;
   }
+}
+
+/**
+ * Whether a result is a rejection that counts only once a read confirms it. Wrongly believing that a move-out was rejected
+ * would leave the cluster unmanaged. A reason that Moveout recognizes would have applied to the first call too.
+ */
+export function needsConfirmation(result: WriteResult): boolean {
+  return (
+    result.outcome === 'rejected' && result.write.kind === 'move-out' && result.failure.kind === undefined
+  );
 }
 
 function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt): Plan | undefined {
@@ -56,25 +65,31 @@ function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt
   );
 }
 
-/** Whether a fresh read shows the effect of a write, or is inconclusive. */
-function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean {
+/** Whether a fresh read shows the effect of a write, or is inconclusive. `undefined` if the read fails. */
+function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean | undefined {
   const { snapshot, migration } = context;
   const { ocp } = write;
-  if (write.kind === 'recover-task') {
-    const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
-    return state !== undefined && state !== 'failed' && state !== 'unknown';
-  }
-  if (write.kind === 'delete-hosts') {
-    const hosts = read(snapshot, { kind: 'hosts', ocp });
-    const isKept = ({ id, status }: InventoryHost) =>
-      status !== 'DELETING' && write.hosts.some((host) => host.id === id);
-    return hosts.length > 0 && !hosts.some(isKept);
-  }
-  const { observation } = observeMigration(context);
-  const { operation } = migration;
-  if (operation.kind === 'none') return false;
-  const { task, isListed } = observation;
-  return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
+  const result = attempt(() => {
+    if (write.kind === 'recover-task') {
+      const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
+      return state !== undefined && state !== 'failed' && state !== 'unknown';
+    }
+    if (write.kind === 'delete-hosts') {
+      const hosts = read(snapshot, { kind: 'hosts', ocp });
+      const isKept = ({ id, status }: InventoryHost) =>
+        status !== 'DELETING' && write.hosts.some((host) => host.id === id);
+      return hosts.length > 0 && !hosts.some(isKept);
+    }
+    const { observation } = observeMigration(context);
+    const { operation } = migration;
+    const isDown = observation.reports.some(
+      (report) => report.ocp === ocp && isUnresponsive(report.presence),
+    );
+    if (isDown || operation.kind === 'none') return undefined;
+    const { task, isListed } = observation;
+    return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
+  });
+  return 'value' in result ? result.value : undefined;
 }
 
 function planRejection(context: PlannerContext, write: Write, failure: Failure): Plan {
