@@ -792,4 +792,11 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [{ on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'error-500', seconds: 400 }],
   },
+  'the watchdog counts from a decision that is made while a precheck hangs': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 1_100 },
+      { on: 'stalled', do: 'click', button: 'retry' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -15,7 +15,7 @@ const GRACE_MS = 15_000;
 /** What this process has seen of a migration. Times are ISO 8601. */
 export interface WatchdogObservation {
   readonly locations?: ClusterLocations | undefined;
-  /** Since when {@link isWatched} has held. */
+  /** Since when {@link isWatched} has held, or when the migration was last seen stalled. */
   readonly watchedSince?: string | undefined;
   /** When it last saw progress; see {@link isUnderControl}. OCP's acceptance of an operation counts too. */
   readonly underControlAt?: string | undefined;

@@ -38,9 +38,9 @@ export function planMigration(input: PlannerContext, lane: Lane): Plan {
     return planWith(context, observed, (informed) => planNextStep(informed, observation));
   });
   const { migration, now } = input;
-  const watchedSince = isWatched(migration, plan.memory?.locations)
-    ? (memory.watchedSince ?? now)
-    : undefined;
+  const since = isWatched(migration, plan.memory?.locations) ? (memory.watchedSince ?? now) : undefined;
+  // A decision may end a stall during a slow read, long before the next plan.
+  const watchedSince = migration.stallReason === undefined ? since : now;
   const due = lane !== 'active' && plan.waitMs !== undefined && { dueAt: now + plan.waitMs };
   return { ...plan, memory: { ...plan.memory, ...due, watchedSince } };
 }
