@@ -112,9 +112,13 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   },
   resume: {
     label(status) {
-      const count = listWaitingClusters(status).length;
-      return count > 1 ? `Resume ${count} Clusters` : 'Resume Migration';
+      const waiting = listWaitingClusters(status);
+      if (waiting.length > 1) return `Resume ${waiting.length} Clusters`;
+      return waiting.length === 1 && status.clusters.length > 1
+        ? formatScopedLabel(waiting, (name) => `Resume Migration of ${name}`)
+        : 'Resume Migration';
     },
+    shortLabel: () => 'Resume Migration',
     report: () => 'resumed the request.',
   },
   cancel: {
@@ -178,7 +182,7 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
 
 function formatRivals({ recovery, source }: RequestStatus, destination: string): string {
   const rival = recovery?.ocpsInDoubt.find((ocp) => ocp !== destination) ?? source;
-  return `OCP ${rival} may have the cluster, so two OCPs could then manage it.`;
+  return `OCP ${rival} may have the cluster even if it does not list it, so two OCPs could then manage it.`;
 }
 
 function formatRetryLabel(status: RequestStatus): string {

@@ -77,13 +77,13 @@ interface GroupFacts<K extends Kind> {
 
 const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
   'managed-twice': ({ followUp, names, count, context }) =>
-    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}.\n${formatSteps(listReleaseSteps(followUp.ocps, context))}\n${DELETE_WARNING}`,
+    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}.\n${DELETE_WARNING}\n${formatSteps(listReleaseSteps(followUp.ocps, context))}`,
   unmanaged({ cluster: { leftAt }, names, count, context }) {
     const impact =
       count === 1 && leftAt !== undefined
         ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
         : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. Then open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over.`;
+    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. Then open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over. If a takeover task has failed there, fix its cause and retry it instead.\n${DELETE_WARNING}`;
   },
   'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
     handoff?.task === undefined

@@ -1,6 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { describeProblemClusters } from '../../domain/status/advice.ts';
+import { describeProblemClusters, getUrgency } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import {
@@ -85,6 +85,7 @@ function formatProblemHeadline(
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
   if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
+  if (getUrgency(problem, status) === 'now') return `Migration of ${name(clusters)} needs attention now`;
   return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 

@@ -8,11 +8,11 @@ import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
-/** Follows any advice near OCP's Delete button, on a line of its own. */
+/** Accompanies any advice near OCP's Delete button, on a line of its own. */
 export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the data.*';
 
 /** Replaces {@link DELETE_WARNING} where an old record may be deleted. */
-export const RECORD_DELETE_WARNING = '*Deleting anything other than that record destroys the data.*';
+export const RECORD_DELETE_WARNING = '*Deleting anything other than the old record destroys the data.*';
 
 /** Opens a next step that cannot wait. */
 export function formatActNow({ spec }: RequestView): string {

@@ -45,8 +45,8 @@ export interface ProblemText {
   readonly nextStep: string;
 }
 
-/** The description is in sentences. Each step and each remark gets a line. */
-type Explanation = [description: TextParts, steps: TextParts, remarks?: TextParts];
+/** The description is in sentences. Each step and each warning gets a line. */
+type Explanation = [description: TextParts, steps: TextParts, warnings?: TextParts];
 type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 type Phrases = ReturnType<typeof createPhrases>;
 
@@ -224,7 +224,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
         `Check that ${names} accepts connections.`,
         `In ${ocpLink}, look in the Task Center for who made the change, and ask them.`,
         retryButton &&
-          `*Click no button until you know that no other OCP manages the cluster.* Then click ${retryButton} if the migration is still wanted${alternativeButton ? `, or else ${alternativeButton}` : ''}.`,
+          `*Click no button until you know that the cluster runs and that no OCP manages it, under any name.* Then click ${retryButton} if the migration is still wanted${alternativeButton ? `, or else ${alternativeButton}` : ''}.`,
       ],
     ],
   },
@@ -268,7 +268,7 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
   const { status } = view;
   const wording: ProblemWording = PROBLEM_TEXTS[problem.code];
   const phrases = createPhrases(problem, view);
-  const [description, steps, remarks = []] = wording.describe(problem, phrases);
+  const [description, steps, warnings = []] = wording.describe(problem, phrases);
   const retried = problem.retriedAt && `Retried at ${phrases.time(problem.retriedAt)} without success.`;
   const risks = PROBLEMS[problem.code].likely
     .filter((kind) => phrases.button(kind) && isOverride(kind, status))
@@ -293,8 +293,9 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
       ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts five minutes.']
       : [
           urgency === 'now' ? formatActNow(view) : formatCanWait(view, formatWaitingCost(problem, view)),
+          // A reader may follow a step's link without reading further.
+          ...warnings,
           formatSteps([outageStep, ...steps]),
-          ...remarks,
           ...risks,
           formatUnansweredRollback(phrases),
           formatButtonWait(problem, status),
@@ -333,7 +334,7 @@ export function formatWaitingCost(problem: Problem, view: RequestView): string {
 function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
   if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
   const names = formatClusters(listMigrationClusters(status, migrationIndex));
-  return `*No button acts on* ${names} *yet.* The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with.`;
+  return `*No button acts on* ${names} *yet.* The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with. Read the steps for that problem first.`;
 }
 
 /** Formats the sentence of an all-clear that says what has changed. The code was stored, so it may be unknown. */
