@@ -28,9 +28,11 @@ import { findLane, planSchedule, planWaiting } from './turns.ts';
 /** Plans the next commands for a migration, or how long it waits. The result has the migration's whole memory. */
 export function planMigration(input: PlannerContext, lane: Lane): Plan {
   const memory = forgetOutdated(input);
+  // Another lane's snapshot may be older than the rejected write.
+  const canConfirm = lane === 'active' && input.migration.stallReason === undefined;
   const plan = planWith(input, memory, (context) => {
     // The result of a write counts even if the migration has changed lanes with it.
-    const result = context.result ?? (context.migration.stallReason ? undefined : memory.rejection);
+    const result = context.result ?? (canConfirm ? memory.rejection : undefined);
     const reaction = result && planReaction(context, result);
     if (reaction !== undefined) return reaction;
     if (findLane(context) !== lane) return lane === 'active' ? planSchedule(context) : {};

@@ -46,12 +46,11 @@ export function planReaction(context: PlannerContext, result: WriteResult): Plan
 
 /**
  * Whether a result is a rejection that counts only once a read confirms it. Wrongly believing that a move-out was rejected
- * would leave the cluster unmanaged. A reason that Moveout recognizes would have applied to the first call too.
+ * would leave the cluster unmanaged. Any known reason but `not-found` would have applied to the first call too.
  */
 export function needsConfirmation(result: WriteResult): boolean {
-  return (
-    result.outcome === 'rejected' && result.write.kind === 'move-out' && result.failure.kind === undefined
-  );
+  if (result.outcome !== 'rejected' || result.write.kind !== 'move-out') return false;
+  return result.failure.kind === undefined || result.failure.kind === 'not-found';
 }
 
 function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt): Plan | undefined {
