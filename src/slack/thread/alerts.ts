@@ -12,7 +12,12 @@ import { getProblemOcp } from '../../domain/status/problem.ts';
 import { findProblemRule, isBriefOutage } from '../../domain/status/problem-rules.ts';
 import { findCurrentStep } from '../../domain/status/progress-steps.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
-import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import {
+  isManagedTwice,
+  isUnmanaged,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import type { AlertEpisode, Cursor } from '../../ports/storage.ts';
 import { formatAlert, formatAllClear, formatSharedAlert } from '../messages/alerts.ts';
 import type { Reply } from '../messages/reply.ts';
@@ -139,7 +144,11 @@ export function planObservedAlerts(
     if (problem.state === 'blocked' || isBriefOutage(problem)) continue;
     const episode = episodes.find((candidate) => isSameEpisode(candidate, problem));
     const isRepeat = episode !== undefined && !hasEscalated(episode, problem, view.status);
-    if (problem.state === 'stalled' && (episode === undefined || isRepeat)) continue;
+    // A single failed read makes a location unknown, so that alone does not repeat the alert about a stall.
+    const isHarmed = listMigrationClusters(view.status, problem.migrationIndex).some(
+      (cluster) => isUnmanaged(cluster) || isManagedTwice(cluster),
+    );
+    if (problem.state === 'stalled' && (episode === undefined || isRepeat || !isHarmed)) continue;
     if (isRepeat && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
     replies.push(formatAlert(view, problem, formatOperatorMentions(view, isRepeat ? admins : [])));
     episodes = recordAlert(episodes, problem, view);

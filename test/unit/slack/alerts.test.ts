@@ -39,7 +39,9 @@ it('mentions the operators again, once, when the cluster of a stalled migration 
   const { story, syncMentions } = await startThread((story) =>
     story.start().run('move-out').stall({ reason: 'task-failed' }),
   );
-  story.wait(1).observe({ locations: Object.fromEntries(story.keys.map((key) => [key, 'none'])) });
+  story.observe({ inconclusiveOcps: ['hz'] });
+  expect(await syncMentions()).toEqual([]);
+  story.wait(1).observe({ locations: story.locate('none') });
   expect(await syncMentions()).toEqual(['🚨']);
   story.wait(1);
   expect(await syncMentions()).toEqual([]);
