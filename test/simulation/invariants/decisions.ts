@@ -3,7 +3,15 @@ import { HOUR, MINUTE } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, hadOnly, isRefusal, listDownOcps, listEvents, listRequestEntries } from './history.ts';
+import {
+  hadOcpFault,
+  hadOnly,
+  isKnownOcp,
+  isRefusal,
+  listDownOcps,
+  listEvents,
+  listRequestEntries,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 type Click = Entry<'click'>;
@@ -65,7 +73,7 @@ export function namesUnreachableOcps(click: Click, subject: Subject, world: Worl
   return (
     isRetryingMoveOut ||
     listDownOcps(world, clickedAt).every(
-      (ocp) => ocp === receiver || waivedOcps.includes(ocp) || (ocp === 'bj' && !world.setup.hasThirdOcp),
+      (ocp) => ocp === receiver || waivedOcps.includes(ocp) || !isKnownOcp(ocp, subject, world),
     )
   );
 }

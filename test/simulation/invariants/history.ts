@@ -1,7 +1,7 @@
 /** Questions about the past that several invariants ask. Times are in virtual milliseconds. */
 
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import type { Action, OcpFault } from '../scenario.ts';
+import type { Action, OcpFault, OcpName } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry, WriteCall } from '../world/journal.ts';
 import { REQUESTER } from '../world/slack.ts';
@@ -95,6 +95,12 @@ export function listDownOcps({ faults }: World, since = now()): string[] {
     )
     .filter((fault) => all.every((other) => other.ocp !== fault.ocp || other.mode === 'refused'))
     .map(({ ocp }) => ocp);
+}
+
+/** Whether Moveout can know of an OCP: it is configured, or the request names it. */
+export function isKnownOcp(ocp: string, { request: { spec } }: Subject, { ocps, bot }: World): boolean {
+  const isConfigured = ocps.backends.has(ocp as OcpName) && !bot.settings.removedOcps.has(ocp as OcpName);
+  return isConfigured || ocp === spec.source || ocp === spec.target;
 }
 
 /** Whether a step of one of these kinds has happened. */

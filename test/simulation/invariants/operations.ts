@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
-import { BLOCKERS, OCP_BY_ROLE, type OcpName } from '../scenario.ts';
+import { BLOCKERS, OCP_BY_ROLE } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
 import { listAddresses } from '../world/inventory.ts';
@@ -18,6 +18,7 @@ import {
   hadOcpFault,
   hadOnly,
   hasListFault,
+  isKnownOcp,
   listDownOcps,
   listEvents,
   listWrites,
@@ -395,7 +396,7 @@ export function startsOnlyWithoutBlocker(write: WriteEntry, subject: Subject, wo
   if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now())
     return false;
   // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
-  const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => world.ocps.backends.has(ocp as OcpName));
+  const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => isKnownOcp(ocp, subject, world));
   if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
   const areProxiesUnread =
     fault?.scope === 'proxies' &&
