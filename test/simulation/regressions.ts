@@ -799,4 +799,11 @@ export const REGRESSIONS = {
       { on: 'stalled', do: 'click', button: 'retry' },
     ],
   },
+  'a return to the source does not restart the clock of an outage': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true, isSourceBare: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 700 },
+      { on: 'move-out-sent', after: 70, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

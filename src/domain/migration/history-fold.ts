@@ -35,7 +35,7 @@ export function foldHistory(
   );
   return {
     departed,
-    ...(event.type !== 'sightings-changed' && { changeSeq: seq }),
+    ...(event.type !== 'sightings-changed' && event.type !== 'cluster-returned' && { changeSeq: seq }),
     ...(isProgress(before, event) && { progressAt: event.at }),
     ...foldStallTime(before, after, event),
     ...foldEventDetails(before, after, event, seq),

@@ -26,7 +26,7 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
 
 /** Details that are folded from events for the planner and the status. The transition table does not use them. Times are ISO 8601. */
 export interface MigrationHistory {
-  /** The sequence numbers of the last event other than a sighting, and of the last operator decision. */
+  /** The sequence numbers of the last event that is more than an observation, and of the last operator decision. */
   readonly changeSeq?: number;
   readonly decisionSeq?: number;
   readonly scheduledFor?: string;
