@@ -806,4 +806,11 @@ export const REGRESSIONS = {
       { on: 'move-out-sent', after: 70, do: 'console', ocp: 'hz', action: 'takeover' },
     ],
   },
+  'a cluster is still observed while its tracked record cannot be stored': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    steps: [
+      { on: 'moved-out', do: 'storage', mode: 'full', seconds: 400 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -60,6 +60,7 @@ export async function reconcileMigrations(
 async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
   let pass = initial;
   let tracked: Migration | undefined;
+  let trackingError: unknown;
   let hasNews = false;
   for (;;) {
     const context = createPlannerContext(engine, pass, index);
@@ -69,8 +70,12 @@ async function runMigration(engine: EngineContext, initial: Pass, index: number,
     // The publisher may run between two plans, so a change counts even if a later plan reverses it.
     hasNews ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
     if (migration !== tracked && findLane(context) === lane)
-      await updateTrackedClusters(engine, request, migration);
+      trackingError = await updateTrackedClusters(engine, request, migration).catch(
+        (error: unknown) => error,
+      );
     tracked = migration;
+    // Reads go on while nothing can be stored, so that the status stays true.
+    if (trackingError !== undefined && plan.commands?.[0]?.kind !== 'observe') throw trackingError;
     if (plan.commands === undefined) {
       if (hasNews) engine.scheduler.enqueuePublish(request.id);
       return { pass, plan };
