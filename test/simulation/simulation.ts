@@ -85,7 +85,7 @@ async function finishRequests(world: World, checker: Checker): Promise<void> {
   }
 }
 
-/** Skips the wait for the next night, if all open requests are scheduled. */
+/** Skips the wait for the next night, if all open requests are scheduled. A stall ends it, because nothing is sampled meanwhile. */
 async function sleepUntilNextStart(world: World): Promise<void> {
   const { bot, storage } = world;
   const waits = storage.listRequests().map((request) => {
@@ -96,7 +96,10 @@ async function sleepUntilNextStart(world: World): Promise<void> {
   const waitMs = Math.min(...waits) - 2 * MINUTE;
   if (waitMs <= 0 || waitMs === Number.POSITIVE_INFINITY) return;
   bot.settings.tickMs = MINUTE;
-  await sleep(waitMs);
+  const countStalls = () =>
+    world.journal.list('event').filter(({ event }) => event.type === 'stalled').length;
+  const [end, stallCount] = [now() + waitMs, countStalls()];
+  while (now() < end && countStalls() === stallCount) await sleep(Math.min(MINUTE, end - now()));
   bot.settings.tickMs = SECOND;
 }
 
