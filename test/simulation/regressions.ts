@@ -813,4 +813,13 @@ export const REGRESSIONS = {
       { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
     ],
   },
+  'reports two managers if it was killed before it could store a sighting': {
+    setup: { isPermissive: true, requests: [{ migrations: ['coupons'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'moved-out', after: 5, do: 'crash', crashPoint: 2 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -28,6 +28,9 @@ import type { Subject } from './subject.ts';
 
 type WriteEntry = Entry<'write'>;
 
+/** How long the calls of one observation and the write of its result take in the simulation. */
+const IN_FLIGHT_MS = 100;
+
 /** The fields of OCP's request bodies that the invariants look at. */
 interface Body {
   readonly address?: string;
@@ -91,16 +94,23 @@ export function neverCausesTwoManagers(
   const { key, request } = subject;
   const raceStart = now() - getRaceWindowMs(world);
   const clicks = world.journal.list('click').filter(({ requestId }) => requestId === request.id);
-  // A click is missing from the journal if Moveout was killed before it could respond.
-  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) =>
+  const wasKilled = (from: number, until: number) =>
     world.journal
       .list('process')
-      .some((entry) => entry.state === 'killed' && entry.at >= at && entry.at - at < 5_000),
+      .some((entry) => entry.state === 'killed' && entry.at >= from && entry.at < until);
+  // A click is missing from the journal if Moveout was killed before it could respond.
+  const unanswered = listEvents(subject, world, 'recovery-chosen').filter(({ at }) =>
+    wasKilled(at, at + 5_000),
   );
+  const sightings = listEvents(subject, world, 'sightings-changed').flatMap(({ event }) => event.sightings);
   const decisions = [...clicks, ...unanswered.map(({ event }) => event)];
   return listOcpsWith(before, key, 'managed', 'arriving').every((other) => {
     if (other === ocp || decisions.some(({ waivedOcps }) => waivedOcps?.includes(other))) return true;
-    const listedAt = world.network.getListingTime(other, findRecord(before.get(other), key)?.id);
+    // A response is lost if Moveout is killed before it has received and stored it.
+    const isStored = sightings.some((sighting) => sighting.ocp === other && sighting.cluster === key);
+    const listedAt = world.network
+      .getListingTimes(other, findRecord(before.get(other), key)?.id)
+      .find((at) => isStored || !wasKilled(at - IN_FLIGHT_MS, at + IN_FLIGHT_MS));
     // An OCP that has never listed the cluster need not respond.
     if (listedAt === undefined && hadOcpFault(world, raceStart, { ocp: other })) return true;
     return listedAt === undefined ? wasConsoleUsed([key], world, raceStart) : listedAt > raceStart;

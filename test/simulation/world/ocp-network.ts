@@ -40,8 +40,8 @@ export type OcpNetwork = ReturnType<typeof createOcpNetwork>;
 export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faults; journal: Journal }) {
   const { setup, ocps, faults, journal } = world;
   const versions: Record<string, string | undefined> = { hz: setup.sourceVersion, sh: setup.targetVersion };
-  /** When a cluster list first showed each record to Moveout, by `<OCP> <record ID>`. */
-  const listingTimes = new Map<string, number>();
+  /** When a cluster list with each record was served, by `<OCP> <record ID>`. */
+  const listingTimes = new Map<string, number[]>();
   const calls: { readonly at: number; readonly ocp: OcpName; readonly request: OcpHttpRequest }[] = [];
   const initialStates = ocps.getStates();
   let waitingUntil = 0;
@@ -50,8 +50,11 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
     const buildVersion = versions[backend.name];
     if (request.path === INFO_PATH && buildVersion) return toResponse(200, JSON.stringify({ buildVersion }));
     if (OCP_SCOPES.clusters.test(`${request.method} ${request.path}`))
-      for (const record of backend.state().clusters.map(({ id }) => `${backend.name} ${id}`))
-        listingTimes.set(record, listingTimes.get(record) ?? now());
+      for (const record of backend.state().clusters.map(({ id }) => `${backend.name} ${id}`)) {
+        const times = listingTimes.get(record) ?? [];
+        times.push(now());
+        listingTimes.set(record, times);
+      }
     return createInProcessTransport(backend).send(request, Number.POSITIVE_INFINITY);
   }
 
@@ -138,8 +141,9 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         write.outcome = toOutcome(response);
       return response;
     },
-    /** Returns when Moveout first got a cluster list with this record, or `undefined` if it never did. */
-    getListingTime: (ocp: OcpName, recordId: number | undefined) => listingTimes.get(`${ocp} ${recordId}`),
+    /** Returns when the OCP served a cluster list with this record, oldest first. */
+    getListingTimes: (ocp: OcpName, recordId: number | undefined) =>
+      listingTimes.get(`${ocp} ${recordId}`) ?? [],
     /** Whether a call has been waiting for its timeout at some time after `since`. */
     hadTimeout: (since: number) => waitingUntil > since,
     /** Lists the calls that any OCP has received from `since` on, as `<method> <path>`. */
