@@ -83,7 +83,7 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
       count === 1 && leftAt !== undefined
         ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
         : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. Then open Clusters in ${formatOcpLink(context.spec?.target, context)} and click Take Over. If a takeover task has failed there, fix its cause and retry it instead.\n${DELETE_WARNING}`;
+    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(context.spec?.target, context)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take Over.\n${DELETE_WARNING}`;
   },
   'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
     handoff?.task === undefined

@@ -221,7 +221,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     describe: (_, { names, ocpLink, retryButton, alternativeButton }) => [
       [`Someone moved, renamed or deleted ${names} in an OCP console.`],
       [
-        `Check that ${names} accepts connections.`,
+        `Check that ${names} accepts connections. If it does not, treat that as a database outage first.`,
         `In ${ocpLink}, look in the Task Center for who made the change, and ask them.`,
         retryButton &&
           `*Click no button until you know that the cluster runs and that no OCP manages it, under any name.* Then click ${retryButton} if the migration is still wanted${alternativeButton ? `, or else ${alternativeButton}` : ''}.`,
@@ -288,10 +288,15 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
   const precedence =
     atRisk.length > 0 &&
     `*First get* ${formatClusters(atRisk)} *into exactly one OCP, now.* The request's card shows how, below its buttons. As for ${phrases.names}:`;
+  const hostIncident =
+    urgency !== 'now' &&
+    problem.code === 'host-offline' &&
+    '*Whoever is on call must check the offline host now*, because the database may lack a replica. As for the migration:';
   const lines =
     urgency === 'automatic'
       ? ['*No one needs to act yet.* Moveout is retrying, and posts an alert if this lasts five minutes.']
       : [
+          hostIncident,
           urgency === 'now' ? formatActNow(view) : formatCanWait(view, formatWaitingCost(problem, view)),
           // A reader may follow a step's link without reading further.
           ...warnings,
@@ -324,17 +329,14 @@ export function formatWaitingCost(problem: Problem, view: RequestView): string {
   const count = listClustersInPhase(view.status, 'queued').filter(
     ({ migrationIndex }) => migrationIndex !== problem.migrationIndex,
   ).length;
-  const delay = `Waiting delays this migration${count > 0 ? ` and ${formatCount(count, 'queued cluster')}` : ''}.`;
-  return problem.code === 'host-offline'
-    ? `${delay} *The offline host is a separate incident for whoever is on call*, because the database may lack a replica.`
-    : delay;
+  return `Waiting delays this migration${count > 0 ? ` and ${formatCount(count, 'queued cluster')}` : ''}.`;
 }
 
 /** Says when a stalled migration gets its buttons; `undefined` unless they now act on another one. */
 function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
   if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
   const names = formatClusters(listMigrationClusters(status, migrationIndex));
-  return `*No button acts on* ${names} *yet.* The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with. Read the steps for that problem first.`;
+  return `*No button acts on* ${names} *yet.* The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with. Do the steps above now, and then those for that problem.`;
 }
 
 /** Formats the sentence of an all-clear that says what has changed. The code was stored, so it may be unknown. */
@@ -443,7 +445,7 @@ function describeOldRecord(
           "*Do not delete the old record: that can destroy the cluster's data.*",
         ];
   const steps = alternativeButton
-    ? [`Click ${alternativeButton}. ${NO_RESTART} The old record can wait.`]
+    ? [`Click ${alternativeButton}. ${NO_RESTART} Then watch the thread. The old record can wait.`]
     : [cleanup, retry, alternative];
   return [description, steps, [warning]];
 }
