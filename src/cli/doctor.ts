@@ -2,11 +2,13 @@
  * `moveout doctor`: checks the setup from a terminal. It may run next to a running Moveout, because it opens no
  * Socket Mode connection, takes no lease and writes nothing.
  */
+import { existsSync } from 'node:fs';
 import { createDiagnosticChecks } from '../app/doctor.ts';
 import { systemMonotonicClock } from '../app/ocp-factory.ts';
 import { connectStorage } from '../app/storage.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
+import type { Assignment } from '../config/env-file.ts';
 import {
   type CheckResult,
   createSkippedCheck,
@@ -23,12 +25,30 @@ import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-clie
 
 const CONFIGURATION = 'Configuration';
 
-/** Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0. */
-export async function runDoctor(): Promise<void> {
-  const results = await diagnose();
+/**
+ * Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0.
+ *
+ * @param assignments The content of the `--env` file, or undefined without that option.
+ */
+export async function runDoctor(assignments: readonly Assignment[] | undefined): Promise<void> {
+  const results = [...checkSettingsFile(assignments), ...(await diagnose())];
   const exitCode = results.some(({ kind }) => kind === 'failed') ? 1 : 0;
   // A check that timed out may still hold a connection, which would keep the process alive.
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
+}
+
+function checkSettingsFile(assignments: readonly Assignment[] | undefined): CheckResult[] {
+  const result = { name: 'Settings file', kind: 'passed' } as const;
+  if (assignments === undefined) {
+    const message = 'The .env file in this directory was not loaded or checked. Add --env .env.';
+    return existsSync('.env') ? [{ ...result, message, isWarning: true }] : [];
+  }
+  const quoted = assignments
+    .filter(({ hasQuotes }) => hasQuotes)
+    .map(({ name, lineNumber }) => `${name} (line ${lineNumber})`);
+  // This is not a warning, because systemd and Docker Compose need quotes around some values.
+  const message = `Remove the quotes from ${quoted.join(', ')} only if you pass this file to docker run or kubectl, which make them part of the value.`;
+  return [quoted.length > 0 ? { ...result, message } : result];
 }
 
 async function diagnose(): Promise<readonly CheckResult[]> {

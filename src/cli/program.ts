@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import { Command, InvalidArgumentError } from 'commander';
 import moveout from '../../package.json' with { type: 'json' };
+import type { Assignment } from '../config/env-file.ts';
 import { formatError } from '../lib/errors.ts';
 import { MASK } from '../lib/redaction.ts';
 import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, VERIFY_HELP } from './help.ts';
@@ -16,11 +17,14 @@ export async function runProgram(args: readonly string[]): Promise<void> {
 
 /** Creates the command with its subcommands. `args` are needed only to mask them in usage errors. */
 export function createProgram(args: readonly string[]): Command {
+  let assignments: readonly Assignment[] | undefined;
   const program = new Command('moveout')
     .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
     // Node.js intercepts the name `--env-file`, even after the name of the script.
     .option('--env <file>', 'load settings from a file; environment variables override it', rejectRepeat)
-    .hook('preAction', (command) => applyEnvOption(command.opts().env))
+    .hook('preAction', async (command) => {
+      assignments = await applyEnvOption(command.opts().env);
+    })
     .addHelpText('after', PROGRAM_HELP)
     .version(moveout.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'show this help')
@@ -38,7 +42,7 @@ export function createProgram(args: readonly string[]): Command {
   program
     .command('doctor')
     .description('check the configuration, Slack, storage and each OCP; safe next to a running bot')
-    .action(async () => (await import('./doctor.ts')).runDoctor());
+    .action(async () => (await import('./doctor.ts')).runDoctor(assignments));
 
   program
     .command('verify')
@@ -83,11 +87,13 @@ function rejectRepeat(value: string, previous: string | undefined): string {
   return value;
 }
 
-async function applyEnvOption(file: string | undefined): Promise<void> {
-  if (file === undefined) return;
+async function applyEnvOption(file: string | undefined): Promise<Assignment[] | undefined> {
+  if (file === undefined) return undefined;
   const { loadEnvFile } = await import('../config/env-file.ts');
   try {
-    for (const warning of loadEnvFile(file)) process.stderr.write(`Warning: ${warning}\n`);
+    const { assignments, warnings } = loadEnvFile(file);
+    for (const warning of warnings) process.stderr.write(`Warning: ${warning}\n`);
+    return assignments;
   } catch (error) {
     process.stderr.write(`${formatError(error)}\n`);
     process.exit(USAGE_EXIT_CODE);

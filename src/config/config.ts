@@ -3,6 +3,7 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { formatSystemError } from '../lib/errors.ts';
+import { describeLeftoverQuotes } from '../lib/text.ts';
 import { LOG_LEVELS } from '../observability/logger.ts';
 import { tryParseJson } from '../ocp/http/response.ts';
 import {
@@ -19,7 +20,7 @@ import {
   tryParseUrl,
 } from './env.ts';
 import { findIgnoredSettings } from './ignored-settings.ts';
-import { EXAMPLE_OCP_NAMES, loadOcpConfigs, toConsoleUrl } from './ocp-config.ts';
+import { EXAMPLE_OCP_NAMES, listOcpSettingNames, loadOcpConfigs, toConsoleUrl } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
 import { findUnknownSettings } from './unknown-settings.ts';
 
@@ -31,7 +32,7 @@ const INVALID_DATA_DIRECTORY = 'must be a directory, not a URL. For a database, 
 const INVALID_DATABASE_URL =
   'must be a URL such as mysql://user@tenant:password@host:2881/moveout. In the user name and password, write # as %23, / as %2F, ? as %3F and % as %25';
 const INVALID_DATABASE_OPTIONS =
-  'supports only one option, ?ssl={"rejectUnauthorized":true}, which enables TLS. Remove any others, and put the URL in single quotes so that its JSON stays intact';
+  'supports only one option, ?ssl={"rejectUnauthorized":true}, which enables TLS. Remove any others. In a shell, put the URL in single quotes so that its JSON stays intact';
 const INVALID_KEY_FILE =
   'must name a file with a key of at least 32 characters. Generate one with `openssl rand -hex 32`';
 const INVALID_PASSWORD_COMMAND = 'must be the absolute path of a program, such as /etc/moveout/password';
@@ -124,14 +125,16 @@ export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
 export function loadConfig(env: Environment = process.env) {
   const variables = normalizeEnv(env);
   const proxyName = 'HTTPS_PROXY' in variables ? 'HTTPS_PROXY' : 'https_proxy';
-  const { data: settings, error } = envSchema.safeParse({
+  const input = {
     ...variables,
     // The Slack simulator uses no proxy, so an invalid one must not prevent it from starting.
     HTTPS_PROXY: 'SLACK_BOT_TOKEN' in variables ? variables[proxyName] : undefined,
     NO_PROXY: variables.NO_PROXY ?? variables.no_proxy,
-  });
+  };
+  const { data: settings, error } = envSchema.safeParse(input);
   const { names: ocpNames, ocps, issues: ocpIssues } = loadOcpConfigs(variables);
   const issues = [
+    ...findQuotedSettings(input, ocpNames),
     ...findUnknownSettings(variables, SETTING_NAMES, ocpNames),
     ...formatConfigIssues(error, (name) => (name === 'HTTPS_PROXY' ? proxyName : name)),
     ...ocpIssues,
@@ -160,6 +163,8 @@ export function loadConfig(env: Environment = process.env) {
     subtaskDurationMs: settings.MOVEOUT_OCP_PACE_MS,
     localPort: settings.MOVEOUT_LOCAL_PORT,
     logLevel: settings.LOG_LEVEL,
+    /** Whether to print only warnings and errors, as plain text, so that the simulator's URL stays in view. */
+    hasPlainLog: !('SLACK_BOT_TOKEN' in variables || 'LOG_LEVEL' in variables),
     metricsPort: settings.MOVEOUT_METRICS_PORT,
     metricsHost: settings.MOVEOUT_METRICS_HOST,
     isPractice,
@@ -175,6 +180,13 @@ export function loadConfig(env: Environment = process.env) {
     /** A sentence for each setting that has no effect in this mode. */
     warnings: findIgnoredSettings(variables, ocpNames),
   };
+}
+
+/** A password may really have quotes, so they are mentioned only once OCP rejects it. */
+function findQuotedSettings(env: Environment, ocpNames: readonly string[]): string[] {
+  return [...SETTING_NAMES, ...ocpNames.flatMap(listOcpSettingNames)]
+    .filter((name) => !name.endsWith('_PASSWORD'))
+    .flatMap((name) => describeLeftoverQuotes(name, env[name]) ?? []);
 }
 
 /** Returns the Slack connection settings, or undefined if the simulator is to be used. */

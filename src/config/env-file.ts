@@ -1,10 +1,10 @@
 /** Loads the file that `--env` names. No such file is ever read without that option. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { getSystemErrorMap, parseEnv } from 'node:util';
+import { getSystemErrorMap } from 'node:util';
 import { createMasker } from '../lib/redaction.ts';
 import { isSystemError } from '../ports/errors.ts';
-import { addFileVariable, ConfigError } from './env.ts';
+import { ConfigError } from './env.ts';
 
 /** Node.js reads these before any of Moveout's code runs. */
 const NODE_STARTUP_VARIABLES = [
@@ -14,31 +14,58 @@ const NODE_STARTUP_VARIABLES = [
   'NODE_USE_SYSTEM_CA',
 ];
 
-const ASSIGNMENT_PATTERN = /^(?:export\s+)?([A-Za-z_]\w*)\s*=(.*)$/;
-const QUOTED_VALUE_PATTERN = /^\s*('[^']*'|"[^"]*"|`[^`]*`)\s*(#.*)?$/;
+/** A `NAME=value` line. The value has no quotes or escapes left. */
+export interface Assignment {
+  readonly name: string;
+  readonly value: string;
+  readonly lineNumber: number;
+  readonly hasQuotes: boolean;
+}
+
+const ASSIGNMENT_PATTERN = /^\s*([A-Za-z_]\w*)=[ \t]*(.*?)[ \t]*$/;
+const UNQUOTED_PATTERN = /^(?!\s*['"`])[^#$\\]*$/;
+/** Docker Compose takes a backslash before the closing quote for an escape. */
+const SINGLE_QUOTED_PATTERN = /^'[^']*(?<!\\)'$/;
+const DOUBLE_QUOTED_PATTERN = /^"([^"$\\]|\\["$\\])*"$/;
+
+const LINE_PROBLEMS: readonly (readonly [RegExp, string])[] = [
+  [/\r./, 'Docker does not end a line at a carriage return. Save the file with Unix line endings.'],
+  [/\uFFFD/, 'Docker and systemd reject text in this encoding. Save the file as UTF-8.'],
+  [
+    /^\s*[^\S \t]\s*\w/,
+    'systemd ignores a line that starts with an invisible character. Retype it, and save the file without a byte order mark.',
+  ],
+  [
+    /^\s*#.*\\$/,
+    'The comment ends with a backslash, so systemd may ignore the next line. Remove the backslash.',
+  ],
+  [/^\s*export\s/, 'systemd would ignore this line, and docker run would reject it. Remove "export".'],
+  [/^\s*\w+\s+=/, 'docker run would reject this line. Remove the space before =.'],
+];
 
 /**
  * Adds a file's variables to the environment. A variable that is already set keeps its value.
  *
- * @returns A warning for each variable in the file that has no effect.
+ * @returns The file's assignments, and a warning for each one that has no effect.
  * @throws {ConfigError} If the file is unreadable or has invalid lines.
  */
-export function loadEnvFile(file: string): string[] {
+export function loadEnvFile(file: string): { assignments: Assignment[]; warnings: string[] } {
+  const assignments = parseEnvFile(file, readEnvFile(file));
   const warnings: string[] = [];
-  for (const [name, value] of parseEnvFile(file, readEnvFile(file))) {
+  for (const { name, value } of assignments) {
     const existing = process.env[name];
     if (existing !== undefined) {
       if (existing !== value && value !== '')
         warnings.push(`${name} in ${file} is ignored, because it is already set in the environment.`);
     } else if (!NODE_STARTUP_VARIABLES.includes(name)) {
-      addFileVariable(name, value);
+      process.env[name] = value;
     } else if (value !== '') {
       warnings.push(
         `${name} in ${file} has no effect, because Node.js reads it before the file is loaded. Set it in the environment instead, as in: ${name}=... moveout --env ${file}`,
       );
     }
   }
-  return warnings;
+  return { assignments, warnings };
 }
 
 function readEnvFile(file: string): string {
@@ -59,41 +86,57 @@ function readEnvFile(file: string): string {
 }
 
 /**
- * Parses `NAME=value` lines. If a name is repeated, its last value counts.
- *
- * Each line is validated and parsed on its own, because `parseEnv` reports no errors and misreads whole files:
- * Node.js 20 joins a malformed line to the next name, and 22 and 24 take the line after `NAME= ` as its value.
+ * Parses `NAME=value` lines. It accepts only what systemd's `EnvironmentFile` and Docker Compose's `env_file` read
+ * in the same way, so that `doctor` checks the settings that the service gets. `docker run` also agrees, except
+ * that it keeps quotes.
  *
  * @throws {ConfigError} With every invalid line. It quotes no values, because they may be secret.
  */
-export function parseEnvFile(file: string, text: string): Map<string, string> {
+export function parseEnvFile(file: string, text: string): Assignment[] {
   if (text.includes('\0')) throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
-  const variables = new Map<string, string>();
+  const assignments: Assignment[] = [];
   const problems: string[] = [];
-  for (const [index, untrimmed] of text.split(/\r\n?|\n/).entries()) {
-    // This also removes a byte order mark.
-    const line = untrimmed.trim();
-    if (line === '' || line.startsWith('#')) continue;
-    const result = parseLine(line);
+  for (const [index, line] of text.split(/\r?\n/).entries()) {
+    const result = parseLine(line, assignments);
+    if (result === undefined) continue;
     if ('problem' in result) problems.push(`- Line ${index + 1}: ${result.problem}`);
-    else variables.set(result.name, result.value);
+    else assignments.push({ ...result, lineNumber: index + 1 });
   }
   if (problems.length > 0) throw new ConfigError([`Cannot load ${file}:`, ...problems].join('\n'));
-  return variables;
+  return assignments;
 }
 
-function parseLine(line: string): { name: string; value: string } | { problem: string } {
-  const [, name, rawValue = ''] = ASSIGNMENT_PATTERN.exec(line) ?? [];
+/** Returns undefined for a blank line or a comment. */
+function parseLine(
+  line: string,
+  earlier: readonly Assignment[],
+): Omit<Assignment, 'lineNumber'> | { problem: string } | undefined {
+  const [, problem] = LINE_PROBLEMS.find(([pattern]) => pattern.test(line)) ?? [];
+  if (problem !== undefined) return { problem };
+  if (/^\s*(#|$)/.test(line)) return undefined;
+  const [, name, text = ''] = ASSIGNMENT_PATTERN.exec(line) ?? [];
   if (name === undefined) return { problem: 'Expected NAME=value, or a comment that starts with #.' };
-  if (/^\s*['"`]/.test(rawValue) && !QUOTED_VALUE_PATTERN.test(rawValue))
+  const first = earlier.find((assignment) => assignment.name === name);
+  if (first !== undefined)
     return {
-      problem: `The quotes around the value of ${name} do not match. Close them on the same line, and use a kind of quote that the value does not contain.`,
+      problem: `${name} is already set on line ${first.lineNumber}. Remove one of the lines, or merge them if the value is a list.`,
     };
-  // Without quotes, the rest of the value would be dropped as a comment, which silently shortens a password.
-  if (!QUOTED_VALUE_PATTERN.test(rawValue) && /^(#|[^#]*[^#\s]#)/.test(rawValue))
-    return { problem: `The value of ${name} contains #. ${formatHashAdvice(name)}` };
-  const { VALUE: value = '' }: NodeJS.Dict<string> = parseEnv(`VALUE=${rawValue.trim()}\n`);
-  return { name, value };
+  if (UNQUOTED_PATTERN.test(text)) return { name, value: text, hasQuotes: false };
+  if (SINGLE_QUOTED_PATTERN.test(text)) return { name, value: text.slice(1, -1), hasQuotes: true };
+  if (DOUBLE_QUOTED_PATTERN.test(text))
+    return { name, value: text.slice(1, -1).replaceAll(/\\(.)/g, '$1'), hasQuotes: true };
+  return { problem: describeInvalidValue(name, text) };
+}
+
+function describeInvalidValue(name: string, text: string): string {
+  if (/^(# |('[^']*'|"[^"]*")\s*#|[^'"`].*\s#)/.test(text))
+    return `systemd and docker run would add the comment to the value of ${name}. Move the comment to its own line, or put the value in single quotes if # belongs to it.`;
+  if (text.startsWith('`'))
+    return `The value of ${name} starts with a backtick, which is not a quote. Use single quotes.`;
+  if (/^\s*['"]/.test(text) && !/^('[^']*'|"([^"\\]|\\.)*")$/.test(text))
+    return `The quotes around the value of ${name} do not match. Close them on the same line, and use a kind of quote that the value does not contain.`;
+  if (/^(?!['"]).*#/.test(text)) return `The value of ${name} contains #. ${formatHashAdvice(name)}`;
+  return `The value of ${name} contains $ or \\, which systemd or Docker Compose would interpret. Put it in single quotes. If it contains ' or ends with \\, use double quotes, and write \\ before each $, " and \\.`;
 }
 
 /** Quotes do not help where the setting itself allows no #. */
@@ -106,7 +149,6 @@ function formatHashAdvice(name: string): string {
 
 /** Formats a line for such a file, with quotes if the value needs them. */
 export function formatEnvLine(name: string, value: string): string {
-  if (!/#|^['"`]/.test(value)) return `${name}=${value}`;
-  const quote = ["'", '`'].find((candidate) => !value.includes(candidate)) ?? '"';
-  return `${name}=${quote}${value}${quote}`;
+  if (UNQUOTED_PATTERN.test(value)) return `${name}=${value}`;
+  return `${name}="${value.replaceAll(/["$\\]/g, '\\$&')}"`;
 }

@@ -29,27 +29,18 @@ export function listEnvSecrets(env: Environment): string[] {
   return Object.entries(env).flatMap(([name, value = '']) => {
     if (/^(SLACK|OCP)_.*(TOKEN|SECRET|PASSWORD)$/.test(name)) return [value];
     const password = tryParseUrl(value)?.password ?? '';
-    return password === '' ? [] : [password, decodeURIComponent(password)];
+    if (password !== '') return [password, decodeURIComponent(password)];
+    // Other programs accept a proxy that is not a valid URL, such as user:password@host.
+    return /_PROXY$/i.test(name) ? (/:(.+)@/.exec(value.replace(/^\w+:\/\//, ''))?.[1] ?? []) : [];
   });
 }
 
-/** The variables from the `--env` file that contain a secret, such as a proxy URL with a password. */
-const secretFileVariables = new Set<string>();
-
-/** Adds a variable from the `--env` file to the environment. Child processes do not get it if it has a secret. */
-export function addFileVariable(name: string, value: string): void {
-  process.env[name] = value;
-  if (listEnvSecrets({ [name]: value }).length > 0) secretFileVariables.add(name);
-}
-
-/**
- * Returns the environment for child processes. It omits Moveout's settings, which contain Slack and OCP
- * secrets.
- */
+/** Returns the environment for child processes. It omits Moveout's settings, and every URL with a password. */
 export function getChildProcessEnv(): Environment {
   return Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^(SLACK|OCP|MOVEOUT)_/i.test(name) && !secretFileVariables.has(name),
+      ([name, value]) =>
+        !/^(SLACK|OCP|MOVEOUT)_/i.test(name) && listEnvSecrets({ [name]: value }).length === 0,
     ),
   );
 }

@@ -1,5 +1,7 @@
 /** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
+import { getFips } from 'node:crypto';
 import * as z from 'zod';
+import { formatLoginSettings } from '../ocp/errors.ts';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
 import {
   createPatternSchema,
@@ -105,6 +107,11 @@ function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 
   const login = parseLogin(ocpEnv);
   const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
   if (login === undefined) issues.push(formatLoginIssue(name, env));
+  // Only a request with a body needs MD5, so the first failure would otherwise come during a migration.
+  if (login?.kind === 'access key' && getFips() === 1)
+    issues.push(
+      `Access keys need MD5, which Node.js disables in FIPS mode. Set ${formatLoginSettings(name, 'user')} instead of ${formatLoginSettings(name, 'access key')}.`,
+    );
   if (data === undefined || login === undefined) return { ocps: [], issues };
   const { URL: url, CONSOLE_URL: consoleUrl, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);

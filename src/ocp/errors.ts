@@ -1,6 +1,7 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
 import type { Failure, FailureKind } from '../domain/migration/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
+import { describeLeftoverQuotes } from '../lib/text.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
 
@@ -33,10 +34,14 @@ export function formatLoginAdvice({ name, login }: OcpConnection): string {
     login.kind === 'user'
       ? 'and that the account is not locked'
       : "that OCP's and Moveout's clocks agree, and that no proxy alters the signed request";
-  return `Moveout cannot log in to OCP ${name}. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
+  const summary = `Moveout cannot log in to OCP ${name}. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
+  const quoteAdvice =
+    login.kind === 'user' && describeLeftoverQuotes(getOcpSettingName(name, 'PASSWORD'), login.password);
+  return quoteAdvice ? `${summary} ${quoteAdvice}` : summary;
 }
 
-function formatLoginSettings(ocp: string, kind: OcpConnection['login']['kind']): string {
+/** Names the two settings of a kind of login. */
+export function formatLoginSettings(ocp: string, kind: OcpConnection['login']['kind']): string {
   const suffixes = kind === 'user' ? ['USERNAME', 'PASSWORD'] : ['ACCESS_KEY_ID', 'ACCESS_KEY_SECRET'];
   return suffixes.map((suffix) => getOcpSettingName(ocp, suffix)).join(' and ');
 }

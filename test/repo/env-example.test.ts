@@ -5,7 +5,8 @@ import { envSchema, loadConfig, SETTING_NAMES } from '../../src/config/config.ts
 import { parseEnvFile } from '../../src/config/env-file.ts';
 import { listOcpSettingNames } from '../../src/config/ocp-config.ts';
 
-const parseEnv = (content: string) => Object.fromEntries(parseEnvFile('.env.example', content));
+const parseEnv = (content: string) =>
+  Object.fromEntries(parseEnvFile('.env.example', content).map(({ name, value }) => [name, value]));
 const text = readFileSync('.env.example', 'utf8');
 const settings = [...text.matchAll(/^(# Default:\n)?#?((\w+)=.*)$/gm)].map(
   ([, marker, line = '', name = '']) => ({

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadConfig, SETTING_NAMES } from '../../../src/config/config.ts';
 import { ConfigError, type Environment } from '../../../src/config/env.ts';
+import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1-bot-secret', SLACK_APP_TOKEN: 'xapp-1-app-secret' };
@@ -293,5 +294,27 @@ describe('loadConfig', () => {
   ])('keeps secrets out of the error for %o', (env) => {
     expect(getConfigErrorMessage(env)).toMatch(/^- /m);
     expect(getConfigErrorMessage(env)).not.toContain('hidden');
+  });
+});
+
+describe('quotes that were left around a value', () => {
+  it.each(Object.entries({ ...WORKSPACE, MOVEOUT_DATA_DIR: '/data', MOVEOUT_DATABASE_URL: DATABASE }))(
+    'are an error in %s',
+    (name, value) => {
+      const message = getConfigErrorMessage({ ...WORKSPACE, [name]: `"${value}"` });
+      expect(message).toContain(`${name} begins and ends with a quote`);
+      expect(message).not.toMatch(/-secret|hidden/);
+    },
+  );
+
+  it.each([
+    [`'hunter'`, true],
+    [`"hunter"`, true],
+    [`'hunter`, false],
+  ])('are mentioned once OCP rejects the password %s: %s', (password, isMentioned) => {
+    const { ocps } = loadConfig({ ...WORKSPACE, ...SH, OCP_NAMES: 'sh', OCP_SH_PASSWORD: password });
+    const advice = ocps.map(formatLoginAdvice).join();
+    expect(advice.includes('OCP_SH_PASSWORD begins and ends with a quote')).toBe(isMentioned);
+    expect(advice).not.toContain('hunter');
   });
 });

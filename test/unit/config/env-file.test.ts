@@ -5,20 +5,20 @@ import { ConfigError, getChildProcessEnv } from '../../../src/config/env.ts';
 import { formatEnvLine, loadEnvFile, parseEnvFile } from '../../../src/config/env-file.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-const parse = (text: string) => Object.fromEntries(parseEnvFile('.env', text));
+const parse = (text: string) =>
+  Object.fromEntries(parseEnvFile('.env', text).map(({ name, value }) => [name, value]));
 
 describe('parseEnvFile', () => {
   it.each([
-    ['a byte order mark', '\uFEFFA=1\nB=2', { A: '1', B: '2' }],
     ['Windows line endings', 'A=1\r\n\r\nB="2"\r\n', { A: '1', B: '2' }],
-    ['export', 'export A=1\nexport  B=2', { A: '1', B: '2' }],
-    ['spaces and tabs', 'A = 1 \n\tB=two words', { A: '1', B: 'two words' }],
-    ['empty values', 'A= \nB=""\nC= # none\nD=2', { A: '', B: '', C: '', D: '2' }],
-    ['comments', '  \n# X=1\nA=1 # one#\nB="2" # "two"\n# Y=1', { A: '1', B: '2' }],
-    ['# in quotes', `A="a#b"\nB='a #"b'\nC=\`#'"\``, { A: 'a#b', B: 'a #"b', C: `#'"` }],
-    ['escapes', String.raw`A="a\nb"`.concat('\n', String.raw`B='a\nb$A'`), { A: 'a\nb', B: 'a\\nb$A' }],
+    ['a byte order mark before a comment', '\uFEFF# Settings\nA=1', { A: '1' }],
+    ['spaces and tabs', 'A= 1 \n\tB=two words', { A: '1', B: 'two words' }],
+    ['empty values', 'A= \nB=""\nD=2', { A: '', B: '', D: '2' }],
+    ['comments', '  \n# A=2\nA=1\n # Y=1', { A: '1' }],
+    ['# in quotes', `A="a#b"\nB='a #"b'`, { A: 'a#b', B: 'a #"b' }],
+    ['single quotes literally', String.raw`A='a\nb$A'`, { A: 'a\\nb$A' }],
+    ['escapes in double quotes', String.raw`A="'\"\\\$"`, { A: `'"\\$` }],
     ['quotes and = inside a value', 'A=mysql://h/d?ssl={"a":true}', { A: 'mysql://h/d?ssl={"a":true}' }],
-    ['a repeated name', 'A=1\nA=2', { A: '2' }],
   ])('reads %s', (_, text, expected) => {
     expect(parse(text)).toEqual(expected);
   });
@@ -30,6 +30,24 @@ describe('parseEnvFile', () => {
     ['B\u200B=hunter', 'NAME=value'],
     ['B="hunter', 'quotes around the value of B'],
     [`B='hunter's'`, 'quotes around the value of B'],
+    ['export B=hunter', 'Remove "export"'],
+    ['B =hunter', 'space before ='],
+    ['\uFEFFB=hunter', 'byte order mark'],
+    ['\u00A0B=hunter', 'invisible character'],
+    ['# hunter\rB=1', 'line endings'],
+    ['B=hunter\uFFFD', 'UTF-8'],
+    ['# hunter\\', 'ends with a backslash'],
+    ['B=hunter # note', 'comment to its own line'],
+    ['B= # hunter', 'comment to its own line'],
+    ['B="hunter" # "note"', 'comment to its own line'],
+    ['B=`hunter`', 'backtick'],
+    ['B=hunter$x', 'single quotes'],
+    ['B="hunter$x"', 'single quotes'],
+    ['B=hunter\\2', 'single quotes'],
+    ['B="hunter\\n"', 'single quotes'],
+    ["B='hunter\\'", 'double quotes'],
+    ['A=hunter', 'A is already set on line 1'],
+    ['A=', 'A is already set on line 1'],
     ['B=hunter#2', 'B contains #'],
     ['B=#hunter', 'B contains #'],
     ['MOVEOUT_CHANNEL=#hunter', 'Use the channel ID'],
@@ -45,7 +63,7 @@ describe('parseEnvFile', () => {
     expect(() => parse(Buffer.from('\uFEFFA=1', 'utf16le').toString())).toThrow('Save it as UTF-8');
   });
 
-  it.each(['plain', 'a#b', `it's #1`, `"quoted"`, `'a"#`, 'a#\\n'])(
+  it.each(['plain', 'a#b', `it's #1`, `"quoted"`, `'a"#`, 'a#\\n', 'a$b', 'a\\', '`a', `'$`])(
     'reads back %j from formatEnvLine',
     (value) => {
       expect(parse(formatEnvLine('A', value))).toEqual({ A: value });
@@ -65,7 +83,7 @@ describe('loadEnvFile', () => {
     const file = join(await createTempDir(), '.env');
     const lines = Object.entries(variables).map(([name, value]) => formatEnvLine(name, value));
     await writeFile(file, lines.join('\n'));
-    return loadEnvFile(file);
+    return loadEnvFile(file).warnings;
   }
 
   it('keeps variables that are already set, and warns if the file differs', async () => {
@@ -97,5 +115,22 @@ describe('loadEnvFile', () => {
     expect(process.env.HTTPS_PROXY).toContain('hunter');
     expect(getChildProcessEnv().VAULT_ADDR).toBe('https://vault.example.com');
     expect(Object.values(getChildProcessEnv()).filter((value) => value?.includes('hunter'))).toEqual([]);
+  });
+});
+
+describe('getChildProcessEnv', () => {
+  afterEach(() => vi.unstubAllEnvs());
+
+  it.each([
+    ['http_proxy', 'user:hunter@proxy:3128', false],
+    ['ALL_PROXY', 'me@corp:hunter@proxy', false],
+    ['HTTP_PROXY', 'http://user:hun/ter%@proxy', false],
+    ['HTTPS_PROXY', 'http://user:hunter@proxy', false],
+    ['HTTPS_PROXY', 'http://user@proxy:3128', true],
+    ['http_proxy', 'proxy:3128', true],
+    ['MANPATH', '/usr/man:/opt/node@20/man', true],
+  ])('passes on %s=%s: %s', (name, value, isPassed) => {
+    vi.stubEnv(name, value);
+    expect(name in getChildProcessEnv()).toBe(isPassed);
   });
 });
