@@ -5,6 +5,12 @@ const [MIN_MAJOR, MIN_MINOR] = [20, 19];
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const isSupported = major > MIN_MAJOR || (major === MIN_MAJOR && minor >= MIN_MINOR);
 
+// A reader such as `head` may close its pipe early. The command still finishes, and keeps its exit code.
+for (const stream of [process.stdout, process.stderr])
+  stream.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
+
 if (isSupported) {
   const { runProgram } = await import('./cli/program.ts');
   await runProgram(process.argv.slice(2));

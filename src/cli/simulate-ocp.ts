@@ -34,7 +34,7 @@ function formatStartupError(error: unknown): string {
 async function startServers(): Promise<void> {
   const config = readOcpServerConfig();
   const { OCP_USERNAME: username, OCP_PASSWORD: password, OCP_DATA_DIR: folder, OCP_PORT: port } = config;
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => process.exit(0));
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => process.exit(0));
   if (folder !== undefined) await mkdir(folder, { recursive: true });
   const { hz, sh } = await openOcpSimulators({
     folder,

@@ -9,7 +9,7 @@ import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { describeError, isSystemError, OperationalError, SetupError } from '../ports/errors.ts';
-import type { Logger } from '../ports/runtime.ts';
+import type { LogFields, Logger } from '../ports/runtime.ts';
 
 /** Replaced once the configuration is loaded, so that it masks the configured secrets too. */
 let maskSecrets = createMasker([]);
@@ -33,7 +33,9 @@ export async function runStart(): Promise<void> {
 async function configureAndStart(): Promise<void> {
   const config = loadConfig();
   maskSecrets = createMasker(config.secrets);
-  const log = createLogger(config.logLevel, writeToStderr, config.secrets);
+  const log = config.hasPlainLog
+    ? createLogger('warn', writePlainLine, config.secrets)
+    : createLogger(config.logLevel, writeToStderr, config.secrets);
   fatalLogger = log;
   const shutdownHooks: ShutdownHook[] = [];
   stopOnSignals(shutdownHooks, log);
@@ -45,6 +47,15 @@ async function configureAndStart(): Promise<void> {
     await runShutdownHooks(shutdownHooks, log);
     throw error;
   }
+}
+
+/** Prints a JSON log line, whose secrets are already masked, as text with one indented line per field. */
+function writePlainLine(line: string): void {
+  const { level, at: _, message, ...fields }: LogFields = JSON.parse(line);
+  const details = Object.entries(fields).map(([name, value]) => `  ${name}: ${value}\n`);
+  const text = `${level === 'warn' ? 'Warning' : 'Error'}: ${message}\n${details.join('')}`;
+  // Text from an OCP must not be able to control the terminal.
+  writeToStderr(text.replaceAll(/(?!\n)\p{Cc}/gu, ' '));
 }
 
 async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[]): Promise<void> {
@@ -81,10 +92,11 @@ function createTemporaryDirectory(): Promise<string> {
   });
 }
 
-/** The first signal starts a graceful shutdown of at most five seconds. A second one exits immediately. */
+/** The first signal starts a graceful shutdown of at most five seconds. */
 function stopOnSignals(shutdownHooks: ShutdownHook[], log: Logger): void {
   const onSignal = (signal: NodeJS.Signals) => {
-    if (isStopping) process.exit(130);
+    // Under `npm start`, one Ctrl+C can arrive twice: from the terminal, and forwarded by npm.
+    if (isStopping) return;
     isStopping = true;
     log.info('stopping', { signal });
     setTimeout(() => process.exit(1), 4_500).unref();

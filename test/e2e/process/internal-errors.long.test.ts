@@ -19,7 +19,7 @@ async function startWithPreload(script: string, env: Record<string, string> = {}
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   await writeFile(join(cwd, 'preload.mjs'), script);
   const NODE_OPTIONS = '--import ./preload.mjs';
-  const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd };
+  const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd, LOG_LEVEL: 'info' };
   const child = spawnBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
   onTestFinished(async () => {
     child.kill('SIGKILL');

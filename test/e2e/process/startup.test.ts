@@ -27,7 +27,7 @@ it('moves a cluster out using only the build, and removes its temporary files on
   const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   const tempDir = await createTempDir();
-  const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tempDir };
+  const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tempDir, LOG_LEVEL: 'info' };
   const child = startProcess(env, { cwd });
   const url = await child.waitForOutput(UI_URL);
   expect(child.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
