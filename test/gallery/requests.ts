@@ -572,12 +572,11 @@ export function buildFixture(
   return { name, size, title: `${name} (${size})`, events, request, observations, view };
 }
 
-let allFixtures: readonly RequestFixture[] | undefined;
+const fixtures: Record<string, RequestFixture> = {};
 
 /** Lists every state in the given sizes, by default in all of them. */
 export function listFixtures(sizes: readonly Size[] = SIZES): RequestFixture[] {
-  allFixtures ??= (Object.keys(SCENARIOS) as FixtureName[]).flatMap((name) =>
-    SIZES.map((size) => buildFixture(name, size)),
+  return (Object.keys(SCENARIOS) as FixtureName[]).flatMap((name) =>
+    sizes.map((size) => (fixtures[`${name} ${size}`] ??= buildFixture(name, size))),
   );
-  return allFixtures.filter(({ size }) => sizes.includes(size));
 }

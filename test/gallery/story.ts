@@ -13,7 +13,7 @@ import type {
   RequestEvent,
   RequestSpec,
 } from '../../src/domain/request/events.ts';
-import { foldRequest, type MigrationRequest, mayNeedFollowUp } from '../../src/domain/request/request.ts';
+import { applyEvent, foldRequest, type MigrationRequest, mayNeedFollowUp } from '../../src/domain/request/request.ts';
 import type { ClusterFollowUps } from '../../src/domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
 import { ADA, buildEvent, buildTrackedClusters, GRACE } from '../fixtures/requests.ts';
@@ -27,6 +27,7 @@ export class Story {
   readonly spec: RequestSpec;
   readonly events: RequestEvent[] = [];
   observations: RequestObservations = {};
+  #folded: MigrationRequest | undefined;
   #index = 0;
   #timeMs = START_TIME_MS;
   readonly #leadCount: number;
@@ -43,7 +44,9 @@ export class Story {
   }
 
   get request(): MigrationRequest {
-    return foldRequest(REQUEST_ID, this.events);
+    this.#folded ??= foldRequest(REQUEST_ID, this.events);
+    this.#folded = this.events.slice(this.#folded.seq).reduce(applyEvent, this.#folded);
+    return this.#folded;
   }
 
   /** The clusters of the current migration, the standby first. */

@@ -73,7 +73,7 @@ export function getClusterLabel(
   },
   cluster: NamedCluster,
 ): string {
-  const clusters = [...spec.migrations.flat(), ...spec.excluded];
+  const clusters = spec.excluded.concat(...spec.migrations);
   const isUnique = clusters.length > 1 && clusters.filter(({ name }) => name === cluster.name).length === 1;
   return isUnique ? cluster.name : getClusterKey(cluster);
 }

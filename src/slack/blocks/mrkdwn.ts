@@ -69,7 +69,7 @@ export const SLACK_LIMITS = {
 
 /** Returns the length of a text in code points, which is how Slack counts. */
 export function getTextLength(text: string): number {
-  return Array.from(text).length;
+  return text.length - (text.match(/[\u{10000}-\u{10FFFF}]/gu)?.length ?? 0);
 }
 
 /** Truncates text to `limit` code points, ending in `…`. Call it before escaping, or it may split an entity. */
