@@ -13,7 +13,12 @@ import type {
   RequestEvent,
   RequestSpec,
 } from '../../src/domain/request/events.ts';
-import { applyEvent, foldRequest, type MigrationRequest, mayNeedFollowUp } from '../../src/domain/request/request.ts';
+import {
+  applyEvent,
+  foldRequest,
+  type MigrationRequest,
+  mayNeedFollowUp,
+} from '../../src/domain/request/request.ts';
 import type { ClusterFollowUps } from '../../src/domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
 import { ADA, buildEvent, buildTrackedClusters, GRACE } from '../fixtures/requests.ts';

@@ -64,6 +64,8 @@ export interface AppHarnessOptions {
   readonly proxy?: URL;
   /** The Slack workspace. Defaults to the example. */
   readonly seed?: WorkspaceSeed;
+  /** The time at which the bot's clock starts. Defaults to now. */
+  readonly startTime?: Date;
 }
 
 /** The running bot with its Slack and OCP simulators. */
@@ -78,6 +80,7 @@ export async function startAppHarness({
   timeouts,
   proxy,
   seed = exampleWorkspace,
+  startTime,
 }: AppHarnessOptions = {}) {
   const manifest = await readFile('manifest.yml', 'utf8');
   const slack = await startSlackSimulator({
@@ -99,7 +102,7 @@ export async function startAppHarness({
     return sourceOcp.state();
   }
   let engine: EngineContext | undefined;
-  let clockOffsetMs = 0;
+  let clockOffsetMs = startTime === undefined ? 0 : startTime.getTime() - Date.now();
   const clock = { now: () => new Date(Date.now() + clockOffsetMs) };
   let runHourlyCheck: () => unknown = () => undefined;
 

@@ -1,0 +1,53 @@
+/** `npm run fixture`: saves data that this version has written, so that later versions are tested against it. */
+import { cp, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import moveout from '../../package.json' with { type: 'json' };
+import { DAY_MS } from '../../src/domain/schedule/calendar.ts';
+import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
+import { RELEASE_DATA } from '../fixtures/release-data.ts';
+import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { rejectWith } from '../support/fault-injector.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { waitUntil } from '../support/wait-until.ts';
+
+const directory = join(RELEASE_DATA.directory, moveout.version);
+// This fails if the version has a fixture, which must never change.
+await mkdir(directory);
+const inventory = join(directory, 'inventory.json');
+await writeFile(inventory, JSON.stringify({ ...buildRehearsalInventory(3), proxyClusters: [] }));
+const env = { ...RELEASE_DATA.env, MOVEOUT_INVENTORY: inventory };
+const app = await startAppHarness({ env, startTime: new Date(RELEASE_DATA.writtenAt.getTime() - DAY_MS) });
+await rm(inventory);
+
+async function requestMigration(cluster: string) {
+  await app.ada.runCommand(`/moveout ${cluster}`);
+  await submitMigrationForm(app.ada);
+  return waitForCardAction(app.ada, 'approve', cluster);
+}
+
+const finished = await requestMigration('shop01');
+await clickCardAction(app.grace, finished, 'approve');
+await waitForCardAction(app.ada, 'summary', finished);
+await app.reconcile(finished);
+// A request is archived after its last daily reminder.
+await app.advanceToNextMorning();
+await waitUntil(
+  async () => {
+    await app.reconcile(finished);
+    return (await readdir(join(app.dataDir, 'active'))).length === 0 || undefined;
+  },
+  () => 'The request was not archived.',
+);
+await app.restart();
+
+app.faults.inject('sh.takeOver', rejectWith('The disk is full.'));
+const unmanaged = await requestMigration('shop02');
+await clickCardAction(app.grace, unmanaged, 'approve');
+await waitForCardAction(app.ada, 'retry', unmanaged);
+
+const unapproved = await requestMigration('shop03');
+for (const card of [unmanaged, unapproved]) await app.reconcile(card);
+
+const filter = (path: string) => !basename(path).startsWith('lease');
+await app.restart(undefined, () => cp(app.dataDir, directory, { recursive: true, filter }));
+await app.stop();
