@@ -1,4 +1,4 @@
-/** Follows docs/retiring-an-ocp.md with generated clusters whose tenants back up to NFS, and a V4.3.5 target. */
+/** Follows docs/runbook.md with generated clusters whose tenants back up to NFS, and a V4.3.5 target. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';

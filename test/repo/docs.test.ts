@@ -1,5 +1,5 @@
 /** Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import moveout from '../../package.json' with { type: 'json' };
@@ -117,6 +117,17 @@ describe('the documentation', () => {
     );
     const paths = pages.map(({ path }) => path).filter((path) => !/^(docs\/)?README\.md$/.test(path));
     expect(paths.filter((path) => !linked.includes(path))).toEqual([]);
+  });
+
+  it('has every page that the code, the settings template and the deployment files name', () => {
+    const text = ['src', 'docs/deploy']
+      .flatMap((root) => readdirSync(root, { recursive: true, withFileTypes: true }))
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name))
+      .concat('.env.example')
+      .map(readText)
+      .join('\n');
+    expect(findMatches(/\b(docs\/[\w-]+\.md)/g, text).filter((path) => !existsSync(path))).toEqual([]);
   });
 
   it('has a changelog entry for the current version', () => {

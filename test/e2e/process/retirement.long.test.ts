@@ -1,4 +1,4 @@
-/** Follows docs/retiring-an-ocp.md in the demo, as `npm start` runs it. The comments name the runbook's steps. */
+/** Follows docs/runbook.md in the demo, as `npm start` runs it. The comments name the runbook's steps. */
 import { afterAll, expect, it } from 'vitest';
 import { captureEphemeralReply, openForm, submitMigrationForm } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
@@ -55,10 +55,10 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
     'correct-idc/hz/coupons:1008',
   );
 
-  // 4. Migrate a canary
+  // 2. Migrate the first cluster
   const earlierCards = [await migrate('search', 'search')];
 
-  // 5. Move each OBProxy with its clusters
+  // 4. Move each OBProxy with its clusters
   for (const key of ['orders:1002', 'archive_2024:1004']) {
     const [, clusters = ''] = /^\/moveout (.+)$/m.exec(await runCommand('/moveout status hz')) ?? [];
     expect(clusters).toContain(key);
@@ -66,7 +66,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
     earlierCards.push(await migrate(clusters, key.replace(/:.*/, '')));
   }
 
-  // 6. Migrate the other clusters
+  // 5. Migrate the other clusters
   const form = await selectAllClusters(ada);
   expect(form.listChecked(FIELDS.canary)).toHaveLength(1);
   await submitMigrationForm(ada);
@@ -79,7 +79,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await clickCardAction(ada, stalledCard, 'retry');
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
-  // 7. Resolve the follow-ups
+  // 3. Resolve the follow-ups, here for all requests at once
   await waitForResponse('/moveout status hz', (text) => text.includes('loyalty:1007'));
   const backupActions = ['set-up-backups/sh/loyalty:1007', 'set-up-backups/sh/billing:1010'];
   expect((await controls.listConsoleActions()).toSorted()).toEqual(backupActions.toSorted());
@@ -91,7 +91,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
     await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
   }
 
-  // 8. Shut the old OCP down
+  // 6. Shut the old OCP down
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));
   expect(verdict).toContain('ocp_meta');
   expect(verdict).not.toContain('loyalty:1007');

@@ -1,4 +1,4 @@
-/** Checks that the inventory in docs/examples works as docs/ocp-setup.md describes it. */
+/** Checks that the inventory in docs/examples works as docs/tutorial.md describes it. */
 import { expect, it, onTestFinished } from 'vitest';
 import { loadInventory } from '../../../src/simulators/ocp/state/inventory.ts';
 import { createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
