@@ -6,10 +6,11 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const isSupported = major > MIN_MAJOR || (major === MIN_MAJOR && minor >= MIN_MINOR);
 
 // A reader such as `head` may close its pipe early. The command still finishes, and keeps its exit code.
-for (const stream of [process.stdout, process.stderr])
-  stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
-  });
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code !== 'EPIPE') throw error;
+});
+// A log that cannot be written must not stop a migration, and there is no other place to report it.
+process.stderr.on('error', () => undefined);
 
 if (isSupported) {
   const { runProgram } = await import('./cli/program.ts');

@@ -1,4 +1,3 @@
-import { writeSync } from 'node:fs';
 import pino from 'pino';
 import { createMasker, MASK } from '../lib/redaction.ts';
 import { currentRequestId } from '../lib/request-context.ts';
@@ -27,13 +26,9 @@ const STRUCTURAL_FIELDS = [
   'version',
 ];
 
-/** Writes to stderr synchronously. Never throws: a line that cannot be written, as on a full disk, is dropped. */
+/** Writes at once, or keeps the line in memory while a pipe is full. After an error, as on a full disk, it is dropped. */
 export function writeToStderr(line: string): void {
-  try {
-    writeSync(2, line);
-  } catch {
-    // Without stderr there is no place to report it.
-  }
+  process.stderr.write(line);
 }
 
 /**

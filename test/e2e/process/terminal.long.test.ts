@@ -76,3 +76,14 @@ it('cleans up if Ctrl+C arrives twice', async () => {
   expect((await demo.exited).code).toBe(0);
   expect(await readdir(demo.cwd)).toEqual([]);
 });
+
+it('loses no log line to a slow reader', async () => {
+  // The pipe is full before Moveout logs its first line.
+  const fullPipe = preload(`import { write } from 'node:fs';
+    setInterval(() => write(process.stderr.fd, '.'.repeat(200_000), () => {}), 10);`);
+  const bot = await startCommand('start', {}, { ...fullPipe, LOG_LEVEL: 'info' });
+  bot.child.stderr.pause();
+  await bot.waitForOutput(/http:/);
+  bot.child.stderr.resume();
+  await bot.waitForOutput(/"message":"ready"/);
+});
