@@ -1,8 +1,10 @@
 /** Runs the fixed seeds against Moveout. `npm run simulate` runs new ones. */
 import { expect, it } from 'vitest';
-import { FIXED_SEEDS } from './generator.ts';
+import { FIXED_SEEDS, generateScenario } from './generator.ts';
 import { REGRESSIONS } from './regressions.ts';
+import { simulate } from './simulation.ts';
 import { isFailure, sweep } from './sweep.ts';
+import { formatTrace } from './trace.ts';
 
 const TIMEOUT = { timeout: 3_600_000 };
 
@@ -13,4 +15,9 @@ it('finds no violation in the fixed seeds', TIMEOUT, async () => {
 
 it('finds no violation in the regression scenarios', TIMEOUT, async () => {
   expect((await sweep(Object.values(REGRESSIONS))).filter(isFailure)).toEqual([]);
+});
+
+it('gives the same run for the same seed', async () => {
+  const trace = async () => formatTrace(await simulate(generateScenario(7)));
+  expect(await trace()).toBe(await trace());
 });

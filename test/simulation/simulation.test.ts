@@ -1,12 +1,11 @@
 import { beforeAll, expect, it } from 'vitest';
-import { generateScenario } from './generator.ts';
 import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
 import { type Result, sweep } from './sweep.ts';
 import { formatTrace } from './trace.ts';
 
 /** `seeds.long.test.ts` runs all of them, which would take too long here. */
-const NEWEST = Object.entries(REGRESSIONS).slice(-8);
+const NEWEST = Object.entries(REGRESSIONS).slice(-2);
 
 let results: readonly Result[];
 
@@ -26,8 +25,3 @@ it.each(NEWEST.map(([name, scenario], index) => [name, scenario, index] as const
     expect({ violations, error }, trace).toEqual({ violations: [] });
   },
 );
-
-it('gives the same run for the same seed', async () => {
-  const trace = async () => formatTrace(await simulate(generateScenario(7)));
-  expect(await trace()).toBe(await trace());
-});
