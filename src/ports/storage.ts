@@ -163,6 +163,8 @@ export interface StorageBackend {
   /** Idempotent. */
   remove(path: string): Promise<void>;
   list(folder: string): Promise<readonly string[]>;
+  /** Throws if a database says that it would deny a write. Changes nothing, and needs no lease. */
+  assertPrivileges?(): Promise<void>;
 }
 
 /** The file that names the format of the data. It exists wherever Moveout has stored any. */

@@ -4,7 +4,7 @@ import type { Connection, QueryError, ResultSetHeader, RowDataPacket } from 'mys
 import { createConnection } from 'mysql2/promise';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
-import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { getErrorCode, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions, type LeaseStore } from '../lease.ts';
 import { createLeaseNotHeldError, StorageUnavailableError, withWriteVerification } from './backend.ts';
@@ -12,12 +12,15 @@ import { createLeaseNotHeldError, StorageUnavailableError, withWriteVerification
 type SqlValues = (string | number | Uint8Array)[];
 
 const TABLE_OPTIONS = 'default charset = utf8mb4 collate = utf8mb4_bin';
-const SCHEMA_STATEMENTS = [
-  `create table if not exists moveout_file (path varchar(100) primary key, content longblob not null) ${TABLE_OPTIONS}`,
-  `create table if not exists moveout_lease
+const CREATE_SQL_BY_TABLE = {
+  moveout_file: `create table if not exists moveout_file (path varchar(100) primary key, content longblob not null) ${TABLE_OPTIONS}`,
+  moveout_lease: `create table if not exists moveout_lease
     (id int primary key, holder varchar(40) not null, renewal int not null, mark varchar(40) not null) ${TABLE_OPTIONS}`,
-  "insert ignore into moveout_lease values (1, '', 0, '')",
-];
+};
+const INSERT_LEASE_SQL = "insert ignore into moveout_lease values (1, '', 0, '')";
+const RENEW_LEASE_SQL = 'update moveout_lease set renewal = renewal + 1 where id = 1 and holder = ?';
+/** Needs both the INSERT and the DELETE privilege. */
+const WRITE_FILE_SQL = 'replace into moveout_file values (?, ?)';
 
 /** Opens a database as a storage backend with its leader lease. It connects on first use. */
 export function openMysqlStorage(url: string, options: LeaseOptions) {
@@ -80,15 +83,35 @@ function createMysqlBackend(
       const [row] = await query('select content from moveout_file where path = ?', [path]);
       return Buffer.isBuffer(row?.content) ? row.content : undefined;
     },
-    write: (path, content) =>
-      execute('replace into moveout_file values (?, ?)', [path, Buffer.from(content)]),
+    write: (path, content) => execute(WRITE_FILE_SQL, [path, Buffer.from(content)]),
     remove: (path) => execute('delete from moveout_file where path = ?', [path]),
     async list(folder) {
       const sql = 'select path from moveout_file where path like ? order by path';
       const rows = await query(sql, [`${folder}/%`]);
       return rows.map(({ path }) => String(path).slice(folder.length + 1));
     },
+    assertPrivileges: () => withConnection(assertPrivileges),
   };
+}
+
+/** Omits existing tables, because even `create table if not exists` needs the CREATE privilege. */
+async function listSetupStatements(connection: Connection): Promise<string[]> {
+  const statements: string[] = [];
+  for (const [table, sql] of Object.entries(CREATE_SQL_BY_TABLE))
+    await connection.query(`select 1 from ${table} limit 0`).catch((error: unknown) => {
+      if (getErrorCode(error) !== 'ER_NO_SUCH_TABLE') throw error;
+      statements.push(sql);
+    });
+  return [...statements, INSERT_LEASE_SQL];
+}
+
+/** Prepares the writes without running them. MySQL and MariaDB then check the privileges; OceanBase does not. */
+async function assertPrivileges(connection: Connection): Promise<void> {
+  for (const sql of [...(await listSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL])
+    await connection.prepare(sql).catch((error: unknown) => {
+      // Other errors prove nothing: a table may not exist yet, or a proxy may not support prepared statements.
+      if (getErrorCode(error) === 'ER_TABLEACCESS_DENIED_ERROR') throw error;
+    });
 }
 
 /** Every update names the primary key, because `sql_safe_updates` rejects those that do not. */
@@ -101,7 +124,7 @@ function createMysqlLeaseStore(withConnection: ConnectionRunner, holderId: strin
   let lastRead = { holder: '', renewal: 0 };
   return {
     async readHolder() {
-      if (!hasTables) for (const sql of SCHEMA_STATEMENTS) await execute(sql);
+      if (!hasTables) for (const sql of await withConnection(listSetupStatements)) await execute(sql);
       hasTables = true;
       const [row] = await withConnection((connection) =>
         queryRows(connection, 'select * from moveout_lease'),
@@ -117,8 +140,7 @@ function createMysqlLeaseStore(withConnection: ConnectionRunner, holderId: strin
       return (await execute(sql, [holderId, mark, lastRead.holder, lastRead.renewal])) === 1;
     },
     async renew() {
-      const sql = 'update moveout_lease set renewal = renewal + 1 where id = 1 and holder = ?';
-      return (await execute(sql, [holderId])) === 1;
+      return (await execute(RENEW_LEASE_SQL, [holderId])) === 1;
     },
     async release() {
       await execute("update moveout_lease set holder = '' where id = 1 and holder = ?", [holderId]);

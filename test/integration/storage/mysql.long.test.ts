@@ -56,6 +56,51 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
     expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(1);
   });
 
+  it('checks its privileges without creating tables or disturbing the leader', async () => {
+    const url = await server.createDatabase();
+    const [leader, doctor] = [await openStorage(url), await openStorage(url)];
+    for (const { close } of [leader, doctor]) onTestFinished(close);
+    await doctor.backend.assertPrivileges?.();
+    await expect(doctor.backend.read('version')).rejects.toHaveProperty('cause.code', 'ER_NO_SUCH_TABLE');
+
+    await leader.lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
+    await doctor.backend.assertPrivileges?.();
+    await expect(leader.backend.write('probe', 'text')).resolves.toBeUndefined();
+  });
+
+  describe.runIf(database === MARIADB)('for a user who lacks one privilege', () => {
+    const PRIVILEGES = ['create', 'select', 'insert', 'update', 'delete'];
+    const callbacks = { onWaiting: () => undefined, onLost: () => undefined };
+
+    async function openWithout(privilege: string, hasTables: boolean) {
+      const url = await server.createDatabase();
+      const owner = await openStorage(url);
+      if (hasTables) await owner.lease.acquire(callbacks);
+      await owner.close();
+      const name = new URL(url).pathname.slice(1);
+      const granted = PRIVILEGES.filter((other) => other !== privilege).join();
+      await server.query(`grant ${granted} on ${name}.* to ${name}@localhost identified by 'secret'`);
+      const storage = await openStorage(url.replace('root', `${name}:secret`));
+      onTestFinished(storage.close);
+      return storage;
+    }
+
+    it('needs no CREATE once the tables exist', async () => {
+      const { backend, lease } = await openWithout('create', true);
+      await backend.assertPrivileges?.();
+      await lease.acquire(callbacks);
+      await expect(backend.write('probe', 'text')).resolves.toBeUndefined();
+    });
+
+    it.each([
+      ...PRIVILEGES.map((privilege) => [privilege, false] as const),
+      ...PRIVILEGES.slice(1).map((privilege) => [privilege, true] as const),
+    ])('detects that %s is missing (tables exist: %s)', async (privilege, hasTables) => {
+      const { backend } = await openWithout(privilege, hasTables);
+      await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
+    });
+  });
+
   it.runIf(database === MYSQL)('fails immediately when the server requires TLS', async () => {
     await server.query("create user moveout identified by 'of-the-test'");
     const url = (await server.createDatabase()).replace('root', 'moveout:of-the-test');
