@@ -14,9 +14,9 @@ import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import { guardWithLease } from '../storage/lease.ts';
-import { logOcpProblems } from './doctor.ts';
 import { createEngineContext, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
+import { logOcpProblems } from './ocp-checks.ts';
 import {
   type OcpClientPool,
   type OcpTransportFactory,

@@ -36,7 +36,7 @@ export function createSlackChecks(
 ): DiagnosticCheck[] {
   const { client, appToken, config } = options;
   const botTokenCheck = createCheck('Slack bot token', () => client.auth.test().then(() => PASSED));
-  const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: botTokenCheck });
+  const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: [botTokenCheck] });
   const appTokenCheck = requireBotToken(
     createCheck('Slack app token', () => checkSocketMode(client, appToken), 'SLACK_APP_TOKEN'),
   );
@@ -52,7 +52,7 @@ export function createSlackChecks(
     botTokenCheck,
     requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
     appTokenCheck,
-    { ...createCheck('Slack tokens match', () => checkSameApp(client, appToken)), requires: appTokenCheck },
+    { ...createCheck('Slack tokens match', () => checkSameApp(client, appToken)), requires: [appTokenCheck] },
     requireBotToken(createCheck('Slack channel', () => checkChannel(options))),
     ...allowlists.flatMap(([setting, allowlist]) =>
       allowlist === undefined || allowlist.groups.length === 0
@@ -151,6 +151,10 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
     throw new CheckFailedError(
       `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel, or check MOVEOUT_CHANNEL.`,
     );
+  if (info.is_read_only === true || info.is_thread_only === true)
+    throw new CheckFailedError(
+      `Posting in channel ${channel} is restricted. Allow Moveout under "Posting permissions" in the channel's settings, or change MOVEOUT_CHANNEL.`,
+    );
   const isOpenToAll = config.approvers === undefined && info.is_private !== true;
   return isOpenToAll ? { kind: 'passed', message: PUBLIC_CHANNEL_HINT, isWarning: true } : PASSED;
 }
@@ -174,20 +178,24 @@ async function checkUsers(
   setting: string,
   users: readonly string[],
 ): Promise<CheckOutcome> {
-  const exists = await Promise.all(
+  const accounts = await Promise.all(
     users.map((user) =>
       client.users.info({ user }).then(
-        () => true,
+        ({ user: account = {} }) => account,
         (error: unknown) => {
           if (getPlatformErrorCode(error) !== 'user_not_found') throw error;
-          return false;
+          return undefined;
         },
       ),
     ),
   );
-  const unknownUsers = users.filter((_, index) => !exists[index]);
-  if (unknownUsers.length === 0) return PASSED;
-  throw new CheckFailedError(
-    `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
-  );
+  const unknownUsers = users.filter((_, index) => accounts[index] === undefined);
+  if (unknownUsers.length > 0)
+    throw new CheckFailedError(
+      `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
+    );
+  const deactivatedUsers = users.filter((_, index) => accounts[index]?.deleted);
+  if (deactivatedUsers.length === 0) return PASSED;
+  const message = `These users are deactivated: ${deactivatedUsers.join(', ')}. Replace them in ${setting}.`;
+  return { kind: 'passed', message, isWarning: true };
 }

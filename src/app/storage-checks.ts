@@ -19,7 +19,6 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   };
   const createCheck = (name: string, run: DiagnosticCheck['run']): DiagnosticCheck => ({
     name,
-    isMembersOnly: true,
     addressSettings: setting,
     run: () => run().catch(explain),
   });
@@ -27,13 +26,14 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   return [
     createCheck(`Storage (${backend.location})`, async () => {
       if (!isDatabase) await assertWritableDirectory(backend.location);
+      await backend.assertPrivileges?.();
       return checkRecords(backend);
     }),
     hasLease
       ? createCheck(writeCheckName, () => probeStorage(backend).then(() => ({ kind: 'passed' })))
       : createSkippedCheck(
           writeCheckName,
-          'Only the running Moveout may write. Run /moveout doctor in Slack.',
+          'Only the running Moveout may take the lease and write, so a permission may still be missing. Run /moveout doctor in Slack.',
         ),
   ];
 }
@@ -43,7 +43,8 @@ async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
   const { problems } = await verifyRequests(backend);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
-  return { kind: 'passed' };
+  const hasSecrets = (await backend.list('sealed')).length > 0;
+  return { kind: 'passed', message: hasSecrets ? 'Decrypting the stored secrets was not tried.' : undefined };
 }
 
 const FULL_ACCESS = constants.R_OK | constants.W_OK | constants.X_OK;

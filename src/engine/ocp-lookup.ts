@@ -20,6 +20,7 @@ function createRemovedOcp(name: string): OcpClient {
     listHosts: fail,
     exportCredentials: fail,
     formatImportInstructions: fail,
+    fetchVersion: fail,
     hasMoveOutOptions: fail,
     moveOut: fail,
     deleteHosts: fail,

@@ -16,11 +16,12 @@ export type CheckResult = { readonly name: string } & (
 );
 
 export interface DiagnosticCheck {
+  /** Unique within a list of checks. */
   readonly name: string;
   /** Set if the result names storage locations or OCPs, which in Slack only channel members may see. */
-  readonly isMembersOnly?: true;
-  /** An earlier check in the list that must pass first, so that one cause is reported only once. */
-  readonly requires?: DiagnosticCheck;
+  readonly isMembersOnly?: boolean;
+  /** Earlier checks in the list that must pass first, so that one cause is reported only once. */
+  readonly requires?: readonly DiagnosticCheck[];
   /** The settings to review if the check gets no response. */
   readonly addressSettings?: string;
   /** @throws If the check fails. The error's message says how to fix the problem. */
@@ -43,11 +44,16 @@ export function runChecks(
   checks: readonly DiagnosticCheck[],
   describeFailure: (error: unknown) => string,
 ): Promise<CheckResult[]> {
-  const results = new Map<DiagnosticCheck, Promise<CheckResult>>();
-  async function runCheck({ name, requires, addressSettings, run }: DiagnosticCheck): Promise<CheckResult> {
-    const prerequisite = requires && (await results.get(requires));
-    if (prerequisite !== undefined && prerequisite.kind !== 'passed')
-      return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
+  const results = new Map<string, Promise<CheckResult>>();
+  async function runCheck({
+    name,
+    requires = [],
+    addressSettings,
+    run,
+  }: DiagnosticCheck): Promise<CheckResult> {
+    for (const prerequisite of requires)
+      if ((await results.get(prerequisite.name))?.kind !== 'passed')
+        return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
     try {
       const outcome = await pTimeout(run(), { milliseconds: CHECK_TIMEOUT_MS, message: false });
       const message = `There was no response within ${CHECK_TIMEOUT_MS / 1_000} seconds. Check ${addressSettings ?? 'the address'} and the network.`;
@@ -56,17 +62,23 @@ export function runChecks(
       return { name, kind: 'failed', message: describeFailure(error) };
     }
   }
-  for (const check of checks) results.set(check, runCheck(check));
+  for (const check of checks) results.set(check.name, runCheck(check));
   return Promise.all(results.values());
 }
 
-/** Summarizes the results in a sentence, such as "1 of 9 checks failed, and 2 were skipped." */
+/** Groups the results by kind. A result with a warning does not count as passed. */
+export function groupResults(results: readonly CheckResult[]) {
+  return {
+    failed: results.filter(({ kind }) => kind === 'failed'),
+    warnings: results.filter((result) => result.kind === 'passed' && result.isWarning),
+    passed: results.filter((result) => result.kind === 'passed' && !result.isWarning),
+    skipped: results.filter(({ kind }) => kind === 'skipped'),
+  };
+}
+
+/** Counts the results, as in "Checks: 0 failed, 1 with a warning, 9 passed, 4 skipped." */
 export function summarizeChecks(results: readonly CheckResult[]): string {
-  const count = (kind: CheckResult['kind']) => results.filter((result) => result.kind === kind).length;
-  const [failed, skipped] = [count('failed'), count('skipped')];
-  if (failed + skipped === 0) return `All ${results.length} checks passed.`;
-  const verdict = failed > 0 ? `${failed} of ${results.length} checks failed` : 'No check failed';
-  return skipped === 0
-    ? `${verdict}.`
-    : `${verdict}, and ${skipped} ${skipped === 1 ? 'was' : 'were'} skipped.`;
+  const { failed, warnings, passed, skipped } = groupResults(results);
+  const warningCount = warnings.length > 0 ? `${warnings.length} with a warning, ` : '';
+  return `Checks: ${failed.length} failed, ${warningCount}${passed.length} passed, ${skipped.length} skipped.`;
 }

@@ -33,7 +33,9 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   const api = createOcpHttpClient(connection, options);
   const withCache = <T>(ttlMs: number, load: () => Promise<T>) =>
     cacheResult(ttlMs, load, () => monotonicClock.now().getTime());
-  const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
+  const fetchCachedVersion = withCache(VERSION_CACHE_MS, async () =>
+    toVersionNumber(await fetchVersion(api)),
+  );
   const hasMoveOutOptions = async () => (await fetchCachedVersion()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
   const lists = createListFetchers(api);
   const cacheLists = (ttlMs: number) => ({
@@ -53,6 +55,7 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createClusterApi(api, (scope) => getLists(scope) ?? lists),
     recent: createClusterApi(api, (scope) => getLists(scope) ?? recentLists),
     ...createCredentialApi(api),
+    fetchVersion: () => fetchVersion(api),
     hasMoveOutOptions,
     ...createHostApi(api, lists),
     ...createTaskApi(api, hasMoveOutOptions),
@@ -65,13 +68,17 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
 const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
 
 /**
- * Fetches OCP's version as a comparable number: `4.3.5-2025…` becomes 4003005.
+ * Fetches OCP's version without its build: `4.3.5-2025…` becomes `4.3.5`.
  *
  * @throws {@link OcpError} if the version cannot be parsed, because it determines the move-out request.
  */
-async function fetchVersion(api: OcpHttpClient): Promise<number> {
+async function fetchVersion(api: OcpHttpClient): Promise<string> {
   const { buildVersion } = parseResponse(api, INFO_PATH, apiInfoSchema, await api.get(INFO_PATH));
-  const dottedVersion = buildVersion.replace(/^v|[^\d.].*$/gi, '');
+  return buildVersion.replace(/^v|[^\d.].*$/gi, '');
+}
+
+/** Makes a version comparable: `4.3.5` becomes 4003005. */
+function toVersionNumber(dottedVersion: string): number {
   const [major = 0, minor = 0, patch = 0] = dottedVersion.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;
 }

@@ -139,6 +139,8 @@ export interface OcpClient extends OcpDescription {
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** Explains how to open or import an exported file, in Slack mrkdwn. */
   formatImportInstructions(fileName: string): Promise<string>;
+  /** The OCP's version, such as `4.3.5`. */
+  fetchVersion(): Promise<string>;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterward. */
   hasMoveOutOptions(): Promise<boolean>;
   /** Starts a move-out. Not idempotent. */

@@ -39,7 +39,9 @@ it('refers a non-member to the channel, and grants access after they join', asyn
   // Doctor does not reveal storage locations or OCPs to a non-member either.
   const runDoctor = (user: typeof olga, channel: string) =>
     captureEphemeralReply(user, () => user.runCommand('/moveout doctor', channel), channel);
-  expect(await runDoctor(olga, 'C0GENERAL')).not.toContain('OCP sh');
+  const partialReport = await runDoctor(olga, 'C0GENERAL');
+  expect(partialReport).not.toContain('OCP sh');
+  expect(partialReport).toMatch(/Skipped.*Everything outside Slack/);
   const report = await runDoctor(ada, CHANNEL);
   for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(report).toContain(hint);
   await controls.join(CHANNEL, olga.id);

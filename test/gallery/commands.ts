@@ -342,9 +342,15 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
     name: 'doctor',
     content: renderDoctorReport([
       { name: 'Slack permissions', kind: 'passed' },
-      { name: 'OCP sh', kind: 'passed', message: 'This OCP lists no clusters.' },
+      { name: 'OCP sh', kind: 'passed', message: 'Version 4.3.5, 2 clusters.' },
       {
-        name: 'Permission to take over clusters',
+        name: 'Connection to OCP sh',
+        kind: 'passed',
+        message: 'This connection does not use TLS.',
+        isWarning: true,
+      },
+      {
+        name: 'Takeover precheck',
         kind: 'skipped',
         message: 'Practice mode only reads your OCPs.',
       },

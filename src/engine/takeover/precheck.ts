@@ -20,23 +20,6 @@ import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
 
 /**
- * Checks whether Moveout's OCP user may take clusters over.
- *
- * @returns OCP's message if permission is denied; `undefined` if it is granted or cannot be determined.
- */
-export async function checkTakeoverPermission(ocp: OcpClient): Promise<string | undefined> {
-  // No cluster listens at this address, and a precheck changes nothing. The dummy password is needed because OCP
-  // may otherwise reject the call before it checks the permission.
-  const dummyParams = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
-  const result = await ocp.precheckTakeover(dummyParams).catch((error: unknown) => {
-    if (error instanceof OcpError) return error;
-    throw error;
-  });
-  if (!(result instanceof OcpError)) return undefined;
-  return result.failure.kind === 'permission-denied' ? result.message : undefined;
-}
-
-/**
  * Runs the OCP's precheck, trying one host after another until the result is conclusive.
  *
  * @returns The parameters for the takeover, or why it is not possible.

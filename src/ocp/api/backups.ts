@@ -164,8 +164,10 @@ async function fetchStrategy(api: OcpHttpClient, path: string, scope: string): P
       ? report
       : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
   } catch (error) {
-    const { kind, message } = requireReportedFailure(error);
-    return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(scope, message);
+    const failure = requireReportedFailure(error);
+    return failure.kind === 'no-backup-strategy'
+      ? mergeBackups([])
+      : createUnreadableBackups(scope, toErrorMessage(failure));
   }
 }
 

@@ -1,4 +1,4 @@
-import { runChecks } from '../../lib/diagnostics.ts';
+import { createSkippedCheck, runChecks } from '../../lib/diagnostics.ts';
 import type { MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
@@ -13,5 +13,12 @@ export async function handleDoctorCommand(
 ): Promise<MessageContent> {
   const isMember = (await checkViewAccess(slack, userId)) === undefined;
   const checks = slack.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
+  if (!isMember)
+    checks.push(
+      createSkippedCheck(
+        'Everything outside Slack',
+        'These checks run only for users who may view requests.',
+      ),
+    );
   return renderDoctorReport(await runChecks(checks, (error) => reportError(slack, 'doctor', error)));
 }

@@ -12,7 +12,7 @@ import type { CredentialImport } from '../../domain/follow-up/credential-import.
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { ClusterPhase } from '../../domain/status/status.ts';
-import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
+import { type CheckResult, groupResults, summarizeChecks } from '../../lib/diagnostics.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { naturalCollator } from '../../lib/text.ts';
 import {
@@ -215,17 +215,18 @@ export function renderClusterList(
   return { text: 'Clusters by OCP', blocks: [...followUps, ...clusters] };
 }
 
-/** Renders `/moveout doctor`: failed checks with their fixes, hints, skipped checks, then those that passed. */
+/** Renders `/moveout doctor`: failed checks with their fixes, warnings, notes, skipped checks, then those that passed. */
 export function renderDoctorReport(results: readonly CheckResult[]): MessageContent {
-  const select = (kind: CheckResult['kind']) => results.filter((result) => result.kind === kind);
-  const [failed, passed] = [select('failed'), select('passed')];
+  const { failed, warnings, passed, skipped } = groupResults(results);
   const formatResult = (prefix: string, { name, message }: CheckResult) =>
     message === undefined ? [] : `${prefix} *${name}*: ${escapeText(message, 2_000)}`;
-  const icon = failed.length === 0 ? PHASE_ICONS.completed : SEVERITY_ICONS.error;
+  const iconWithoutFailures = warnings.length === 0 ? PHASE_ICONS.completed : SEVERITY_ICONS.warning;
+  const icon = failed.length === 0 ? iconWithoutFailures : SEVERITY_ICONS.error;
   return buildMessage(`${icon} ${summarizeChecks(results)}`, [
     ...failed.flatMap((result) => formatResult(SEVERITY_ICONS.error, result)),
+    ...warnings.flatMap((result) => formatResult(SEVERITY_ICONS.warning, result)),
     ...passed.flatMap((result) => formatResult('💡', result)),
-    ...select('skipped').flatMap((result) => formatResult('Skipped', result)),
+    ...skipped.flatMap((result) => formatResult('Skipped', result)),
     ...(passed.length === 0 ? [] : [`✓ Passed: ${passed.map(({ name }) => name).join(', ')}`]),
   ]);
 }

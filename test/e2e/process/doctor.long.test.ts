@@ -43,11 +43,14 @@ async function createSetup() {
   return { env, parent };
 }
 
-/** Lists every entry of a directory with the time of its last change. */
 it('passes for a new installation, and creates nothing', async () => {
   const { env, parent } = await createSetup();
   const report = await runDoctorInProcess(env);
-  expect(report).toMatchObject({ code: 0, failed: [], skipped: ['Slack connection', 'Storage write test'] });
+  expect(report).toMatchObject({
+    code: 0,
+    failed: [],
+    skipped: ['Slack connection', 'Slack actions', 'Storage write test', 'Other OCP operations'],
+  });
   expect(report.passed).toEqual([
     'Configuration',
     'Slack bot token',
@@ -59,6 +62,9 @@ it('passes for a new installation, and creates nothing', async () => {
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
     'OCP sh',
+    'OCPs are different servers',
+    'Takeover precheck in OCP hz',
+    'Takeover precheck in OCP sh',
   ]);
   expect(report.output).toContain('new installation');
   expect(await readdir(parent)).toEqual([]);
@@ -186,15 +192,23 @@ it('checks the real OCPs in practice mode, and names a setting that it ignores',
   expect(report.output).toContain('MOVEOUT_DATA_DIR');
   expect(report).toMatchObject({
     code: 0,
-    passed: ['OCP hz', 'OCP sh'],
+    passed: ['OCP hz', 'OCP sh', 'OCPs are different servers'],
     warnings: ['Configuration'],
-    skipped: ['Slack', 'Storage', 'Permission to take over clusters'],
+    skipped: ['Slack', 'Storage', 'Takeover precheck', 'Other OCP operations'],
   });
 });
 
 it('warns about a public channel, and still exits with 0', async () => {
   const { MOVEOUT_APPROVERS: _, ...env } = (await createSetup()).env;
   expect(await runDoctorInProcess(env)).toMatchObject({ code: 0, warnings: ['Slack channel'] });
+});
+
+it('warns about one OCP under two host names', async () => {
+  const env: Record<string, string> = (await createSetup()).env;
+  const OCP_SH_URL = String(env.OCP_HZ_URL).replace('127.0.0.1', 'localhost');
+  const report = await runDoctorInProcess({ ...env, OCP_SH_URL });
+  expect(report).toMatchObject({ code: 0, warnings: ['OCPs are different servers'] });
+  expect(report.output).toMatch(/Version 4\.3\.5, \d+ clusters/);
 });
 
 it('names the users that do not exist', async () => {

@@ -67,6 +67,7 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     ['a wrong password', { editUrl: (url) => url.replace(PASSWORD, WRONG_PASSWORD) }, /name and password/],
     ['a mistyped database', { editUrl: (url) => `${url}x` }, /Check the database name/],
     ['a missing database', { editUrl: (url) => `${url.replace(/\/\/.*@/, '//root@')}x` }, /Create it/],
+    ['a user without CREATE', { privileges: 'select, insert, update, delete' }, /grant its user CREATE/],
     ['a locked account', { userOptions: 'account lock' }, /is locked.*Unlock/],
     ['an expired password', { userOptions: 'password expire' }, /has expired.*new password/],
   ])('stops on %s, and the doctor gives the same fix', async (_, setup, fix) => {
@@ -75,10 +76,6 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     const { failed, output } = await runDoctor(env);
     expect(failed).toContainEqual(expect.stringMatching(/^Storage \(/));
     expect(output).toMatch(fix);
-  });
-
-  it('stops if its user may not create tables', async () => {
-    await expectStartupError(await createEnv({ privileges: 'select' }), /grant its user CREATE/);
   });
 
   it('refuses the data of an earlier version before it touches the lease', async () => {

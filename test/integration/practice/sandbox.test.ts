@@ -1,6 +1,6 @@
 /** Practice sandboxes, against a stub OCP that rejects some reads. */
 import { expect, it } from 'vitest';
-import { probeOcpReads } from '../../../src/app/doctor.ts';
+import { probeOcpReads } from '../../../src/app/ocp-checks.ts';
 import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
 import {

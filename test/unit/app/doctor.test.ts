@@ -1,10 +1,11 @@
-/** The hints that doctor gives for a setup that works. */
+/** What doctor warns about, what it reports as skipped, and how it sums up. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { createDiagnosticChecks, logOcpProblems } from '../../../src/app/doctor.ts';
+import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
+import { logOcpProblems } from '../../../src/app/ocp-checks.ts';
 import { loadConfig } from '../../../src/config/config.ts';
-import { runChecks } from '../../../src/lib/diagnostics.ts';
+import { type CheckResult, runChecks, summarizeChecks } from '../../../src/lib/diagnostics.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
-import type { OcpClient } from '../../../src/ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../../../src/ports/ocp-client.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -29,23 +30,109 @@ it.each([
   expect(await Promise.all(warnings.map(({ run }) => run()))).toHaveLength(Number(expectsWarning));
 });
 
-it('still reports on an OCP whose takeover precheck hangs', async () => {
-  vi.useFakeTimers();
-  const ocp = {
-    name: 'hz',
-    listClusters: async () => [],
-    fetchHostOptions: async () => ({ known: [], credentials: [], types: [] }),
-    precheckTakeover: () => new Promise(() => undefined),
+const SHOP = { id: 1, name: 'shop', obClusterId: 1, status: 'RUNNING', addresses: ['10.0.0.1'] };
+
+function createOcp(name: string, clusters: readonly object[] = []) {
+  return {
+    name,
+    listClusters: async () => clusters,
+    fetchVersion: async () => '4.3.5',
+    fetchHostOptions: async () => ({ credentials: [] }),
+    fetchResources: async () => ({}),
+    fetchCluster: async () => undefined,
+    listTasks: async () => [],
+    fetchBackups: async () => ({}),
+    precheckTakeover: async () => ({ valid: false }),
   };
-  const config = loadConfig({});
-  const diagnosticChecks = createChecks({ config, ocps: [ocp, ocp] });
-  const hint = diagnosticChecks.at(-1)?.run();
-  // This is just under doctor's timeout for one check.
-  await vi.advanceTimersByTimeAsync(7_900);
-  expect(await Promise.race([hint, 'late'])).toEqual({
-    kind: 'passed',
-    message: expect.stringContaining('no clusters'),
-  });
+}
+
+async function runCheck(name: string, overrides: object) {
+  vi.useFakeTimers();
+  const results = runChecks(createChecks({ config: loadConfig({}), ...overrides }), String);
+  await vi.runAllTimersAsync();
+  return (await results).find((result) => result.name === name);
+}
+
+it.each([
+  [[SHOP, { ...SHOP, status: 'MOVED_OUT' }], /^Version 4\.3\.5, 1 cluster\.$/],
+  [[], /0 clusters.*not tried/],
+])("prints an OCP's version and the number of clusters that it manages (%#)", async (clusters, expected) => {
+  expect((await runCheck('OCP hz', { ocps: [createOcp('hz', clusters)] }))?.message).toMatch(expected);
+});
+
+it.each([
+  ['the same record', {}, true],
+  ['the same record without addresses', { addresses: [] }, true],
+  ['a namesake on other servers', { addresses: ['10.0.0.2'] }, false],
+  ['a namesake with another ID and no addresses', { id: 2, addresses: [] }, false],
+  ['the record of a cluster that has left', { status: 'MOVED_OUT' }, false],
+])('decides whether two OCPs are one server if the second lists %s', async (_, difference, isSame) => {
+  const ocps = [createOcp('hz', [SHOP]), createOcp('sh', [{ ...SHOP, ...difference }])];
+  const name = 'OCPs are different servers';
+  const warning = { isWarning: true, message: expect.stringMatching(/OCP_HZ_URL and OCP_SH_URL/) };
+  expect(await runCheck(name, { ocps })).toEqual({ name, kind: 'passed', ...(isSame && warning) });
+});
+
+it('does not claim that two empty OCPs are different servers', async () => {
+  const ocps = [createOcp('hz'), createOcp('sh')];
+  expect(await runCheck('OCPs are different servers', { ocps })).toHaveProperty('kind', 'skipped');
+});
+
+const failWith = (failure: OcpError['failure'], outcome: 'rejected' | 'unknown') => () =>
+  Promise.reject(new OcpError(failure, { outcome }));
+
+it.each([
+  ['skipped', 'hangs', () => new Promise(() => undefined)],
+  ['skipped', 'loses its response', failWith({ message: 'Reset.' }, 'unknown')],
+  ['skipped', 'is rejected without a reason', failWith({ message: 'HTTP 405.' }, 'rejected')],
+  ['passed', 'cannot reach the cluster', failWith({ detail: 'Connection refused.' }, 'rejected')],
+  ['failed', 'is denied', failWith({ message: 'No.', kind: 'permission-denied' }, 'rejected')],
+])('reports a takeover precheck as %s if it %s', async (kind, _, precheckTakeover) => {
+  const ocps = [{ ...createOcp('hz'), precheckTakeover }, createOcp('sh')];
+  expect(await runCheck('Takeover precheck in OCP hz', { ocps })).toHaveProperty('kind', kind);
+});
+
+function createSlack(channel: object, user: object = {}) {
+  const client = {
+    auth: { test: async () => ({}) },
+    conversations: {
+      info: async () => ({ channel: { is_member: true, ...channel } }),
+    },
+    users: { info: async () => ({ user }) },
+  };
+  return { client, channel: 'C1' };
+}
+
+it.each([
+  [{ is_read_only: true }, 'failed'],
+  [{ is_thread_only: true }, 'failed'],
+  [{ is_read_only: false }, 'passed'],
+])('reports a channel with %o as %s', async (channel, kind) => {
+  expect(await runCheck('Slack channel', { slack: createSlack(channel) })).toHaveProperty('kind', kind);
+});
+
+it('warns about a deactivated approver', async () => {
+  const config = loadConfig({ MOVEOUT_APPROVERS: 'U0ADA,U0GONE' });
+  const slack = createSlack({}, { deleted: true });
+  expect(await runCheck('Users in MOVEOUT_APPROVERS', { config, slack })).toHaveProperty('isWarning', true);
+});
+
+it.each([
+  ['Password command', { passwordCommand: '/bin/false' }],
+  ['Monitoring port', { metricsPort: 9_464 }],
+])('lists "%s" as skipped only if it is configured', async (name, settings) => {
+  const config = { ...loadConfig({}), ...settings };
+  expect(await runCheck(name, { config })).toHaveProperty('kind', 'skipped');
+  expect(await runCheck(name, {})).toBeUndefined();
+});
+
+it('counts neither a warning nor a skipped check as passed', () => {
+  const results: CheckResult[] = [
+    { name: 'a', kind: 'passed' },
+    { name: 'b', kind: 'passed', isWarning: true },
+    { name: 'c', kind: 'skipped', message: '' },
+  ];
+  expect(summarizeChecks(results)).toBe('Checks: 0 failed, 1 with a warning, 1 passed, 1 skipped.');
 });
 
 it('fails the check of an OCP that never responds, and names its setting', async () => {
@@ -53,7 +140,7 @@ it('fails the check of an OCP that never responds, and names its setting', async
   const ocp = { name: 'hz', listClusters: () => new Promise(() => undefined) };
   const results = runChecks(createChecks({ config: loadConfig({}), ocps: [ocp] }), String);
   await vi.runAllTimersAsync();
-  expect((await results).at(-1)).toEqual({
+  expect(await results).toContainEqual({
     name: 'OCP hz',
     kind: 'failed',
     message: expect.stringContaining('OCP_HZ_URL'),

@@ -1,6 +1,6 @@
 /** What `/moveout doctor` reports about an OCP's responses. */
 import { expect, it } from 'vitest';
-import { probeOcpReads } from '../../../src/app/doctor.ts';
+import { probeOcpReads } from '../../../src/app/ocp-checks.ts';
 import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 import {
   replyWithData,
@@ -32,6 +32,12 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
       [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: replyWithData({ id: 1, backupMode: SECRET }),
     },
     /tenants\/9\/.*backupStrategy, obBackupScheduleConfig/,
+  ],
+  ['a denied OBProxy list', { '/api/v2/obproxy/clusters': replyWithError(403, 'IAM11000', 'No.') }, /No\./],
+  [
+    'a rejected backup strategy',
+    { [`${CLUSTERS}/6/backup/config/backupStrategy`]: replyWithError(400, 'BAK1', 'No.') },
+    /backup strategy/,
   ],
   ['a rejected request', { '/api/v2/compute/hosts': replyWithError(403, 'IAM11000', 'No.') }, /No\./],
 ])('reports %s without quoting its values', async (_, handlers, expected) => {

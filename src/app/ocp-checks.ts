@@ -1,0 +1,195 @@
+/** The diagnostic checks of the OCPs. They change nothing there. */
+import pTimeout from 'p-timeout';
+import type { Config } from '../config/config.ts';
+import { type ClusterSummary, isMovedOut } from '../domain/cluster/cluster.ts';
+import { isSameCluster } from '../domain/cluster/identity.ts';
+import {
+  type CheckOutcome,
+  createSkippedCheck,
+  type DiagnosticCheck,
+  runChecks,
+} from '../lib/diagnostics.ts';
+import { formatError } from '../lib/errors.ts';
+import { formatLoginAdvice } from '../ocp/errors.ts';
+import { getOcpSettingName } from '../ocp/http/connection.ts';
+import { CheckFailedError, OperationalError } from '../ports/errors.ts';
+import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
+import type { Logger } from '../ports/runtime.ts';
+import { formatPlainFailure } from '../slack/messages/failures.ts';
+import { formatCount } from '../slack/messages/lists.ts';
+import { logFailedChecks } from './slack-checks.ts';
+
+interface OcpCheckOptions {
+  readonly config: Pick<Config, 'ocps' | 'isPractice'>;
+  readonly isLeader: boolean;
+}
+
+const UNTRIED_OPERATIONS =
+  'Not tried: move-out, takeover, host deletion, credential export, backup changes, task recovery, and reading task details, backup tasks and arbitration services. Compare the permissions with docs/ocp-setup.md.';
+
+/** Creates the checks of each OCP's reads and takeover precheck, and lists the other operations as skipped. */
+export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOptions): DiagnosticCheck[] {
+  if (ocps.length === 0) return [];
+  const readChecks: DiagnosticCheck[] = [];
+  const takeoverChecks: DiagnosticCheck[] = [];
+  for (const ocp of ocps) {
+    const readCheck = createOcpCheck(ocp, () => checkReads(ocp, options));
+    readChecks.push(readCheck);
+    takeoverChecks.push({
+      name: `Takeover precheck in OCP ${ocp.name}`,
+      requires: [readCheck],
+      run: () => checkTakeoverPrecheck(ocp),
+    });
+  }
+  const migrationChecks = [
+    { name: 'OCPs are different servers', requires: readChecks, run: () => checkDistinctServers(ocps) },
+    ...(options.config.isPractice
+      ? [createSkippedCheck('Takeover precheck', 'Practice mode only reads your OCPs.')]
+      : takeoverChecks),
+  ];
+  return [
+    ...readChecks,
+    ...(ocps.length > 1 ? migrationChecks : []),
+    createSkippedCheck('Other OCP operations', UNTRIED_OPERATIONS),
+  ];
+}
+
+function createOcpCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {
+  return { name: `OCP ${name}`, addressSettings: getOcpSettingName(name, 'URL'), run };
+}
+
+/**
+ * Reads each OCP's cluster list once, and logs the OCPs for which that fails. Never rejects.
+ *
+ * @param shutdown Once it is aborted, nothing is logged, because closing the clients also fails their calls.
+ */
+export async function logOcpProblems(
+  ocps: readonly OcpClient[],
+  log: Logger,
+  shutdown: AbortSignal,
+): Promise<void> {
+  const checks = ocps.map((ocp) =>
+    createOcpCheck(ocp, () => ocp.listClusters().then(() => ({ kind: 'passed' }))),
+  );
+  const results = await runChecks(checks, (error) =>
+    error instanceof OcpError ? formatPlainFailure(error.failure) : formatError(error),
+  );
+  if (!shutdown.aborted) logFailedChecks(results, log);
+}
+
+async function listManagedClusters(ocp: OcpClient): Promise<readonly ClusterSummary[]> {
+  return (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
+}
+
+const NO_CLUSTERS_HINT =
+  "Reading a cluster was not tried. If this OCP has any, give Moveout's OCP user permission to view them.";
+
+async function checkReads(ocp: OcpClient, options: OcpCheckOptions): Promise<CheckOutcome> {
+  // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
+  const clusters = await listManagedClusters(ocp).catch((error: unknown) => {
+    throw error instanceof OcpError
+      ? new CheckFailedError(describeOcpError(ocp.name, error, options))
+      : error;
+  });
+  const problems = await probeOcpReads(ocp);
+  if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
+  const summary = `Version ${await ocp.fetchVersion()}, ${formatCount(clusters.length, 'cluster')}.`;
+  return { kind: 'passed', message: clusters.length === 0 ? `${summary} ${NO_CLUSTERS_HINT}` : summary };
+}
+
+/** Only the running bot waits before its next login, so in a terminal the message must not say so. */
+function describeOcpError(
+  name: string,
+  { failure }: OcpError,
+  { config, isLeader }: OcpCheckOptions,
+): string {
+  const connection = config.ocps.find((ocp) => ocp.name === name);
+  if (failure.kind !== 'login-rejected' || isLeader || connection === undefined)
+    return formatPlainFailure(failure);
+  return formatPlainFailure({ ...failure, message: formatLoginAdvice(connection) });
+}
+
+/** OCP reports no ID of its own, so a server is recognized by its clusters and the IDs that it gave them. */
+async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOutcome> {
+  const listings = await Promise.all(
+    ocps.map(async (ocp) => ({
+      setting: getOcpSettingName(ocp.name, 'URL'),
+      clusters: await listManagedClusters(ocp),
+    })),
+  );
+  for (const cluster of listings.flatMap(({ clusters }) => clusters)) {
+    const isSameRecord = (other: ClusterSummary) =>
+      other.id === cluster.id && isSameCluster(cluster, other) !== false;
+    const settings = listings
+      .filter(({ clusters }) => clusters.some(isSameRecord))
+      .map(({ setting }) => setting);
+    if (settings.length < 2) continue;
+    const message = `${settings.join(' and ')} probably lead to one server, because they list ${cluster.name} under the same ID. Give each OCP its own URL.`;
+    return { kind: 'passed', message, isWarning: true };
+  }
+  if (listings.filter(({ clusters }) => clusters.length === 0).length > 1)
+    return { kind: 'skipped', message: 'OCPs without clusters cannot be told apart.' };
+  return { kind: 'passed' };
+}
+
+/**
+ * No cluster listens at this address, and a precheck changes nothing. The password is needed because OCP may
+ * otherwise reject the call before it checks the permission.
+ */
+const DUMMY_TAKEOVER = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
+
+async function checkTakeoverPrecheck(ocp: OcpClient): Promise<CheckOutcome> {
+  try {
+    // Contacting a nonexistent cluster can be slow, so a timeout is not a failure.
+    const result = await pTimeout(ocp.precheckTakeover(DUMMY_TAKEOVER), {
+      milliseconds: 4_000,
+      message: false,
+    });
+    if (result !== undefined) return { kind: 'passed' };
+  } catch (error) {
+    if (!(error instanceof OcpError)) throw error;
+    if (error.failure.kind === 'permission-denied')
+      throw new CheckFailedError(
+        `${error.message} Without this permission, no cluster can be migrated or returned to this OCP.`,
+      );
+    if (error.outcome === 'rejected' && error.failure.detail !== undefined) return { kind: 'passed' };
+  }
+  return {
+    kind: 'skipped',
+    message: "OCP gave no clear response. Make sure that Moveout's OCP user has the role ADMIN or ORG_ADMIN.",
+  };
+}
+
+/**
+ * Performs the reads that a migration needs, on one cluster per OceanBase version.
+ *
+ * @returns A message for each distinct problem.
+ */
+export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> {
+  const problems = new Set<string>();
+  const tryRead = <T>(read: Promise<T>): Promise<T | undefined> =>
+    read.catch((error: unknown) => {
+      if (!(error instanceof OperationalError)) throw error;
+      problems.add(formatError(error));
+      return undefined;
+    });
+  const clusters = (await tryRead(listManagedClusters(ocp))) ?? [];
+  const [hostOptions] = await Promise.all([tryRead(ocp.fetchHostOptions()), tryRead(ocp.fetchResources())]);
+  if (hostOptions !== undefined && hostOptions.credentials === undefined)
+    problems.add(
+      "OCP did not list its SSH credentials. Check that Moveout's OCP user can read /api/v2/profiles/me/credentials.",
+    );
+  const probeCluster = async (id: number) => {
+    await tryRead(ocp.fetchCluster(id));
+    const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
+    if (tasks.some(({ state }) => state === 'unknown'))
+      problems.add(
+        'OCP reported a task status that Moveout does not recognize (/api/v2/tasks/instances, status).',
+      );
+    const { parseError } = (await tryRead(ocp.fetchBackups(id))) ?? {};
+    if (parseError !== undefined) problems.add(`Moveout could not read a backup strategy: ${parseError}`);
+  };
+  const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
+  await Promise.all([...clusterIdByVersion.values()].map(probeCluster));
+  return [...problems];
+}
