@@ -9,21 +9,21 @@ const WINDOW_MS = 15 * 60_000;
 export interface PasswordAttemptLimiter {
   /** Whether the user must wait before trying another password. */
   isBlocked(userId: string): boolean;
-  recordFailure(userId: string): void;
+  /** Counts an attempt as wrong from its start, so that parallel forms share the limit. Returns its undo. */
+  startAttempt(userId: string): () => void;
 }
 
 export function createPasswordAttemptLimiter(): PasswordAttemptLimiter {
-  const failuresByUser = new Map<string, number>();
-
-  function countFailures(userId: string): number {
-    return failuresByUser.get(userId) ?? 0;
-  }
-
+  const attempts = new Set<{ readonly userId: string }>();
   return {
-    isBlocked: (userId) => countFailures(userId) >= MAX_WRONG_PASSWORDS,
-    recordFailure(userId) {
-      failuresByUser.set(userId, countFailures(userId) + 1);
-      setTimeout(() => failuresByUser.set(userId, countFailures(userId) - 1), WINDOW_MS).unref();
+    isBlocked: (userId) =>
+      [...attempts].filter((attempt) => attempt.userId === userId).length >= MAX_WRONG_PASSWORDS,
+    startAttempt(userId) {
+      const attempt = { userId };
+      const forget = () => attempts.delete(attempt);
+      attempts.add(attempt);
+      setTimeout(forget, WINDOW_MS).unref();
+      return forget;
     },
   };
 }

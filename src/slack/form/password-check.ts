@@ -24,11 +24,14 @@ export async function checkCredentials(
   const isLockedOut = !arePasswordsProvided && passwordAttempts.isBlocked(userId);
   if (isLockedOut)
     log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
-  const result = await engine.checkSecrets({ ...check, isLockedOut });
-  if (result.hasGuess) {
-    passwordAttempts.recordFailure(userId);
-    log.warn('user entered a wrong database password', { user: userId });
-  }
+  const forgetAttempt = isLockedOut ? undefined : passwordAttempts.startAttempt(userId);
+  const result = await engine.checkSecrets({ ...check, isLockedOut }).catch((error: unknown) => {
+    // An outage must not lock anyone out.
+    forgetAttempt?.();
+    throw error;
+  });
+  if (result.hasGuess) log.warn('user entered a wrong database password', { user: userId });
+  else forgetAttempt?.();
   return result;
 }
 

@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { SecretCheck } from '../../../src/ports/engine.ts';
+import type { SlackContext } from '../../../src/slack/context.ts';
 import { createPasswordAttemptLimiter } from '../../../src/slack/form/password-attempts.ts';
+import { checkCredentials } from '../../../src/slack/form/password-check.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -11,7 +14,7 @@ function failAfter(pausesMs: readonly number[]) {
   const limiter = createPasswordAttemptLimiter();
   for (const pauseMs of pausesMs) {
     vi.advanceTimersByTime(pauseMs);
-    limiter.recordFailure('U0ADA');
+    limiter.startAttempt('U0ADA');
   }
   return limiter;
 }
@@ -37,3 +40,27 @@ it.each([
 it("does not block a user for another user's wrong passwords", () => {
   expect(failAfter([0, 0, 0, 0, 0]).isBlocked('U0GRACE')).toBe(false);
 });
+
+it.each([
+  ['wrong passwords', true, async () => ({ hasGuess: true })],
+  ['correct passwords', false, async () => ({ hasGuess: false })],
+  ['an unreachable OCP', false, () => Promise.reject(new Error('No response.'))],
+])(
+  'checks only five of many parallel forms with %s (blocked afterward: %s)',
+  async (_, isBlocked, respond) => {
+    const precheck = vi.fn(respond);
+    const checkSecrets = async ({ isLockedOut }: SecretCheck) =>
+      isLockedOut ? { hasGuess: false } : precheck();
+    const passwordAttempts = createPasswordAttemptLimiter();
+    const slack = {
+      engine: { checkSecrets },
+      log: { warn: vi.fn() },
+      passwordAttempts,
+    } as unknown as SlackContext;
+    await Promise.allSettled(
+      Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', {} as SecretCheck)),
+    );
+    expect(precheck).toHaveBeenCalledTimes(5);
+    expect(passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+  },
+);
