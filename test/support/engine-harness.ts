@@ -29,7 +29,7 @@ import { reconcileRequest } from '../../src/engine/request/request-reconciler.ts
 import { submitRequest } from '../../src/engine/request/submission.ts';
 import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import { writeAuditLog } from '../../src/observability/audit-log.ts';
-import { createLogger } from '../../src/observability/logger.ts';
+import { createLogger, type LogLevel } from '../../src/observability/logger.ts';
 import type { ActionResult } from '../../src/ports/engine.ts';
 import { StorageError } from '../../src/ports/errors.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
@@ -102,6 +102,7 @@ export async function createEngineHarness({
   readPassword,
   thirdOcpName,
   timeouts,
+  logLevel = 'info',
   inventory = createExampleInventory(),
   backend = createMemoryBackend(),
 }: {
@@ -110,6 +111,7 @@ export async function createEngineHarness({
   readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
   /** The name of an additional OCP that is neither source nor target. */
   readonly thirdOcpName?: string;
+  readonly logLevel?: LogLevel;
   readonly timeouts?: Partial<Timeouts>;
   /** The initial inventory of OCP `hz`. */
   readonly inventory?: Inventory;
@@ -145,7 +147,7 @@ export async function createEngineHarness({
   const deliveredFiles: string[] = [];
   /** The parsed log lines, in order. */
   const logEntries: Record<string, unknown>[] = [];
-  const log = createLogger('info', (line) => logEntries.push(JSON.parse(line)));
+  const log = createLogger(logLevel, (line) => logEntries.push(JSON.parse(line)));
   let consecutiveFailures = 0;
   /** Whether the engine enqueued more work during the current tick. */
   let isEnqueued = false;

@@ -4,7 +4,9 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { BackupReport } from '../follow-up/backup-strategy.ts';
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
 import type { Failure } from '../migration/failure.ts';
+import type { Observation } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
+import type { PresenceReport } from '../migration/sightings.ts';
 import type { Query, Snapshot } from '../observation/snapshot.ts';
 import type { MigrationEvent } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
@@ -71,6 +73,11 @@ export interface Plan {
   readonly waitMs?: number | undefined;
   /** The changes to its memory. From `planMigration`, they cover all of it. */
   readonly memory?: MigrationMemory;
+  /** What the plan follows from. Only the log reads it. */
+  readonly basis?: Pick<Observation, 'task'> & {
+    readonly reports: readonly PresenceReport[];
+    readonly transition?: string | undefined;
+  };
 }
 
 /** Plans to store events. */

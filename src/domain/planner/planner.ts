@@ -73,13 +73,14 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
   const progress =
     isFirstLook || isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
   const waiting = planWaiting(context, observation);
-  if (waiting !== undefined) return remember(progress, waiting);
+  if (waiting !== undefined) return { ...remember(progress, waiting), basis: observation };
 
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  return planWith(context, { hostWait, transition, ...progress }, (informed) =>
+  const plan = planWith(context, { hostWait, transition, ...progress }, (informed) =>
     planStep(informed, step, input),
   );
+  return { ...plan, basis: { ...observation, transition: step.transition } };
 }
 
 function planStep(context: PlannerContext, step: NextStep, observation: DetailedObservation): Plan {

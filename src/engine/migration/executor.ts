@@ -179,6 +179,13 @@ async function recordEvents(
       isUnaffected(current)
         ? { events: events.map((event) => ({ ...event, migration: index })) }
         : { denial: 'superseded' },
+    onStored(stored) {
+      const { clusters, stallReason: reason, history } = getMigration(stored, index);
+      if (reason === undefined || isDeepStrictEqual(history.stall, migration.history.stall)) return;
+      const { ocp, cause, kind } = history.stall?.failure ?? {};
+      const fields = { reason, ocp, cause: cause?.code ?? kind };
+      engine.log.warn('migration stalled', { request: stored.id, clusters: clusters.join(', '), ...fields });
+    },
   });
 }
 

@@ -4,7 +4,7 @@ import type { Migration } from '../../domain/migration/migration.ts';
 import { getPrechecks } from '../../domain/observation/snapshot.ts';
 import type { MigrationMemory } from '../../domain/planner/memory.ts';
 import { noteStorageFailure } from '../../domain/planner/memory.ts';
-import type { Pass, PlannerContext } from '../../domain/planner/plan.ts';
+import type { Pass, Plan, PlannerContext } from '../../domain/planner/plan.ts';
 import { planMigration } from '../../domain/planner/planner.ts';
 import type { Lane } from '../../domain/planner/turns.ts';
 import { findLane, getTimeUntilWatch } from '../../domain/planner/turns.ts';
@@ -66,6 +66,7 @@ async function runMigration(engine: EngineContext, initial: Pass, index: number,
     const context = createPlannerContext(engine, pass, index);
     const { request, migration } = context;
     const plan = planMigration(context, lane);
+    logObservation(engine, context, plan);
     saveMemory(engine, request, index, plan.memory ?? {});
     // The publisher may run between two plans, so a change counts even if a later plan reverses it.
     hasNews ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
@@ -82,6 +83,28 @@ async function runMigration(engine: EngineContext, initial: Pass, index: number,
     }
     pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
   }
+}
+
+/** Logs how each OCP's response was classified, and the transition that was chosen. It names only codes. */
+function logObservation(
+  { log }: EngineContext,
+  { request, migration }: PlannerContext,
+  { basis, commands }: Plan,
+): void {
+  // A plan that needs more reads is made again.
+  if (basis === undefined || commands?.[0]?.kind === 'observe') return;
+  const { reports, task, transition } = basis;
+  const classifications = reports.map(({ key, ocp, presence }) => {
+    const reason = presence.kind === 'unknown' ? ` (${presence.reason})` : '';
+    return `${key} in ${ocp}: ${presence.kind}${reason}`;
+  });
+  log.debug('observed', {
+    request: request.id,
+    clusters: migration.clusters.join(', '),
+    presence: classifications.join(', ') || undefined,
+    task: task && `${task.id}: ${task.kind}`,
+    transition,
+  });
 }
 
 /** Reads the request again, because commands take time. If someone else has changed the migration, it starts afresh. */
@@ -126,7 +149,7 @@ export function createPlannerContext(engine: EngineContext, pass: Pass, index: n
   };
 }
 
-/** Replaces a migration's memory. A new transition is logged. */
+/** Replaces a migration's memory. A new transition or outage is logged. */
 export function saveMemory(
   engine: EngineContext,
   request: MigrationRequest,
@@ -138,12 +161,20 @@ export function saveMemory(
   const before = getMemory(engine, id, index);
   engine.memories.set(id, { ...engine.memories.get(id), [index]: memory });
   const { transition } = memory;
+  const fields = { request: id, clusters: getMigration(request, index).clusters.join(', ') };
   if (transition !== undefined && transition !== before.transition)
-    engine.log.info('next step', {
-      request: id,
-      clusters: getMigration(request, index).clusters.join(', '),
-      transition,
-    });
+    engine.log.info('next step', { ...fields, transition });
+  const outage = describeOutage(memory);
+  if (outage !== undefined && !isDeepStrictEqual(outage, describeOutage(before)))
+    engine.log.warn('migration delayed', { ...fields, ...outage });
+}
+
+/** Names what delays a migration, unless it is an OCP's normal lag behind an operation. */
+function describeOutage({ delay }: MigrationMemory) {
+  const cause = delay?.failure.cause?.code;
+  const isLag = cause === 'operation-unlisted' || cause === 'result-unlisted' || cause === 'cluster-busy';
+  if (delay === undefined || isLag) return undefined;
+  return { ocp: delay.failure.ocp, cause: cause ?? (delay.isStorage ? 'storage-failed' : 'call-failed') };
 }
 
 function noteStorageError(
