@@ -18,7 +18,7 @@ tests:
       - eval_time: 8m
         alertname: MoveoutDown
         exp_alerts:
-          - exp_labels: { severity: critical, job: moveout }
+          - exp_labels: { severity: critical }
             exp_annotations:
               summary: No Moveout process reports as the leader, so migrations may have stopped.
               description: Check the process and its log, then run `moveout doctor` on its machine.
@@ -107,7 +107,42 @@ tests:
       - eval_time: 22m
         alertname: MoveoutHealthNotProbed
         exp_alerts:
-          - exp_labels: { severity: warning, job: moveout-healthz }
+          - exp_labels: { severity: warning }
             exp_annotations:
               summary: Nothing probes /healthz, so most of Moveout's problems would not page anyone.
-              description: Check the blackbox exporter and the moveout-healthz job.
+              description: Check the blackbox exporter and that its job has `moveout` in its name.
+
+  - name: A failed scrape does not restart the day of a follow-up, and closing it ends the alert
+    interval: 1m
+    input_series:
+      - series: moveout_follow_ups{job="moveout", instance="a", kind="unmanaged"}
+        values: 1x1199 stale 1x240 0x5
+    alert_rule_test:
+      - eval_time: 24h
+        alertname: MoveoutFollowUpOverdue
+        exp_alerts:
+          - exp_labels: { severity: warning, job: moveout, kind: unmanaged }
+            exp_annotations:
+              summary: Follow-ups of the kind unmanaged have been open for a day, so a cluster may have no backups.
+              description: Run `/moveout status` in Slack, and follow the instruction on the card.
+      - { eval_time: 24h3m, alertname: MoveoutFollowUpOverdue, exp_alerts: [] }
+
+  - name: The jobs may have other names, and the probes of other services are ignored
+    interval: 1m
+    input_series:
+      - series: moveout_requests{job="kubernetes-pods", instance="a", phase="running"}
+        values: 0x15
+      - series: probe_success{job="probe/dba/moveout", instance="http://a:9464/healthz"}
+        values: 0x15
+      - series: probe_success{job="shop", instance="http://shop/healthz"}
+        values: 0x15
+    alert_rule_test:
+      - { eval_time: 15m, alertname: MoveoutDown, exp_alerts: [] }
+      - { eval_time: 15m, alertname: MoveoutHealthNotProbed, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: MoveoutNeedsAttention
+        exp_alerts:
+          - exp_labels: { severity: critical, job: probe/dba/moveout, instance: "http://a:9464/healthz" }
+            exp_annotations:
+              summary: Moveout's health check is failing.
+              description: Open http://a:9464/healthz and read `faults`. Do not restart a running Moveout because of this alert.

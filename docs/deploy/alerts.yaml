@@ -5,7 +5,8 @@ groups:
     rules:
       - alert: MoveoutDown
         # Only the leader reports this gauge, so a standby that never takes over does not hide the outage.
-        expr: absent(moveout_requests{job="moveout"})
+        # With several installations, copy this rule for each, and select it by a label.
+        expr: absent(moveout_requests)
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -13,7 +14,7 @@ groups:
           description: Check the process and its log, then run `moveout doctor` on its machine.
 
       - alert: MoveoutNeedsAttention
-        expr: probe_success{job="moveout-healthz"} == 0
+        expr: probe_success{job=~".*moveout.*"} == 0
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -37,7 +38,8 @@ groups:
           description: Act now. Run `/moveout status` in Slack, and follow the instruction on the card.
 
       - alert: MoveoutFollowUpOverdue
-        expr: max by (job, kind) (moveout_follow_ups{kind=~"unmanaged|backups-off|first-backup"}) > 0
+        # The last value bridges failed scrapes and restarts, which would otherwise start the day again.
+        expr: max by (job, kind) (last_over_time(moveout_follow_ups{kind=~"unmanaged|backups-off|first-backup"}[1h])) > 0
         for: 1d
         labels: { severity: warning }
         annotations:
@@ -45,9 +47,9 @@ groups:
           description: Run `/moveout status` in Slack, and follow the instruction on the card.
 
       - alert: MoveoutHealthNotProbed
-        expr: absent(probe_success{job="moveout-healthz"})
+        expr: absent(probe_success{job=~".*moveout.*"})
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Nothing probes /healthz, so most of Moveout's problems would not page anyone.
-          description: Check the blackbox exporter and the moveout-healthz job.
+          description: Check the blackbox exporter and that its job has `moveout` in its name.

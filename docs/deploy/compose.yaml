@@ -13,7 +13,7 @@ services:
     # These override .env, because the volume and the port below depend on them.
     environment:
       MOVEOUT_DATA_DIR: /var/lib/moveout
-      MOVEOUT_METRICS_HOST: 0.0.0.0
+      MOVEOUT_METRICS_HOST: "::"
       MOVEOUT_METRICS_PORT: "9464"
     # The monitoring endpoints are unauthenticated, so they are published on loopback only.
     ports: ["127.0.0.1:9464:9464"]

@@ -30,7 +30,7 @@ spec:
           # These override the Secret, because the volume and the probes depend on them.
           env:
             - { name: MOVEOUT_DATA_DIR, value: /var/lib/moveout }
-            - { name: MOVEOUT_METRICS_HOST, value: 0.0.0.0 }
+            - { name: MOVEOUT_METRICS_HOST, value: "::" }
             - { name: MOVEOUT_METRICS_PORT, value: "9464" }
           ports:
             - { name: monitoring, containerPort: 9464 }

@@ -48,7 +48,7 @@ export async function startMonitoring(
   const serverOptions = {
     host,
     port,
-    registry: metrics.registry,
+    renderMetrics: metrics.render,
     isLeader: lease.isHeld,
     loadReport: async () => (lease.isHeld() ? loadReport?.() : undefined),
     checks,
@@ -59,7 +59,6 @@ export async function startMonitoring(
   log.info('serving health and metrics', { url });
   const serveStatus = (engine: StatusSources & Pick<EngineContext, 'requestStore'>): void => {
     loadReport = () => loadStatusReport(engine);
-    metrics.registerStatusGauges(loadReport);
   };
   return { metrics, checks, serveStatus, close };
 }

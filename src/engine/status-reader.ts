@@ -42,7 +42,17 @@ export async function loadStatusReport(
     getRequestStatus(engine, request),
   );
   const { trackedClusters, credentialImports } = listFollowUps(engine);
-  return createStatusReport(statuses, listFollowUpsByUrgency(trackedClusters), credentialImports);
+  return createStatusReport(
+    statuses,
+    listFollowUpsByUrgency(trackedClusters),
+    credentialImports,
+    hasSkippedRecords(engine),
+  );
+}
+
+/** Whether a file that may hold an open request or a follow-up could not be read. */
+export function hasSkippedRecords(engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>): boolean {
+  return engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords();
 }
 
 /** Returns what the engine is doing for a request now. */

@@ -50,6 +50,15 @@ export function createMetrics() {
     buckets: DURATION_BUCKETS_SECONDS,
     registers: [registry],
   });
+  const gauges = STATUS_GAUGES.map(({ name, help, label, count }) => ({
+    gauge: new Gauge({ name, help, labelNames: [label], registers: [registry] }),
+    count,
+  }));
+  const incomplete = new Gauge({
+    name: 'moveout_status_incomplete',
+    help: '1 if stored records were skipped, so that the other gauges may be too low.',
+    registers: [registry],
+  });
   return {
     registry,
     timeCall<T>(service: string, call: string, send: () => Promise<T>): Promise<T> {
@@ -62,19 +71,16 @@ export function createMetrics() {
       );
       return response;
     },
-    /** Registers the gauges. Only the leader does, so that a standby process never reports a misleading zero. */
-    registerStatusGauges(loadReport: () => Promise<StatusReport>): void {
-      for (const { name, help, label, count } of STATUS_GAUGES)
-        new Gauge({
-          name,
-          help,
-          labelNames: [label],
-          registers: [registry],
-          async collect() {
-            for (const [value, total] of Object.entries(count(await loadReport())))
-              this.set({ [label]: value }, total);
-          },
-        });
+    /** Renders all metrics. Without a report the gauges have no values, so a standby never reports a misleading zero. */
+    render(report: StatusReport | undefined): Promise<string> {
+      for (const { gauge, count } of gauges) {
+        gauge.reset();
+        for (const [value, total] of Object.entries(report ? count(report) : {}))
+          gauge.labels(value).set(total);
+      }
+      if (report === undefined) incomplete.remove();
+      else incomplete.set(Number(report.hasSkippedRecords));
+      return registry.metrics();
     },
   };
 }

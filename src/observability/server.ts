@@ -1,10 +1,11 @@
 /** Serves health, status and metrics over HTTP. */
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer } from 'node:http';
+import { isIPv6 } from 'node:net';
 import pTimeout from 'p-timeout';
-import type { Registry } from 'prom-client';
+import { prometheusContentType } from 'prom-client';
 import type { StatusReport } from '../domain/status/report.ts';
-import { cacheResult } from '../lib/cache.ts';
+import { cacheByKey } from '../lib/cache.ts';
 import { formatError, formatSystemError } from '../lib/errors.ts';
 import { CheckFailedError, getErrorCode, OperationalError, SetupError } from '../ports/errors.ts';
 
@@ -20,14 +21,22 @@ interface MonitorServerOptions {
   readonly host: string;
   readonly port: number;
   readonly checks: readonly HealthCheck[];
-  /** How long the result of `/healthz` is cached. */
+  /** How long each response is cached. */
   readonly healthCacheMs: number;
   isLeader(): boolean;
   /** Loads the body of `/status`; `undefined` on a standby process, and until startup has finished. */
   loadReport(): Promise<StatusReport | undefined>;
   onInternalError(error: unknown): void;
-  readonly registry: Registry;
+  renderMetrics(report: StatusReport | undefined): Promise<string>;
 }
+
+interface MonitorResponse {
+  readonly status: number;
+  readonly body: string;
+  readonly contentType?: string;
+}
+
+const PATHS = ['/livez', '/healthz', '/status', '/metrics'];
 
 /**
  * Starts an HTTP server for `/livez`, `/healthz`, `/status` and `/metrics`.
@@ -35,38 +44,33 @@ interface MonitorServerOptions {
  * @throws {SetupError} If it cannot listen on the address.
  */
 export async function startMonitorServer(options: MonitorServerOptions) {
-  const { host, port, registry, healthCacheMs } = options;
-  const fetchHealth = cacheResult(healthCacheMs, () => runHealthChecks(options));
-  async function handleRequest(path: string | undefined, response: ServerResponse): Promise<void> {
-    // Probes use this path. A failing OCP or migration must not restart the process, which is needed most then.
-    if (path === '/livez') return sendResponse(response, 200, 'alive\n');
-    if (path === '/metrics')
-      return sendResponse(response, 200, await registry.metrics(), registry.contentType);
-    if (path === '/status') {
-      const report = await options.loadReport();
-      return report === undefined
-        ? sendJson(response, 503, { error: 'not-leader' })
-        : sendJson(response, 200, report);
-    }
-    if (path !== '/healthz')
-      return sendResponse(response, 404, 'GET /livez, /healthz, /status or /metrics\n');
-    const health = await fetchHealth();
-    sendJson(response, health.status === 'failing' ? 503 : 200, health);
-  }
-  const server = createServer((request, response) => {
-    void handleRequest(request.url?.split('?')[0], response).catch((error: unknown) => {
+  const { host, port, healthCacheMs } = options;
+  // Failures are cached too, so that no number of requests adds to the load on the storage.
+  const loadCached = cacheByKey(healthCacheMs, (path) =>
+    loadResponse(options, path).catch((error: unknown): MonitorResponse => {
       options.onInternalError(error);
-      sendResponse(response, 500, 'failed\n');
-    });
+      return { status: 500, body: 'failed\n' };
+    }),
+  );
+  const server = createServer((request, response) => {
+    // Unknown paths share one key, which bounds the cache.
+    const path = PATHS.find((known) => known === request.url?.split('?')[0]) ?? '';
+    void loadCached(path).then(({ status, body, contentType = 'text/plain' }) =>
+      response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(body),
+    );
   });
-  server.listen(port, host);
+  // Pipelined requests would pile up in memory behind a slow response.
+  server.maxRequestsPerSocket = 1;
+  // Without a host, Node.js listens on `::` for IPv6 and IPv4, or on 0.0.0.0 if the kernel has no IPv6.
+  server.listen(port, host === '::' ? undefined : host);
+  const urlHost = isIPv6(host) ? `[${host}]` : host;
   await once(server, 'listening').catch((error: unknown) => {
-    throw createListenError(`${host}:${port}`, error);
+    throw createListenError(`${urlHost}:${port}`, error);
   });
   const address = server.address();
   const boundPort = typeof address === 'object' && address !== null ? address.port : port;
   return {
-    url: `http://${host}:${boundPort}`,
+    url: `http://${urlHost}:${boundPort}`,
     close: async () => {
       server.close();
       server.closeAllConnections();
@@ -74,17 +78,24 @@ export async function startMonitorServer(options: MonitorServerOptions) {
   };
 }
 
-function sendJson(response: ServerResponse, status: number, body: object): void {
-  sendResponse(response, status, `${JSON.stringify(body, undefined, 2)}\n`, 'application/json');
+async function loadResponse(options: MonitorServerOptions, path: string): Promise<MonitorResponse> {
+  // Probes use this path. A failing OCP or migration must not restart the process, which is needed most then.
+  if (path === '/livez') return { status: 200, body: 'alive\n' };
+  if (path === '/metrics') {
+    const body = await options.renderMetrics(await options.loadReport());
+    return { status: 200, body, contentType: prometheusContentType };
+  }
+  if (path === '/status') {
+    const report = await options.loadReport();
+    return report === undefined ? toJsonResponse(503, { error: 'not-leader' }) : toJsonResponse(200, report);
+  }
+  if (path !== '/healthz') return { status: 404, body: 'GET /livez, /healthz, /status or /metrics\n' };
+  const health = await runHealthChecks(options);
+  return toJsonResponse(health.status === 'failing' ? 503 : 200, health);
 }
 
-function sendResponse(
-  response: ServerResponse,
-  status: number,
-  body: string,
-  contentType = 'text/plain',
-): void {
-  response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(body);
+function toJsonResponse(status: number, body: object): MonitorResponse {
+  return { status, body: `${JSON.stringify(body, undefined, 2)}\n`, contentType: 'application/json' };
 }
 
 /** Runs all checks and returns the body of `/healthz`, where `faults` maps each failed check to its reason. */

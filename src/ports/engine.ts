@@ -69,6 +69,8 @@ interface RequestUseCases {
 }
 
 interface FollowUpUseCases {
+  /** Whether a stored file could not be read, so that lists of requests and follow-ups may be incomplete. */
+  hasSkippedRecords(): boolean;
   /** Lists all tracked clusters and open credential imports, without calling an OCP. */
   listFollowUps(): {
     readonly trackedClusters: readonly ClusterFollowUps[];

@@ -113,6 +113,8 @@ export interface RequestStore extends CursorStore {
   listEnded(limit: number, cluster?: string): Promise<readonly MigrationRequest[]>;
   /** Whether `listActive` has skipped a file that it could not read. */
   hasSkippedRecords(): boolean;
+  /** Whether the latest `listEnded` has skipped an archived file. */
+  hasSkippedArchived(): boolean;
   /** Moves an ended request to the archive. Idempotent. */
   archive(id: string): Promise<void>;
 }

@@ -64,6 +64,7 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
       openRequests,
       recentRequests,
       ...engine.listFollowUps(),
+      hasSkippedRecords: engine.hasSkippedRecords(),
     },
     button,
   );

@@ -63,6 +63,7 @@ export async function openRequestStore(
   }
   /** Whether the latest listing skipped a file. */
   let hasSkipped = false;
+  let hasSkippedArchived = false;
   async function listActive(handleDamaged = onDamaged): Promise<readonly MigrationRequest[]> {
     const requests: MigrationRequest[] = [];
     let isIncomplete = false;
@@ -94,6 +95,7 @@ export async function openRequestStore(
   return {
     read,
     hasSkippedRecords: () => hasSkipped,
+    hasSkippedArchived: () => hasSkippedArchived,
     listActive: () => listActive(),
     open: (id, event) =>
       writeQueue.add(async () => {
@@ -119,11 +121,14 @@ export async function openRequestStore(
         cluster === undefined || findClusterByName(request.spec, cluster) !== undefined;
       const requests = (await listActive()).filter((request) => hasEnded(request) && isWanted(request));
       const maxCandidates = requests.length + limit;
-      for await (const { request } of readRecords(backend, 'archive', storedRequestSchema)) {
+      const skipped: Error[] = [];
+      const skip = (error: Error) => skipped.push(error);
+      for await (const { request } of readRecords(backend, 'archive', storedRequestSchema, skip)) {
         // A request with an outdated copy in the archive is already listed.
         if (isWanted(request) && !requests.some(({ id }) => id === request.id)) requests.push(request);
         if (requests.length === maxCandidates) break;
       }
+      hasSkippedArchived = skipped.length > 0;
       return requests.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
     },
     loadCursor: async (id) => (await readOrThrow(id)).cursor,

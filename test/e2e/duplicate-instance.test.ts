@@ -1,5 +1,4 @@
 /** A forgotten second instance with the same Slack tokens but different data receives half of the clicks. */
-import { Registry } from 'prom-client';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { startMonitorServer } from '../../src/observability/server.ts';
 import { RawSocketClient } from '../simulators/slack/harness.ts';
@@ -31,7 +30,11 @@ it('fails the health check when the bot token is revoked', async () => {
 
 it('serves /status and the gauges once it has started', async () => {
   const url = /.*"url":"(http:[^"]+)/s.exec(app.log())?.[1];
-  expect(await (await fetch(`${url}/status`)).json()).toEqual({ requests: [], followUps: [] });
+  expect(await (await fetch(`${url}/status`)).json()).toEqual({
+    hasSkippedRecords: false,
+    requests: [],
+    followUps: [],
+  });
   expect(await (await fetch(`${url}/metrics`)).text()).toContain('moveout_requests{phase="running"} 0');
 });
 
@@ -41,7 +44,7 @@ it('serves concurrent health probes from one cached check', async () => {
   const options = { host: '127.0.0.1', port: 0, checks, healthCacheMs: 3_600_000, isLeader: () => true };
   const monitor = await startMonitorServer({
     ...options,
-    registry: new Registry(),
+    renderMetrics: async () => '',
     loadReport: async () => undefined,
     onInternalError: () => undefined,
   });

@@ -30,6 +30,7 @@ import {
   renderRequestControls,
   renderRequestStatus,
   renderStatusOverview,
+  SKIPPED_RECORDS_WARNING,
 } from '../../src/slack/views/commands.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
 import { FOLLOW_UP_CONFIRMATIONS } from '../../src/slack/views/follow-up-confirmation.ts';
@@ -357,6 +358,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       { name: 'Slack channel', kind: 'failed', message: 'Run /invite @Moveout in that channel.' },
     ]),
   },
+  { name: 'skipped records', content: SKIPPED_RECORDS_WARNING },
   { name: 'help', content: renderHelp() },
   { name: 'mistyped command', content: formatTypoHint(listSimilarCommands('stauts')) },
   {

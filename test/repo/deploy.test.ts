@@ -21,9 +21,7 @@ function findMatches(pattern: RegExp, text: string): string[] {
 
 /** Starts the monitoring server of a leader that has no requests, and returns its URL. */
 async function startMonitor(): Promise<string> {
-  const loadReport = async () => ({ requests: [], followUps: [] });
-  const { registry, registerStatusGauges } = createMetrics();
-  registerStatusGauges(loadReport);
+  const loadReport = async () => ({ hasSkippedRecords: false, requests: [], followUps: [] });
   const { url, close } = await startMonitorServer({
     host: '127.0.0.1',
     port: 0,
@@ -32,7 +30,7 @@ async function startMonitor(): Promise<string> {
     isLeader: () => true,
     loadReport,
     onInternalError: console.error,
-    registry,
+    renderMetrics: createMetrics().render,
   });
   onTestFinished(close);
   return url;
@@ -85,6 +83,10 @@ describe('the deployment files', () => {
     expect(findMatches(/httpGet: .*path: ([^,]+)/g, kubernetes)).toEqual(['/livez']);
   });
 
+  it('listen on both IPv6 and IPv4 in containers', () => {
+    expect(findMatches(/MOVEOUT_METRICS_HOST(?:, value)?: (\S+)/g, allText)).toEqual(['"::"']);
+  });
+
   it('request only paths that Moveout serves', async () => {
     const url = await startMonitor();
     const paths = findMatches(/(?:path: |http:\/\/[\d.:]+)(\/\w+)/g, kubernetes + prometheus);
@@ -94,7 +96,9 @@ describe('the deployment files', () => {
   });
 
   it('alert only on jobs, metrics and label values that exist', async () => {
-    expect(findMatches(/job="([^"]+)"/g, alerts)).toEqual(findMatches(/job_name: (\S+)/g, prometheus));
+    const [probeJob] = findMatches(/job_name: (\S+)\s+metrics_path: \/probe/g, prometheus);
+    for (const job of findMatches(/job=~?"([^"]+)"/g, alerts))
+      expect(probeJob).toMatch(new RegExp(`^${job}$`));
     const metrics = await (await fetch(`${await startMonitor()}/metrics`)).text();
     for (const name of findMatches(/\b(moveout_\w+)/g, alerts)) expect(metrics).toContain(`\n${name}{`);
     for (const [, name, matchers = ''] of alerts.matchAll(/\b(moveout_\w+)\{(.*?)\}/g))

@@ -29,7 +29,6 @@ const readText = (path: string) => readFileSync(path, 'utf8');
 const program = createProgram([]);
 
 const metrics = createMetrics();
-metrics.registerStatusGauges(async () => ({ requests: [], followUps: [] }));
 const metricNames = metrics.registry
   .getMetricsAsArray()
   .map(({ name }) => name)

@@ -35,7 +35,7 @@ export const DEFAULT_TIMEOUTS = {
   progressIntervalMs: 3_000,
   /** The interval at which an unchanged card is sent to Slack again, in case someone has deleted it. */
   cardRefreshMs: 5 * 60_000,
-  /** How long the `/healthz` result is cached, so that frequent probes cause no load. */
+  /** How long the monitoring responses are cached, so that frequent probes cause no load. */
   healthCacheMs: 5_000,
 };
 

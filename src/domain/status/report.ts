@@ -48,6 +48,8 @@ interface RequestReport
 
 /** The body of `GET /status`. The health check and the gauges are computed from it too. */
 export interface StatusReport {
+  /** Whether stored records could not be read, so that the lists may be incomplete. */
+  readonly hasSkippedRecords: boolean;
   /** The open requests. */
   readonly requests: readonly RequestReport[];
   /** The open follow-ups of all requests, including ended ones. A credential import has an entry per cluster. */
@@ -63,8 +65,10 @@ export function createStatusReport(
   statuses: readonly RequestStatus[],
   followUps: readonly OpenFollowUp[],
   credentialImports: readonly CredentialImport[],
+  hasSkippedRecords: boolean,
 ): StatusReport {
   return {
+    hasSkippedRecords,
     requests: statuses
       .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
       .map(toRequestReport),

@@ -3,12 +3,12 @@
 import type { App } from '@slack/bolt';
 import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { SlackError } from '../../ports/errors.ts';
-import { buildMessage, type MessageContent } from '../blocks/builders.ts';
+import { buildMessage, buildSection, type MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import type { SubcommandName } from '../messages/commands.ts';
 import { authorizeViewer } from '../users/view-access.ts';
-import { renderHelp } from '../views/commands.ts';
+import { renderHelp, SKIPPED_RECORDS_WARNING } from '../views/commands.ts';
 import { handleDoctorCommand } from './doctor.ts';
 import { handleHistoryCommand } from './history.ts';
 import { handleListCommand } from './list.ts';
@@ -22,9 +22,9 @@ interface Subcommand {
 }
 
 export const SUBCOMMANDS: readonly Subcommand[] = [
-  { name: 'list', handle: handleListCommand },
-  { name: 'status', handle: handleStatusCommand },
-  { name: 'history', handle: handleHistoryCommand },
+  { name: 'list', handle: warnIfIncomplete(handleListCommand) },
+  { name: 'status', handle: warnIfIncomplete(handleStatusCommand) },
+  { name: 'history', handle: warnIfIncomplete(handleHistoryCommand) },
   { name: 'doctor', handle: handleDoctorCommand, isOpenToWorkspace: true },
   { name: 'help', handle: renderHelp, isOpenToWorkspace: true },
 ];
@@ -64,5 +64,20 @@ function parseCommand(words: readonly string[]): {
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
   if (!ACTION_WORDS.includes(first.toLowerCase())) return { argument: words.join(' ') };
-  return { subcommand: { name: 'status', handle: handleActionCommand }, argument: rest.join(' ') };
+  return {
+    subcommand: { name: 'status', handle: warnIfIncomplete(handleActionCommand) },
+    argument: rest.join(' '),
+  };
+}
+
+/** Makes a subcommand that shows stored records say so if some were skipped. */
+function warnIfIncomplete(handle: Subcommand['handle']): Subcommand['handle'] {
+  return async (slack, ...args) => {
+    const response = await handle(slack, ...args);
+    if (!slack.engine.hasSkippedRecords()) return response;
+    return {
+      text: SKIPPED_RECORDS_WARNING,
+      blocks: [buildSection(SKIPPED_RECORDS_WARNING), ...response.blocks],
+    };
+  };
 }

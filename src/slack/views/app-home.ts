@@ -10,7 +10,7 @@ import {
   splitByActivity,
 } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
-import { renderAttentionList, renderTitledList } from './commands.ts';
+import { renderAttentionList, renderTitledList, SKIPPED_RECORDS_WARNING } from './commands.ts';
 import { renderFollowUps } from './follow-ups.ts';
 
 /** The label of the button that opens the form. */
@@ -26,6 +26,7 @@ export interface HomeContent extends ViewContext {
   readonly recentRequests: readonly ListedRequest[];
   readonly trackedClusters: readonly ClusterFollowUps[];
   readonly credentialImports: readonly CredentialImport[];
+  readonly hasSkippedRecords?: boolean;
 }
 
 /** Renders App Home, the most urgent content first. */
@@ -34,6 +35,7 @@ export function renderHome(content: HomeContent, newRequestButton: Button): Home
   const { running, waiting } = splitByActivity(openRequests);
   const toLine = (request: ListedRequest) => formatListLine(request);
   const blocks = [
+    ...(content.hasSkippedRecords ? [buildSection(SKIPPED_RECORDS_WARNING)] : []),
     ...renderAttentionList(openRequests),
     ...renderFollowUps(trackedClusters, content, content.credentialImports),
     ...renderTitledList('Awaiting your approval', approvable.map(toLine)),

@@ -41,6 +41,9 @@ import { renderCard } from './card.ts';
 import { renderCardButtons } from './card-buttons.ts';
 import { arrangeFollowUps, renderFollowUps } from './follow-ups.ts';
 
+/** Precedes every list while stored files cannot be read. */
+export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run ${formatCode('moveout verify')} in a terminal and follow its advice.`;
+
 /** Renders a bold title and these entries, or nothing if there are none. */
 export function renderTitledList(title: string, entries: readonly string[], maxBlocks = 5): KnownBlock[] {
   return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks });

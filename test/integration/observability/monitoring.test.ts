@@ -1,6 +1,10 @@
 /** `/status`, the gauges and `/healthz`, served over HTTP from a real engine. */
+import { connect } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { assertNoStalledRequests, startMonitoring } from '../../../src/app/health-checks.ts';
+import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
 import { NO_RESPONSE } from '../../support/fault-injector.ts';
 import { createMemoryBackend } from '../../support/memory-backend.ts';
@@ -8,19 +12,26 @@ import { stallOnRejectedTakeover } from '../../support/scenarios.ts';
 
 let harness: EngineHarness;
 let monitor: Awaited<ReturnType<typeof startMonitoring>>;
+let backend: ReturnType<typeof createMemoryBackend>;
 let url: string;
 let isLeader: boolean;
 
 beforeEach(async () => {
-  harness = await createEngineHarness();
+  backend = createMemoryBackend();
+  harness = await createEngineHarness({ backend });
   isLeader = true;
+  await restartMonitor();
+});
+
+async function restartMonitor({ cacheMs = 0, metricsHost = '127.0.0.1' } = {}): Promise<void> {
+  await monitor?.close();
   const engine = harness.engine();
   const info = vi.fn();
   monitor = await startMonitoring(
-    { metricsPort: 0, metricsHost: '127.0.0.1' },
-    { backend: createMemoryBackend(), lease: { isHeld: () => isLeader } },
+    { metricsPort: 0, metricsHost },
+    { backend, lease: { isHeld: () => isLeader } },
     { log: { ...engine.log, info }, internalErrors: engine.internalErrors },
-    0,
+    cacheMs,
   );
   url = info.mock.calls[0]?.[1].url;
   monitor.serveStatus(engine);
@@ -29,7 +40,8 @@ beforeEach(async () => {
     isCritical: true,
     run: () => assertNoStalledRequests(engine, new Set()),
   });
-});
+}
+
 afterEach(async () => {
   await monitor.close();
   await harness.close();
@@ -89,6 +101,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   await harness.approve(id);
   await harness.run(id);
   expect(JSON.parse(await fetchText('/status'))).toEqual({
+    hasSkippedRecords: false,
     requests: [],
     followUps: [{ kind: 'unmanaged', cluster: 'payments:1001', request: id }],
   });
@@ -119,7 +132,53 @@ it('counts a request that waits for next week as scheduled, not as running', asy
   expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 1']);
 });
 
-it('responds to /status with 503 unless it is the leader', async () => {
+it('responds to /status with 503, and reports no gauges, unless it is the leader', async () => {
+  expect(await fetchText('/metrics')).toContain('\nmoveout_status_incomplete 0');
   isLeader = false;
+  expect(await fetchText('/metrics')).not.toMatch(/^moveout_/m);
   expect((await fetch(`${url}/status`)).status).toBe(503);
+});
+
+it.each(['active', 'clusters'])('says that it has skipped a record in %s/', async (folder) => {
+  await backend.write(`${folder}/MO-AAAAAA.json`, '{');
+  await harness.restart();
+  await restartMonitor();
+  expect(await fetchGauges()).toEqual(['moveout_status_incomplete 1']);
+  expect(JSON.parse(await fetchText('/status')).hasSkippedRecords).toBe(true);
+});
+
+it.each(['works', 'fails'])('does not use the storage for repeated requests while it %s', async (state) => {
+  await restartMonitor({ cacheMs: Number.POSITIVE_INFINITY });
+  const spies = (['list', 'read', 'write'] as const).map((method) => vi.spyOn(backend, method));
+  if (state === 'fails') for (const spy of spies) spy.mockRejectedValue(new StorageUnavailableError('Down.'));
+  const paths = ['/metrics', '/status', '/healthz', '/livez', '/other'];
+  await Promise.all(paths.map(fetchText));
+  for (const spy of spies) spy.mockClear();
+  await Promise.all(paths.map((path) => fetchText(`${path}?again`)));
+  for (const spy of spies) expect(spy).not.toHaveBeenCalled();
+});
+
+it('lists the open requests once per scrape, and reads no archived one', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await harness.run(id);
+  await harness.engine().requestStore.archive(id);
+  const [list, read] = [vi.spyOn(backend, 'list'), vi.spyOn(backend, 'read')];
+  expect(await fetchGauges()).toContain('moveout_follow_ups{kind="credential-import"} 1');
+  expect([...list.mock.calls, ...read.mock.calls]).toEqual([['active']]);
+});
+
+it('serves only the first of several pipelined requests', async () => {
+  const socket = connect(Number(new URL(url).port), '127.0.0.1');
+  const request = 'GET /metrics HTTP/1.1\r\nHost: moveout\r\n';
+  socket.write(`${request}\r\n${request}Connection: close\r\n\r\n`);
+  expect((await text(socket)).match(/200 OK/g)).toHaveLength(1);
+});
+
+const hasIpv6 = Object.values(networkInterfaces())
+  .flat()
+  .some((entry) => entry?.address === '::1');
+
+it.runIf(hasIpv6)('logs a usable URL for an IPv6 address', async () => {
+  await restartMonitor({ metricsHost: '::1' });
+  expect(await fetchText('/livez')).toBe('alive\n');
 });

@@ -1,0 +1,24 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands.ts';
+import { captureEphemeralReply, startAppHarness } from '../support/app-harness.ts';
+
+const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
+
+it.each(['active', 'clusters', 'archive'])(
+  'warns in every list if a record in %s/ was skipped',
+  async (folder) => {
+    const { ada, dataDir, restart, stop } = await startAppHarness();
+    onTestFinished(stop);
+    const run = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${command}`));
+    expect(await run('status')).not.toContain(HEADLINE);
+    await restart(undefined, async () => {
+      await mkdir(join(dataDir, folder), { recursive: true });
+      await writeFile(join(dataDir, folder, 'MO-AAAAAA.json'), '{');
+    });
+    for (const command of ['status', 'status payments', 'list', 'history', 'pause'])
+      expect(await run(command), command).toContain(HEADLINE);
+    expect((await ada.openHome()).text()).toContain(HEADLINE);
+  },
+);
