@@ -25,7 +25,7 @@ interface OcpCheckOptions {
 }
 
 const UNTRIED_OPERATIONS =
-  'Not tried: move-out, takeover, host deletion, credential export, backup changes, task recovery, and reading task details, backup tasks and arbitration services. Compare the permissions with docs/ocp-setup.md.';
+  'Not tried: move-out, takeover, host deletion, credential export, backup changes, task recovery, and reading task details, backup tasks and arbitration services. Compare the permissions with docs/installation.md.';
 
 /** Creates the checks of each OCP's reads and takeover precheck, and lists the other operations as skipped. */
 export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOptions): DiagnosticCheck[] {
