@@ -132,7 +132,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'slack/commands/status.ts',
     search: 'const openRequests = await slack.engine.loadOpenRequests();',
     replacement: 'const openRequests = [];',
-    failure: /expected 'No requests or follow-ups are open/,
+    failure: /expected 'Moveout found no open requests or follow-ups/,
   },
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',

@@ -43,7 +43,7 @@ export function renderHome(content: HomeContent, newRequestButton: Button): Home
     ...renderTitledList('Waiting', waiting.map(toLine)),
     ...renderTitledList('Your recent requests', recentRequests.map(toLine)),
   ];
-  if (blocks.length === 0) blocks.push(buildSection('No requests or follow-ups are open.'));
+  if (blocks.length === 0) blocks.push(buildSection('Moveout found no open requests or follow-ups.'));
   return { type: 'home', blocks: [...buildButtonRow([newRequestButton]), ...blocks] };
 }
 

@@ -76,7 +76,7 @@ export function renderStatusOverview(overview: StatusOverview): MessageContent {
   const followUpBlocks = renderFollowUps(trackedClusters, overview, credentialImports);
   if (openRequests.length + followUpCount === 0) {
     const { text, blocks } = buildMessage(
-      'No requests or follow-ups are open.',
+      'Moveout found no open requests or follow-ups.',
       compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
     );
     return { text, blocks: [...blocks, ...followUpBlocks] };
@@ -144,7 +144,7 @@ const MAX_REQUESTS_WITH_BUTTONS = 10;
 /** Renders the response to an action that was typed as a command: the open requests with their buttons. */
 export function renderRequestControls(requests: readonly ListedRequest[]): MessageContent {
   if (requests.length === 0)
-    return buildMessage('No requests are open. To select clusters for a new one, run `/moveout`.');
+    return buildMessage('Moveout found no open requests. To select clusters for a new one, run `/moveout`.');
   const sorted = sortByUrgency(requests);
   const controls = sorted
     .slice(0, MAX_REQUESTS_WITH_BUTTONS)
