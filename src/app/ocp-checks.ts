@@ -148,11 +148,13 @@ async function checkTakeoverPrecheck(ocp: OcpClient): Promise<CheckOutcome> {
     if (result !== undefined) return { kind: 'passed' };
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
-    if (error.failure.kind === 'permission-denied')
+    const { kind, detail } = error.failure;
+    if (kind === 'permission-denied' || kind === 'login-rejected' || kind === 'decryption-failed')
       throw new CheckFailedError(
-        `${error.message} Without this permission, no cluster can be migrated or returned to this OCP.`,
+        `${error.message} Until this is fixed, no cluster can be migrated or returned to this OCP.`,
       );
-    if (error.outcome === 'rejected' && error.failure.detail !== undefined) return { kind: 'passed' };
+    if (error.outcome === 'rejected' && detail !== undefined && kind !== 'not-found')
+      return { kind: 'passed' };
   }
   return {
     kind: 'skipped',

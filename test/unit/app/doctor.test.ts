@@ -86,6 +86,9 @@ it.each([
   ['skipped', 'loses its response', failWith({ message: 'Reset.' }, 'unknown')],
   ['skipped', 'is rejected without a reason', failWith({ message: 'HTTP 405.' }, 'rejected')],
   ['passed', 'cannot reach the cluster', failWith({ detail: 'Connection refused.' }, 'rejected')],
+  ['failed', 'cannot be decrypted', failWith({ detail: 'No.', kind: 'decryption-failed' }, 'rejected')],
+  ['failed', 'has its signature rejected', failWith({ detail: 'No.', kind: 'login-rejected' }, 'rejected')],
+  ['skipped', 'is not found', failWith({ detail: 'No.', kind: 'not-found' }, 'rejected')],
   ['failed', 'is denied', failWith({ message: 'No.', kind: 'permission-denied' }, 'rejected')],
 ])('reports a takeover precheck as %s if it %s', async (kind, _, precheckTakeover) => {
   const ocps = [{ ...createOcp('hz'), precheckTakeover }, createOcp('sh')];
