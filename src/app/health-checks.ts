@@ -35,7 +35,9 @@ export async function startMonitoring(
   { log, internalErrors }: Pick<EngineContext, 'log' | 'internalErrors'>,
   healthCacheMs: number,
 ) {
-  const checkStorage = () => (lease.isHeld() ? probeStorage(backend) : backend.list('active'));
+  const checkStorage = shareWhileRunning<unknown>(() =>
+    lease.isHeld() ? probeStorage(backend) : backend.list('active'),
+  );
   const checks: HealthCheck[] = [{ name: 'store', isCritical: true, run: checkStorage }];
   if (port === undefined)
     return { metrics: NOOP_METRICS, checks, serveStatus: () => undefined, close: () => undefined };
@@ -58,9 +60,20 @@ export async function startMonitoring(
   const { url, close } = await startMonitorServer(serverOptions);
   log.info('serving health and metrics', { url });
   const serveStatus = (engine: StatusSources & Pick<EngineContext, 'requestStore'>): void => {
-    loadReport = () => loadStatusReport(engine);
+    loadReport = shareWhileRunning(() => loadStatusReport(engine));
   };
   return { metrics, checks, serveStatus, close };
+}
+
+/** Lets callers share a running load. On slow storage, loads would otherwise pile up and delay the lease's renewal. */
+function shareWhileRunning<T>(load: () => Promise<T>): () => Promise<T> {
+  let running: Promise<T> | undefined;
+  return () => {
+    running ??= load().finally(() => {
+      running = undefined;
+    });
+    return running;
+  };
 }
 
 /**
@@ -77,7 +90,11 @@ export function createHealthChecks(
 ) {
   return [
     { name: 'slack', isCritical: true, run: () => assertSlackConnected(clients, socketMonitor) },
-    { name: 'runs', isCritical: true, run: () => assertNoStalledRequests(engine, damagedFiles) },
+    {
+      name: 'runs',
+      isCritical: true,
+      run: shareWhileRunning(() => assertNoStalledRequests(engine, damagedFiles)),
+    },
     { name: 'internal errors', isCritical: true, run: () => assertNoInternalError(engine) },
     ...engine.ocps.map((ocp) => ({
       name: `ocp ${ocp.name}`,

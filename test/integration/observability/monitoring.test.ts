@@ -15,11 +15,13 @@ let monitor: Awaited<ReturnType<typeof startMonitoring>>;
 let backend: ReturnType<typeof createMemoryBackend>;
 let url: string;
 let isLeader: boolean;
+const isHeld = vi.fn(() => isLeader);
 
 beforeEach(async () => {
   backend = createMemoryBackend();
   harness = await createEngineHarness({ backend });
   isLeader = true;
+  isHeld.mockClear();
   await restartMonitor();
 });
 
@@ -29,7 +31,7 @@ async function restartMonitor({ cacheMs = 0, metricsHost = '127.0.0.1' } = {}): 
   const info = vi.fn();
   monitor = await startMonitoring(
     { metricsPort: 0, metricsHost },
-    { backend, lease: { isHeld: () => isLeader } },
+    { backend, lease: { isHeld } },
     { log: { ...engine.log, info }, internalErrors: engine.internalErrors },
     cacheMs,
   );
@@ -156,6 +158,26 @@ it.each(['works', 'fails'])('does not use the storage for repeated requests whil
   for (const spy of spies) spy.mockClear();
   await Promise.all(paths.map((path) => fetchText(`${path}?again`)));
   for (const spy of spies) expect(spy).not.toHaveBeenCalled();
+});
+
+it('starts no further read while the storage hangs, and reads again afterward', async () => {
+  let resume = (_: string[]) => {};
+  const list = vi.spyOn(backend, 'list').mockReturnValue(new Promise((resolve) => (resume = resolve)));
+  const responses = ['/metrics', '/status', '/metrics'].map(fetchText);
+  await vi.waitFor(() => expect(isHeld).toHaveBeenCalledTimes(3));
+  const callCount = list.mock.calls.length;
+  resume([]);
+  await Promise.all(responses);
+  expect(callCount).toBe(1);
+  await fetchText('/status');
+  expect(list).toHaveBeenCalledTimes(2);
+});
+
+it('starts no further storage check while one is running', async () => {
+  const write = vi.spyOn(backend, 'write');
+  const [check] = monitor.checks;
+  await Promise.allSettled([check?.run(), check?.run()]);
+  expect(write).toHaveBeenCalledTimes(1);
 });
 
 it('lists the open requests once per scrape, and reads no archived one', async () => {
