@@ -87,7 +87,7 @@ export const envSchema = policyEnvSchema.extend({
   ).optional(),
   SLACK_APP_TOKEN: createSlackTokenSchema(
     /^xapp-[\w-]+$/,
-    'App-Level Token (starts with xapp-)',
+    'App-Level Token (starts with xapp-), generated with the scope connections:write',
     'Basic Information',
   ).optional(),
   SLACK_API_URL: z.string().refine(isSafeUrl, INVALID_API_URL).optional(),

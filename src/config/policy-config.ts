@@ -7,7 +7,7 @@ import { createIntegerSchema, createPatternSchema } from './env.ts';
 const INVALID_CHANNEL =
   'must be a channel ID such as C0123456789, not a channel name. Slack shows the ID at the bottom of the channel details';
 const INVALID_ALLOWLIST =
-  'must be a comma-separated list of Slack member IDs (U0123456789) or user group IDs (S0123456789), not names';
+  'must be a comma-separated list of Slack member IDs (U0123456789) or user group IDs (S0123456789), not names. To find a member ID, open the Slack profile and select "Copy member ID" from its menu';
 const INVALID_DURATION = 'must be a duration from 10s to 30d, such as 24h, 90m or 2d';
 const MS_PER_UNIT: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 

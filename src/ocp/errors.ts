@@ -19,7 +19,7 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
   if (CERTIFICATE_ERROR_PATTERN.test(code))
-    return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer, and check ${urlSetting}.`;
+    return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer (the CA's, not the server's own), and check ${urlSetting}.`;
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
   if (HANDSHAKE_ERROR_PATTERN.test(code))
     return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;

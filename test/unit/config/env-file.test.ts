@@ -51,6 +51,10 @@ describe('parseEnvFile', () => {
     ['B=hunter#2', 'B contains #'],
     ['B=#hunter', 'B contains #'],
     ['MOVEOUT_CHANNEL=#hunter', 'Use the channel ID'],
+    [
+      'MOVEOUT_DATABASE_URL=mysql://u@tenant#cluster:hunter@db/moveout',
+      'user name or password, write # as %23',
+    ],
     ['MOVEOUT_DATABASE_URL=mysql://u:hunter#2@db/moveout', 'write # as %23'],
   ])('rejects %j by line number, without quoting it', (line, problem) => {
     const parseLines = () => parse(`A=1\n${line}\nC="3"`);
