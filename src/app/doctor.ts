@@ -79,7 +79,7 @@ function createTlsWarnings(config: Config): DiagnosticCheck[] {
     .filter(({ url }) => isUnencrypted(url))
     .map(({ label }) => ({
       name: `Connection to ${label}`,
-      run: async () => ({ kind: 'passed', message: NO_TLS_HINT, isWarning: true }),
+      run: async () => ({ kind: 'warning', message: NO_TLS_HINT }),
     }));
 }
 

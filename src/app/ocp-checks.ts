@@ -125,7 +125,7 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
       .map(({ setting }) => setting);
     if (settings.length < 2) continue;
     const message = `${settings.join(' and ')} probably lead to one server, because they list ${cluster.name} under the same ID. Give each OCP its own URL.`;
-    return { kind: 'passed', message, isWarning: true };
+    return { kind: 'warning', message };
   }
   if (listings.filter(({ clusters }) => clusters.length === 0).length > 1)
     return { kind: 'skipped', message: 'OCPs without clusters cannot be told apart.' };

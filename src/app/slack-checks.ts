@@ -156,7 +156,7 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
       `Posting in channel ${channel} is restricted. Allow Moveout under "Posting permissions" in the channel's settings, or change MOVEOUT_CHANNEL.`,
     );
   const isOpenToAll = config.approvers === undefined && info.is_private !== true;
-  return isOpenToAll ? { kind: 'passed', message: PUBLIC_CHANNEL_HINT, isWarning: true } : PASSED;
+  return isOpenToAll ? { kind: 'warning', message: PUBLIC_CHANNEL_HINT } : PASSED;
 }
 
 async function checkGroups(
@@ -197,5 +197,5 @@ async function checkUsers(
   const deactivatedUsers = users.filter((_, index) => accounts[index]?.deleted);
   if (deactivatedUsers.length === 0) return PASSED;
   const message = `These users are deactivated: ${deactivatedUsers.join(', ')}. Replace them in ${setting}.`;
-  return { kind: 'passed', message, isWarning: true };
+  return { kind: 'warning', message };
 }

@@ -41,7 +41,7 @@ function checkSettingsFile(assignments: readonly Assignment[] | undefined): Chec
   const result = { name: 'Settings file', kind: 'passed' } as const;
   if (assignments === undefined) {
     const message = 'The .env file in this directory was not loaded or checked. Add --env .env.';
-    return existsSync('.env') ? [{ ...result, message, isWarning: true }] : [];
+    return existsSync('.env') ? [{ ...result, kind: 'warning', message }] : [];
   }
   const quoted = assignments
     .filter(({ hasQuotes }) => hasQuotes)
@@ -64,15 +64,9 @@ async function diagnose(): Promise<readonly CheckResult[]> {
     ];
   }
   const maskSecrets = createMasker(config.secrets);
-  const notes = [describeMode(config), ...config.warnings].filter((note) => note !== undefined);
   const results = await runChecks(await createChecks(config), describeFailure);
   return [
-    {
-      name: CONFIGURATION,
-      kind: 'passed',
-      message: notes.length > 0 ? notes.join('\n') : undefined,
-      isWarning: config.warnings.length > 0,
-    },
+    checkConfiguration(config),
     ...results.map((result) => {
       // The name of the storage check contains the value of a setting.
       const name = maskSecrets(result.name);
@@ -81,6 +75,13 @@ async function diagnose(): Promise<readonly CheckResult[]> {
         : { ...result, name, message: maskSecrets(result.message) };
     }),
   ];
+}
+
+function checkConfiguration(config: Config): CheckResult {
+  const mode = describeMode(config);
+  if (config.warnings.length === 0) return { name: CONFIGURATION, kind: 'passed', message: mode };
+  const notes = [mode, ...config.warnings].filter((note) => note !== undefined);
+  return { name: CONFIGURATION, kind: 'warning', message: notes.join('\n') };
 }
 
 async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
@@ -130,18 +131,15 @@ function describeFailure(error: unknown): string {
 
 const LABELS: Readonly<Record<CheckResult['kind'], string>> = {
   passed: 'ok',
+  warning: 'warning',
   failed: 'FAILED',
   skipped: 'skipped',
 };
 const LABEL_WIDTH = 9;
 
-function getLabel(result: CheckResult): string {
-  return result.kind === 'passed' && result.isWarning === true ? 'warning' : LABELS[result.kind];
-}
-
 function formatReport(results: readonly CheckResult[]): string {
   const lines = results.flatMap((result) => [
-    `${getLabel(result).padEnd(LABEL_WIDTH)}${result.name}`,
+    `${LABELS[result.kind].padEnd(LABEL_WIDTH)}${result.name}`,
     ...(result.message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
   ]);
   return `${lines.join('\n')}\n\n${summarizeChecks(results)}\n`;

@@ -3,11 +3,11 @@ import pTimeout from 'p-timeout';
 
 /**
  * What a check that did not fail found. A `message` is a note if it passed, and the reason if it was skipped.
- * `isWarning` marks a note about something that should probably be changed.
+ * A warning is about something that works, but should probably be changed.
  */
 export type CheckOutcome =
-  | { readonly kind: 'passed'; readonly message?: string | undefined; readonly isWarning?: boolean }
-  | { readonly kind: 'skipped'; readonly message: string };
+  | { readonly kind: 'passed'; readonly message?: string | undefined }
+  | { readonly kind: 'warning' | 'skipped'; readonly message: string };
 
 /** The result of one check. The `message` of a failed check says how to fix the problem. */
 export type CheckResult = { readonly name: string } & (
@@ -20,7 +20,7 @@ export interface DiagnosticCheck {
   readonly name: string;
   /** Set if the result names storage locations or OCPs, which in Slack only channel members may see. */
   readonly isMembersOnly?: boolean;
-  /** Earlier checks in the list that must pass first, so that one cause is reported only once. */
+  /** Earlier checks in the list that must pass or warn first, so that one cause is reported only once. */
   readonly requires?: readonly DiagnosticCheck[];
   /** The settings to review if the check gets no response. */
   readonly addressSettings?: string;
@@ -51,9 +51,11 @@ export function runChecks(
     addressSettings,
     run,
   }: DiagnosticCheck): Promise<CheckResult> {
-    for (const prerequisite of requires)
-      if ((await results.get(prerequisite.name))?.kind !== 'passed')
+    for (const prerequisite of requires) {
+      const kind = (await results.get(prerequisite.name))?.kind;
+      if (kind !== 'passed' && kind !== 'warning')
         return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
+    }
     try {
       const outcome = await pTimeout(run(), { milliseconds: CHECK_TIMEOUT_MS, message: false });
       const message = `There was no response within ${CHECK_TIMEOUT_MS / 1_000} seconds. Check ${addressSettings ?? 'the address'} and the network.`;
@@ -66,12 +68,12 @@ export function runChecks(
   return Promise.all(results.values());
 }
 
-/** Groups the results by kind. A result with a warning does not count as passed. */
+/** Groups the results by kind. */
 export function groupResults(results: readonly CheckResult[]) {
   return {
     failed: results.filter(({ kind }) => kind === 'failed'),
-    warnings: results.filter((result) => result.kind === 'passed' && result.isWarning),
-    passed: results.filter((result) => result.kind === 'passed' && !result.isWarning),
+    warnings: results.filter(({ kind }) => kind === 'warning'),
+    passed: results.filter(({ kind }) => kind === 'passed'),
     skipped: results.filter(({ kind }) => kind === 'skipped'),
   };
 }

@@ -346,9 +346,8 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       { name: 'OCP sh', kind: 'passed', message: 'Version 4.3.5, 2 clusters.' },
       {
         name: 'Connection to OCP sh',
-        kind: 'passed',
+        kind: 'warning',
         message: 'This connection does not use TLS.',
-        isWarning: true,
       },
       {
         name: 'Takeover precheck',

@@ -69,7 +69,7 @@ it.each([
 ])('decides whether two OCPs are one server if the second lists %s', async (_, difference, isSame) => {
   const ocps = [createOcp('hz', [SHOP]), createOcp('sh', [{ ...SHOP, ...difference }])];
   const name = 'OCPs are different servers';
-  const warning = { isWarning: true, message: expect.stringMatching(/OCP_HZ_URL and OCP_SH_URL/) };
+  const warning = { kind: 'warning', message: expect.stringMatching(/OCP_HZ_URL and OCP_SH_URL/) };
   expect(await runCheck(name, { ocps })).toEqual({ name, kind: 'passed', ...(isSame && warning) });
 });
 
@@ -109,7 +109,7 @@ function createSlack(channel: object, user: object = {}) {
 it.each([
   [{ is_read_only: true }, 'failed'],
   [{ is_thread_only: true }, 'failed'],
-  [{ is_read_only: false }, 'passed'],
+  [{ is_read_only: false, is_private: true }, 'passed'],
 ])('reports a channel with %o as %s', async (channel, kind) => {
   expect(await runCheck('Slack channel', { slack: createSlack(channel) })).toHaveProperty('kind', kind);
 });
@@ -117,7 +117,7 @@ it.each([
 it('warns about a deactivated approver', async () => {
   const config = loadConfig({ MOVEOUT_APPROVERS: 'U0ADA,U0GONE' });
   const slack = createSlack({}, { deleted: true });
-  expect(await runCheck('Users in MOVEOUT_APPROVERS', { config, slack })).toHaveProperty('isWarning', true);
+  expect(await runCheck('Users in MOVEOUT_APPROVERS', { config, slack })).toHaveProperty('kind', 'warning');
 });
 
 it.each([
@@ -129,10 +129,22 @@ it.each([
   expect(await runCheck(name, {})).toBeUndefined();
 });
 
+it.each([
+  ['warning', 'passed'],
+  ['skipped', 'skipped'],
+] as const)('reports a check whose prerequisite ends as %s as %s', async (kind, expected) => {
+  const first = { name: 'a', run: async () => ({ kind, message: '' }) };
+  const results = await runChecks(
+    [first, { name: 'b', requires: [first], run: async () => ({ kind: 'passed' }) }],
+    String,
+  );
+  expect(results[1]?.kind).toBe(expected);
+});
+
 it('counts neither a warning nor a skipped check as passed', () => {
   const results: CheckResult[] = [
     { name: 'a', kind: 'passed' },
-    { name: 'b', kind: 'passed', isWarning: true },
+    { name: 'b', kind: 'warning', message: '' },
     { name: 'c', kind: 'skipped', message: '' },
   ];
   expect(summarizeChecks(results)).toBe('Checks: 0 failed, 1 with a warning, 1 passed, 1 skipped.');
