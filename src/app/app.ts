@@ -90,7 +90,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     scheduler: publishScheduler,
   });
   // The monitor starts first, because a standby must respond to health checks while it waits for the lease.
-  const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.healthCacheMs);
+  const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.monitorCacheMs);
   shutdownHooks.push(monitor.close);
   const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);
   const ocpConnections = await (options.openOcps ?? openOcps)(

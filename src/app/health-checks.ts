@@ -33,7 +33,7 @@ export async function startMonitoring(
     lease,
   }: Pick<StorageHandle, 'backend'> & { readonly lease: Pick<StorageHandle['lease'], 'isHeld'> },
   { log, internalErrors }: Pick<EngineContext, 'log' | 'internalErrors'>,
-  healthCacheMs: number,
+  monitorCacheMs: number,
 ) {
   const checkStorage = shareWhileRunning<unknown>(() =>
     lease.isHeld() ? probeStorage(backend) : backend.list('active'),
@@ -54,7 +54,7 @@ export async function startMonitoring(
     isLeader: lease.isHeld,
     loadReport: async () => (lease.isHeld() ? loadReport?.() : undefined),
     checks,
-    healthCacheMs,
+    monitorCacheMs,
     onInternalError,
   };
   const { url, close } = await startMonitorServer(serverOptions);

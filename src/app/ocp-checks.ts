@@ -33,7 +33,7 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   const readChecks: DiagnosticCheck[] = [];
   const takeoverChecks: DiagnosticCheck[] = [];
   for (const ocp of ocps) {
-    const readCheck = createOcpCheck(ocp, () => checkReads(ocp, options));
+    const readCheck = createReadCheck(ocp, () => checkReads(ocp, options));
     readChecks.push(readCheck);
     takeoverChecks.push({
       name: `Takeover precheck in OCP ${ocp.name}`,
@@ -41,7 +41,7 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
       run: () => checkTakeoverPrecheck(ocp),
     });
   }
-  const migrationChecks = [
+  const multiOcpChecks = [
     { name: 'OCPs are different servers', requires: readChecks, run: () => checkDistinctServers(ocps) },
     ...(options.config.isPractice
       ? [createSkippedCheck('Takeover precheck', 'Practice mode only reads your OCPs.')]
@@ -49,12 +49,12 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   ];
   return [
     ...readChecks,
-    ...(ocps.length > 1 ? migrationChecks : []),
+    ...(ocps.length > 1 ? multiOcpChecks : []),
     createSkippedCheck('Other OCP operations', UNTRIED_OPERATIONS),
   ];
 }
 
-function createOcpCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {
+function createReadCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {
   return { name: `OCP ${name}`, addressSettings: getOcpSettingName(name, 'URL'), run };
 }
 
@@ -69,7 +69,7 @@ export async function logOcpProblems(
   shutdown: AbortSignal,
 ): Promise<void> {
   const checks = ocps.map((ocp) =>
-    createOcpCheck(ocp, () => ocp.listClusters().then(() => ({ kind: 'passed' }))),
+    createReadCheck(ocp, () => ocp.listClusters().then(() => ({ kind: 'passed' }))),
   );
   const results = await runChecks(checks, (error) =>
     error instanceof OcpError ? formatPlainFailure(error.failure) : formatError(error),
@@ -91,7 +91,7 @@ async function checkReads(ocp: OcpClient, options: OcpCheckOptions): Promise<Che
       ? new CheckFailedError(describeOcpError(ocp.name, error, options))
       : error;
   });
-  const problems = await probeOcpReads(ocp);
+  const problems = await findReadProblems(ocp);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   const summary = `Version ${await ocp.fetchVersion()}, ${formatCount(clusters.length, 'cluster')}.`;
   return { kind: 'passed', message: clusters.length === 0 ? `${summary} ${NO_CLUSTERS_HINT}` : summary };
@@ -167,7 +167,7 @@ async function checkTakeoverPrecheck(ocp: OcpClient): Promise<CheckOutcome> {
  *
  * @returns A message for each distinct problem.
  */
-export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> {
+export async function findReadProblems(ocp: OcpClient): Promise<readonly string[]> {
   const problems = new Set<string>();
   const tryRead = <T>(read: Promise<T>): Promise<T | undefined> =>
     read.catch((error: unknown) => {

@@ -129,13 +129,17 @@ function parseLine(
 }
 
 function describeInvalidValue(name: string, text: string): string {
-  if (/^(# |('[^']*'|"[^"]*")\s*#|[^'"`].*\s#)/.test(text))
+  const hasTrailingComment = /^(# |('[^']*'|"[^"]*")\s*#|[^'"`].*\s#)/.test(text);
+  const startsWithQuote = /^\s*['"]/.test(text);
+  const hasMatchingQuotes = /^('[^']*'|"([^"\\]|\\.)*")$/.test(text);
+  const hasUnquotedHash = /^(?!['"]).*#/.test(text);
+  if (hasTrailingComment)
     return `systemd and docker run would add the comment to the value of ${name}. Move the comment to its own line, or put the value in single quotes if # belongs to it.`;
   if (text.startsWith('`'))
     return `The value of ${name} starts with a backtick, which is not a quote. Use single quotes.`;
-  if (/^\s*['"]/.test(text) && !/^('[^']*'|"([^"\\]|\\.)*")$/.test(text))
+  if (startsWithQuote && !hasMatchingQuotes)
     return `The quotes around the value of ${name} do not match. Close them on the same line, and use a kind of quote that the value does not contain.`;
-  if (/^(?!['"]).*#/.test(text)) return `The value of ${name} contains #. ${formatHashAdvice(name)}`;
+  if (hasUnquotedHash) return `The value of ${name} contains #. ${formatHashAdvice(name)}`;
   return `The value of ${name} contains $ or \\, which systemd or Docker Compose would interpret. Put it in single quotes. If it contains ' or ends with \\, use double quotes, and write \\ before each $, " and \\.`;
 }
 

@@ -13,7 +13,12 @@ import { handleAction, prepareAction } from './request/action-handler.ts';
 import { countEligibleClusters, fetchPreselection } from './request/preselection.ts';
 import { loadOpenRequests, requireRequest } from './request/request-lookup.ts';
 import { submitRequest } from './request/submission.ts';
-import { getActivity, getPastObservations, getRequestStatus, hasSkippedRecords } from './status-reader.ts';
+import {
+  getActivity,
+  getPastObservations,
+  getRequestStatus,
+  hasSkippedOpenRecords,
+} from './status-reader.ts';
 import { fetchTargetRequirements, hasSshCredential } from './takeover/required-inputs.ts';
 import { checkSecrets } from './takeover/secret-check.ts';
 
@@ -36,7 +41,7 @@ export function createEngine(context: EngineContext): Engine {
     prepareAction: (...args) => prepareAction(context, ...args),
     handleAction: (...args) => handleAction(context, ...args),
 
-    hasSkippedRecords: () => hasSkippedRecords(context) || requestStore.hasSkippedArchived(),
+    hasSkippedRecords: () => hasSkippedOpenRecords(context) || requestStore.hasSkippedArchived(),
     listFollowUps: () => listFollowUps(context),
     checkOpenFollowUps: () => checkOpenFollowUps(context),
     checkLocations: (request) => checkLocations(context, request),

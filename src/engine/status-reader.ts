@@ -46,13 +46,15 @@ export async function loadStatusReport(
     statuses,
     listFollowUpsByUrgency(trackedClusters),
     credentialImports,
-    hasSkippedRecords(engine),
+    hasSkippedOpenRecords(engine),
   );
 }
 
 /** Whether a file that may hold an open request or a follow-up could not be read. */
-export function hasSkippedRecords(engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>): boolean {
-  return engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords();
+export function hasSkippedOpenRecords(
+  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
+): boolean {
+  return engine.requestStore.hasSkippedActive() || engine.trackedClusters.hasSkippedRecords();
 }
 
 /** Returns what the engine is doing for a request now. */

@@ -22,7 +22,7 @@ interface MonitorServerOptions {
   readonly port: number;
   readonly checks: readonly HealthCheck[];
   /** How long each response is cached. */
-  readonly healthCacheMs: number;
+  readonly monitorCacheMs: number;
   isLeader(): boolean;
   /** Loads the body of `/status`; `undefined` on a standby process, and until startup has finished. */
   loadReport(): Promise<StatusReport | undefined>;
@@ -44,9 +44,9 @@ const PATHS = ['/livez', '/healthz', '/status', '/metrics'];
  * @throws {SetupError} If it cannot listen on the address.
  */
 export async function startMonitorServer(options: MonitorServerOptions) {
-  const { host, port, healthCacheMs } = options;
+  const { host, port, monitorCacheMs } = options;
   // Failures are cached too, so that no number of requests adds to the load on the storage.
-  const loadCached = cacheByKey(healthCacheMs, (path) =>
+  const loadCached = cacheByKey(monitorCacheMs, (path) =>
     loadResponse(options, path).catch((error: unknown): MonitorResponse => {
       options.onInternalError(error);
       return { status: 500, body: 'failed\n' };

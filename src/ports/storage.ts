@@ -112,7 +112,7 @@ export interface RequestStore extends CursorStore {
   /** Lists ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
   listEnded(limit: number, cluster?: string): Promise<readonly MigrationRequest[]>;
   /** Whether `listActive` has skipped a file that it could not read. */
-  hasSkippedRecords(): boolean;
+  hasSkippedActive(): boolean;
   /** Whether the latest `listEnded` has skipped an archived file. */
   hasSkippedArchived(): boolean;
   /** Moves an ended request to the archive. Idempotent. */

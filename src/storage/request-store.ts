@@ -94,7 +94,7 @@ export async function openRequestStore(
 
   return {
     read,
-    hasSkippedRecords: () => hasSkipped,
+    hasSkippedActive: () => hasSkipped,
     hasSkippedArchived: () => hasSkippedArchived,
     listActive: () => listActive(),
     open: (id, event) =>

@@ -41,7 +41,7 @@ it('serves /status and the gauges once it has started', async () => {
 it('serves concurrent health probes from one cached check', async () => {
   const runCheck = vi.fn(async () => undefined);
   const checks = [{ name: 'slack', isCritical: true, run: runCheck }];
-  const options = { host: '127.0.0.1', port: 0, checks, healthCacheMs: 3_600_000, isLeader: () => true };
+  const options = { host: '127.0.0.1', port: 0, checks, monitorCacheMs: 3_600_000, isLeader: () => true };
   const monitor = await startMonitorServer({
     ...options,
     renderMetrics: async () => '',

@@ -26,7 +26,7 @@ async function startMonitor(): Promise<string> {
     host: '127.0.0.1',
     port: 0,
     checks: [],
-    healthCacheMs: 0,
+    monitorCacheMs: 0,
     isLeader: () => true,
     loadReport,
     onInternalError: console.error,

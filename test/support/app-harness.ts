@@ -45,7 +45,7 @@ const FAST_TIMEOUTS = {
   recoveryGraceMs: 200,
   progressIntervalMs: 300,
   cardRefreshMs: 1_000,
-  healthCacheMs: 50,
+  monitorCacheMs: 50,
 };
 
 /** How a test configures the bot and its simulators. */

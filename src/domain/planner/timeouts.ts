@@ -36,7 +36,7 @@ export const DEFAULT_TIMEOUTS = {
   /** The interval at which an unchanged card is sent to Slack again, in case someone has deleted it. */
   cardRefreshMs: 5 * 60_000,
   /** How long the monitoring responses are cached, so that frequent probes cause no load. */
-  healthCacheMs: 5_000,
+  monitorCacheMs: 5_000,
 };
 
 /** The engine's timeouts and polling intervals; see {@link DEFAULT_TIMEOUTS}. */

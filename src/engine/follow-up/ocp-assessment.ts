@@ -16,7 +16,7 @@ import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { loadOpenRequests } from '../request/request-lookup.ts';
-import { hasSkippedRecords } from '../status-reader.ts';
+import { hasSkippedOpenRecords } from '../status-reader.ts';
 import { listClusterFollowUps, recheckClusters } from './follow-up-checker.ts';
 
 /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
@@ -77,7 +77,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
     openRequests,
     clustersWithFollowUps,
     credentialImports,
-    hasSkippedRecords: hasSkippedRecords(engine),
+    hasSkippedRecords: hasSkippedOpenRecords(engine),
     eligibleCount: eligible.flat().length,
   };
   return { ...facts, verdict: assessDecommission(facts) };

@@ -164,13 +164,13 @@ export function saveMemory(
   const fields = { request: id, clusters: getMigration(request, index).clusters.join(', ') };
   if (transition !== undefined && transition !== before.transition)
     engine.log.info('next step', { ...fields, transition });
-  const outage = describeOutage(memory);
-  if (outage !== undefined && !isDeepStrictEqual(outage, describeOutage(before)))
+  const outage = getOutageLogFields(memory);
+  if (outage !== undefined && !isDeepStrictEqual(outage, getOutageLogFields(before)))
     engine.log.warn('migration delayed', { ...fields, ...outage });
 }
 
 /** Names what delays a migration, unless it is an OCP's normal lag behind an operation. */
-function describeOutage({ delay }: MigrationMemory) {
+function getOutageLogFields({ delay }: MigrationMemory) {
   const cause = delay?.failure.cause?.code;
   const isLag = cause === 'operation-unlisted' || cause === 'result-unlisted' || cause === 'cluster-busy';
   if (delay === undefined || isLag) return undefined;

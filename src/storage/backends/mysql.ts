@@ -95,7 +95,7 @@ function createMysqlBackend(
 }
 
 /** Omits existing tables, because even `create table if not exists` needs the CREATE privilege. */
-async function listSetupStatements(connection: Connection): Promise<string[]> {
+async function fetchSetupStatements(connection: Connection): Promise<string[]> {
   const statements: string[] = [];
   for (const [table, sql] of Object.entries(CREATE_SQL_BY_TABLE))
     await connection.query(`select 1 from ${table} limit 0`).catch((error: unknown) => {
@@ -107,7 +107,7 @@ async function listSetupStatements(connection: Connection): Promise<string[]> {
 
 /** Prepares the writes without running them. MySQL and MariaDB then check the privileges; OceanBase does not. */
 async function assertPrivileges(connection: Connection): Promise<void> {
-  for (const sql of [...(await listSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL])
+  for (const sql of [...(await fetchSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL])
     await connection.prepare(sql).catch((error: unknown) => {
       // Other errors prove nothing: a table may not exist yet, or a proxy may not support prepared statements.
       if (getErrorCode(error) === 'ER_TABLEACCESS_DENIED_ERROR') throw error;
@@ -124,7 +124,7 @@ function createMysqlLeaseStore(withConnection: ConnectionRunner, holderId: strin
   let lastRead = { holder: '', renewal: 0 };
   return {
     async readHolder() {
-      if (!hasTables) for (const sql of await withConnection(listSetupStatements)) await execute(sql);
+      if (!hasTables) for (const sql of await withConnection(fetchSetupStatements)) await execute(sql);
       hasTables = true;
       const [row] = await withConnection((connection) =>
         queryRows(connection, 'select * from moveout_lease'),

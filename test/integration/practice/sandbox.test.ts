@@ -1,6 +1,6 @@
 /** Practice sandboxes, against a stub OCP that rejects some reads. */
 import { expect, it } from 'vitest';
-import { probeOcpReads } from '../../../src/app/ocp-checks.ts';
+import { findReadProblems } from '../../../src/app/ocp-checks.ts';
 import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
 import {
@@ -58,7 +58,7 @@ it('reports what the real OCP refuses to return, and copies the rest', async () 
     ocp: 'practice-hz',
     hosts: [{ address: '10.0.0.1' }],
   });
-  expect((await probeOcpReads(sandbox)).join('\n')).toMatch(/tenants/);
+  expect((await findReadProblems(sandbox)).join('\n')).toMatch(/tenants/);
   await stop();
 });
 

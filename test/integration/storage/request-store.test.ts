@@ -250,7 +250,7 @@ it('admits that it skipped a damaged active file', async () => {
   const hasSkipped = async () => {
     const store = await openRequestStore(backend);
     await store.listActive();
-    return store.hasSkippedRecords();
+    return store.hasSkippedActive();
   };
   expect(await hasSkipped()).toBe(false);
   await writeFile(active, '{');

@@ -1,6 +1,6 @@
 /** What `/moveout doctor` reports about an OCP's responses. */
 import { expect, it } from 'vitest';
-import { probeOcpReads } from '../../../src/app/ocp-checks.ts';
+import { findReadProblems } from '../../../src/app/ocp-checks.ts';
 import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 import {
   replyWithData,
@@ -55,13 +55,13 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
     [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: replyWithData(null),
   };
   const server = await startStubOcpServer({ ...defaultHandlers, ...handlers });
-  const problems = (await probeOcpReads(server.createClient().ocp)).join('\n');
+  const problems = (await findReadProblems(server.createClient().ocp)).join('\n');
   expect(problems).toMatch(expected);
   expect(problems).not.toContain(SECRET);
 });
 
 it('finds no problems in the OCP simulator', async () => {
   const { hz, sh, stop } = await openOcpsOverHttp();
-  expect([await probeOcpReads(hz), await probeOcpReads(sh)]).toEqual([[], []]);
+  expect([await findReadProblems(hz), await findReadProblems(sh)]).toEqual([[], []]);
   await stop();
 });

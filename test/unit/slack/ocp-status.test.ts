@@ -69,7 +69,7 @@ async function loadReport({
     ocps: [ocp, { name: 'sh', listClusters: async () => [...targetClusters, ...migratedClusters] }],
     requestStore: {
       listActive: async () => activeRequests,
-      hasSkippedRecords: () => damaged === 'requests',
+      hasSkippedActive: () => damaged === 'requests',
     },
     clock: { now: () => new Date() },
     followUpCache: createFollowUpCache(),
