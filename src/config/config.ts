@@ -21,7 +21,7 @@ import {
 } from './env.ts';
 import { findIgnoredSettings } from './ignored-settings.ts';
 import { EXAMPLE_OCP_NAMES, listOcpSettingNames, loadOcpConfigs, toConsoleUrl } from './ocp-config.ts';
-import { policyEnvSchema, toCalendar } from './policy-config.ts';
+import { findApprovalIssues, policyEnvSchema, toCalendar } from './policy-config.ts';
 import { findUnknownSettings } from './unknown-settings.ts';
 
 export type Config = ReturnType<typeof loadConfig>;
@@ -40,7 +40,7 @@ const INVALID_LOG_LEVEL = `must be ${LOG_LEVELS.slice(0, -1).join(', ')} or ${LO
 
 const portSchema = createIntegerSchema(0, 65_535);
 const INVALID_LISTEN_ADDRESS =
-  'must be an IP address or host name to listen on, such as 127.0.0.1 or 0.0.0.0';
+  'must be an IP address or host name to listen on, such as 127.0.0.1, or :: for all interfaces';
 
 /** `label` and `page` tell the user where to find the token in Slack's app settings. */
 function createSlackTokenSchema(pattern: RegExp, label: string, page: string) {
@@ -139,6 +139,7 @@ export function loadConfig(env: Environment = process.env) {
     ...formatConfigIssues(error, (name) => (name === 'HTTPS_PROXY' ? proxyName : name)),
     ...ocpIssues,
     ...findModeIssues(variables, ocpNames.length > 0),
+    ...findApprovalIssues(variables),
     ...findPasswordCommandIssues(variables),
   ];
   if (settings === undefined || issues.length > 0) throw createConfigError('Moveout', issues, variables);

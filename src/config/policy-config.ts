@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { splitUsersAndGroups } from '../domain/actions/permissions.ts';
 import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
-import { createIntegerSchema, createPatternSchema } from './env.ts';
+import { createIntegerSchema, createPatternSchema, type Environment } from './env.ts';
 
 const INVALID_CHANNEL =
   'must be a channel ID such as C0123456789, not a channel name. Slack shows the ID at the bottom of the channel details';
@@ -54,6 +54,17 @@ export const policyEnvSchema = z.object({
   MOVEOUT_OFF_PEAK: createValidatedSchema(validateOffPeak).optional(),
   MOVEOUT_FREEZE: createValidatedSchema(validateFreeze).optional(),
 });
+
+/** Checks that enough users can approve. Admins do not count, because that role does not allow approving. */
+export function findApprovalIssues(env: Environment): string[] {
+  const { data } = policyEnvSchema.pick({ MOVEOUT_APPROVALS: true, MOVEOUT_APPROVERS: true }).safeParse(env);
+  if (data?.MOVEOUT_APPROVERS === undefined) return [];
+  const { users, groups } = data.MOVEOUT_APPROVERS;
+  if (groups.length > 0 || users.length >= data.MOVEOUT_APPROVALS) return [];
+  return [
+    `MOVEOUT_APPROVALS is ${data.MOVEOUT_APPROVALS}, but MOVEOUT_APPROVERS lists only ${users.length}, so no request could be approved. Add approvers, or require fewer approvals.`,
+  ];
+}
 
 export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar {
   const { MOVEOUT_TIMEZONE: timezone, MOVEOUT_OFF_PEAK: hours = '', MOVEOUT_FREEZE: dates = '' } = settings;

@@ -64,6 +64,8 @@ describe('loadConfig', () => {
       { consoles: { hz: 'https://console/a%7C%3Cb%3E%20%2A%60' } },
     ],
     [{ MOVEOUT_APPROVAL_TTL: '90m' }, { approvalTtlMs: 5_400_000 }],
+    [{ MOVEOUT_APPROVALS: '2', MOVEOUT_APPROVERS: 'U1,U2' }, { approvals: 2 }],
+    [{ MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: 'U1,S1' }, { approvals: 3 }],
     [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { users: ['U1'], groups: ['S1', 'S2'] } }],
     [{ MOVEOUT_ADMINS: 'U1,S1' }, { admins: ['U1', 'S1'] }],
     [
@@ -142,6 +144,7 @@ describe('loadConfig', () => {
       'MOVEOUT_APPROVALS',
       'MOVEOUT_APPROVAL_TTL',
     ],
+    [{ MOVEOUT_APPROVALS: '2', MOVEOUT_APPROVERS: 'U1,U1', MOVEOUT_ADMINS: 'U2' }, 'MOVEOUT_APPROVALS'],
     [{ MOVEOUT_TIMEZONE: 'CST', MOVEOUT_FREEZE: 'Christmas' }, 'MOVEOUT_TIMEZONE', 'MOVEOUT_FREEZE'],
     [{ MOVEOUT_OFF_PEAK: 'Mon 22:00' }, 'MOVEOUT_OFF_PEAK'],
     [{ MOVEOUT_CHANEL: 'C1' }, 'MOVEOUT_CHANEL'],
