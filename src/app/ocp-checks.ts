@@ -10,6 +10,7 @@ import {
   runChecks,
 } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
+import { toVersionNumber } from '../ocp/client.ts';
 import { formatLoginAdvice } from '../ocp/errors.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
@@ -24,33 +25,54 @@ interface OcpCheckOptions {
   readonly isLeader: boolean;
 }
 
-const UNTRIED_OPERATIONS =
-  'Not tried: move-out, takeover, host deletion, credential export, backup changes, task recovery, and reading task details, backup tasks and arbitration services. Compare the permissions with docs/installation.md.';
+/** The OCP versions whose documentation Moveout follows. */
+const SUPPORTED_VERSIONS = { oldest: '4.3.3', newest: '4.5.1' };
 
-/** Creates the checks of each OCP's reads and takeover precheck, and lists the other operations as skipped. */
+const UNTRIED_CHECKS = [
+  createSkippedCheck(
+    'Other clusters',
+    "Only one cluster per OceanBase version is read, and none in an empty OCP. If a cluster count is too low, give Moveout's OCP user permission to view the hidden clusters.",
+  ),
+  createSkippedCheck(
+    'Access from OCP to the hosts',
+    'Not tried: SSH with sudo, the ICMP clock check, and whether the hosts can reach ocp.site.url. See docs/runbook.md.',
+  ),
+  createSkippedCheck(
+    'Other OCP operations',
+    'Not tried: move-out, takeover, host deletion, credential export, backup changes, task recovery, console links, and reading task details, backup tasks and arbitration services. Compare the permissions with docs/installation.md.',
+  ),
+];
+const REAL_OCPS_CHECK = createSkippedCheck(
+  'Real OCPs',
+  'In practice mode, this command checks the in-memory copies. To check the real OCPs, run moveout doctor in a terminal.',
+);
+
+/** Creates the checks of each OCP's reads and takeover permission, and lists everything else as skipped. */
 export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOptions): DiagnosticCheck[] {
   if (ocps.length === 0) return [];
+  const hasSeveralOcps = ocps.length > 1;
   const readChecks: DiagnosticCheck[] = [];
   const takeoverChecks: DiagnosticCheck[] = [];
   for (const ocp of ocps) {
-    const readCheck = createReadCheck(ocp, () => checkReads(ocp, options));
+    const readCheck = createReadCheck(ocp, () => checkReads(ocp, { ...options, hasSeveralOcps }));
     readChecks.push(readCheck);
     takeoverChecks.push({
-      name: `Takeover precheck in OCP ${ocp.name}`,
+      name: `Takeover permission in OCP ${ocp.name}`,
       requires: [readCheck],
-      run: () => checkTakeoverPrecheck(ocp),
+      run: () => checkTakeoverPermission(ocp),
     });
   }
   const multiOcpChecks = [
-    { name: 'OCPs are different servers', requires: readChecks, run: () => checkDistinctServers(ocps) },
+    { name: 'OCP addresses', requires: readChecks, run: () => checkDistinctServers(ocps) },
     ...(options.config.isPractice
-      ? [createSkippedCheck('Takeover precheck', 'Practice mode only reads your OCPs.')]
+      ? [createSkippedCheck('Takeover permission', 'Practice mode only reads your OCPs.')]
       : takeoverChecks),
   ];
   return [
     ...readChecks,
-    ...(ocps.length > 1 ? multiOcpChecks : []),
-    createSkippedCheck('Other OCP operations', UNTRIED_OPERATIONS),
+    ...(hasSeveralOcps ? multiOcpChecks : []),
+    ...(options.config.isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []),
+    ...UNTRIED_CHECKS,
   ];
 }
 
@@ -81,10 +103,10 @@ async function listManagedClusters(ocp: OcpClient): Promise<readonly ClusterSumm
   return (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
 }
 
-const NO_CLUSTERS_HINT =
-  "Reading a cluster was not tried. If this OCP has any, give Moveout's OCP user permission to view them.";
-
-async function checkReads(ocp: OcpClient, options: OcpCheckOptions): Promise<CheckOutcome> {
+async function checkReads(
+  ocp: OcpClient,
+  options: OcpCheckOptions & { readonly hasSeveralOcps: boolean },
+): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
   const clusters = await listManagedClusters(ocp).catch((error: unknown) => {
     throw error instanceof OcpError
@@ -93,8 +115,34 @@ async function checkReads(ocp: OcpClient, options: OcpCheckOptions): Promise<Che
   });
   const problems = await findReadProblems(ocp);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
-  const summary = `Version ${await ocp.fetchVersion()}, ${formatCount(clusters.length, 'cluster')}.`;
-  return { kind: 'passed', message: clusters.length === 0 ? `${summary} ${NO_CLUSTERS_HINT}` : summary };
+  const version = await ocp.fetchVersion();
+  const warnings = [
+    ...findVersionWarnings(version),
+    ...(options.hasSeveralOcps ? await fetchHostWarnings(ocp) : []),
+  ];
+  const summary = `Version ${version}, ${formatCount(clusters.length, 'cluster')}.`;
+  return { kind: warnings.length > 0 ? 'warning' : 'passed', message: [summary, ...warnings].join(' ') };
+}
+
+function findVersionWarnings(version: string): string[] {
+  const { oldest, newest } = SUPPORTED_VERSIONS;
+  const versionNumber = toVersionNumber(version);
+  if (versionNumber >= toVersionNumber(oldest) && versionNumber <= toVersionNumber(newest)) return [];
+  return [`Moveout is written for OCP V${oldest} to V${newest}. Migrate a test cluster first.`];
+}
+
+async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
+  const { credentials, types } = await ocp.fetchHostOptions();
+  const warnings: string[] = [];
+  if (credentials?.length === 0)
+    warnings.push(
+      "This OCP lists no SSH credential, which a takeover needs to add hosts. Under Credential Management, add one that Moveout's OCP user can see.",
+    );
+  if (types.length === 0)
+    warnings.push(
+      'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts.',
+    );
+  return warnings;
 }
 
 /** Only the running bot waits before its next login, so in a terminal the message must not say so. */
@@ -138,7 +186,7 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
  */
 const DUMMY_TAKEOVER = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
 
-async function checkTakeoverPrecheck(ocp: OcpClient): Promise<CheckOutcome> {
+async function checkTakeoverPermission(ocp: OcpClient): Promise<CheckOutcome> {
   try {
     // Contacting a nonexistent cluster can be slow, so a timeout is not a failure.
     const result = await pTimeout(ocp.precheckTakeover(DUMMY_TAKEOVER), {
@@ -153,6 +201,8 @@ async function checkTakeoverPrecheck(ocp: OcpClient): Promise<CheckOutcome> {
       throw new CheckFailedError(
         `${error.message} Until this is fixed, no cluster can be migrated or returned to this OCP.`,
       );
+    // The dummy cluster does not exist, so OCP must reject it. Any other reason than those above means that
+    // the call got past the permission check.
     if (error.outcome === 'rejected' && detail !== undefined && kind !== 'not-found')
       return { kind: 'passed' };
   }

@@ -35,6 +35,10 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
           writeCheckName,
           'Only the running Moveout may take the lease and write, so a permission may still be missing. Run /moveout doctor in Slack.',
         ),
+    createSkippedCheck(
+      'Stored secrets and heartbeat',
+      "Not tried: decrypting stored secrets, and verifying the heartbeat's signature.",
+    ),
   ];
 }
 
@@ -43,8 +47,7 @@ async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
   const { problems } = await verifyRequests(backend);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
-  const hasSecrets = (await backend.list('sealed')).length > 0;
-  return { kind: 'passed', message: hasSecrets ? 'Decrypting the stored secrets was not tried.' : undefined };
+  return { kind: 'passed' };
 }
 
 const FULL_ACCESS = constants.R_OK | constants.W_OK | constants.X_OK;
@@ -63,7 +66,7 @@ async function assertWritableDirectory(directory: string): Promise<void> {
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw new CheckFailedError(
-      `This user cannot create or write to ${directory} (${error.message}). Set MOVEOUT_DATA_DIR to a directory that Moveout's user owns, and run this check as that user.`,
+      `This user cannot create or write to ${directory} (${error.message}). Make Moveout's user its owner with chown -R, and run this check as that user. If it has no data yet, you can change MOVEOUT_DATA_DIR instead.`,
     );
   }
 }

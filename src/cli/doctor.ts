@@ -10,6 +10,7 @@ import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
 import type { Assignment } from '../config/env-file.ts';
 import {
+  type CheckOutcome,
   type CheckResult,
   createSkippedCheck,
   type DiagnosticCheck,
@@ -24,6 +25,10 @@ import { describeError, OperationalError } from '../ports/errors.ts';
 import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-client.ts';
 
 const CONFIGURATION = 'Configuration';
+const FILE_ACCESS_CHECK = createSkippedCheck(
+  'File access',
+  'It was checked only as the current user. If the service runs as another user, run doctor as that user.',
+);
 
 /**
  * Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0.
@@ -31,24 +36,26 @@ const CONFIGURATION = 'Configuration';
  * @param assignments The content of the `--env` file, or undefined without that option.
  */
 export async function runDoctor(assignments: readonly Assignment[] | undefined): Promise<void> {
-  const results = [...checkSettingsFile(assignments), ...(await diagnose())];
+  const results = [{ name: 'Settings file', ...checkSettingsFile(assignments) }, ...(await diagnose())];
   const exitCode = results.some(({ kind }) => kind === 'failed') ? 1 : 0;
   // A check that timed out may still hold a connection, which would keep the process alive.
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
 }
 
-function checkSettingsFile(assignments: readonly Assignment[] | undefined): CheckResult[] {
-  const result = { name: 'Settings file', kind: 'passed' } as const;
-  if (assignments === undefined) {
-    const message = 'The .env file in this directory was not loaded or checked. Add --env .env.';
-    return existsSync('.env') ? [{ ...result, kind: 'warning', message }] : [];
-  }
+function checkSettingsFile(assignments: readonly Assignment[] | undefined): CheckOutcome {
+  if (assignments === undefined)
+    return existsSync('.env')
+      ? {
+          kind: 'warning',
+          message: 'The .env file in this directory was not loaded or checked. Add --env .env.',
+        }
+      : { kind: 'skipped', message: 'Repeated or ignored lines can be found only with --env.' };
   const quoted = assignments
     .filter(({ hasQuotes }) => hasQuotes)
     .map(({ name, lineNumber }) => `${name} (line ${lineNumber})`);
   // This is not a warning, because systemd and Docker Compose need quotes around some values.
-  const message = `Remove the quotes from ${quoted.join(', ')} only if you pass this file to docker run or kubectl, which make them part of the value.`;
-  return [quoted.length > 0 ? { ...result, message } : result];
+  const message = `The quotes in ${quoted.join(', ')} are correct for --env, systemd and Docker Compose. Remove them for docker run or kubectl, which make them part of the value.`;
+  return { kind: 'passed', message: quoted.length > 0 ? message : undefined };
 }
 
 async function diagnose(): Promise<readonly CheckResult[]> {
@@ -100,7 +107,7 @@ async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
     ocps,
     leader: undefined,
   });
-  return ocps.length > 0 ? checks : [...checks, createSimulatorCheck(config)];
+  return [...checks, ...(ocps.length > 0 ? [] : [createSimulatorCheck(config)]), FILE_ACCESS_CHECK];
 }
 
 /** The simulated OCPs can only fail on their inventory file. */

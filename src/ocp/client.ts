@@ -78,7 +78,7 @@ async function fetchVersion(api: OcpHttpClient): Promise<string> {
 }
 
 /** Makes a version comparable: `4.3.5` becomes 4003005. */
-function toVersionNumber(dottedVersion: string): number {
+export function toVersionNumber(dottedVersion: string): number {
   const [major = 0, minor = 0, patch = 0] = dottedVersion.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;
 }

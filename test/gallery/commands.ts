@@ -350,7 +350,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
         message: 'This connection does not use TLS.',
       },
       {
-        name: 'Takeover precheck',
+        name: 'Takeover permission',
         kind: 'skipped',
         message: 'Practice mode only reads your OCPs.',
       },

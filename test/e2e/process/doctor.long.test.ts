@@ -11,6 +11,7 @@ import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
+const UNTRIED_IN_OCPS = ['Other clusters', 'Access from OCP to the hosts', 'Other OCP operations'];
 const LOGIN = { username: 'mover', password: 'Sesame-Open-42' };
 
 async function startSlack(): Promise<SlackSimulator> {
@@ -49,7 +50,14 @@ it('passes for a new installation, and creates nothing', async () => {
   expect(report).toMatchObject({
     code: 0,
     failed: [],
-    skipped: ['Slack connection', 'Slack actions', 'Storage write test', 'Other OCP operations'],
+    skipped: [
+      'Slack connection',
+      'Slack actions',
+      'Storage write test',
+      'Stored secrets and heartbeat',
+      ...UNTRIED_IN_OCPS,
+      'File access',
+    ],
   });
   expect(report.passed).toEqual([
     'Configuration',
@@ -62,9 +70,9 @@ it('passes for a new installation, and creates nothing', async () => {
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
     'OCP sh',
-    'OCPs are different servers',
-    'Takeover precheck in OCP hz',
-    'Takeover precheck in OCP sh',
+    'OCP addresses',
+    'Takeover permission in OCP hz',
+    'Takeover permission in OCP sh',
   ]);
   expect(report.output).toContain('new installation');
   expect(await readdir(parent)).toEqual([]);
@@ -180,7 +188,11 @@ it.each([
 
 it('skips what the demo simulates', async () => {
   const report = await runDoctorInProcess({});
-  expect(report).toMatchObject({ code: 0, passed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
+  expect(report).toMatchObject({
+    code: 0,
+    passed: ['Configuration'],
+    skipped: ['Slack', 'Storage', 'OCPs', 'File access'],
+  });
 });
 
 it('checks the real OCPs in practice mode, and names a setting that it ignores', async () => {
@@ -192,9 +204,9 @@ it('checks the real OCPs in practice mode, and names a setting that it ignores',
   expect(report.output).toContain('MOVEOUT_DATA_DIR');
   expect(report).toMatchObject({
     code: 0,
-    passed: ['OCP hz', 'OCP sh', 'OCPs are different servers'],
+    passed: ['OCP hz', 'OCP sh', 'OCP addresses'],
     warnings: ['Configuration'],
-    skipped: ['Slack', 'Storage', 'Takeover precheck', 'Other OCP operations'],
+    skipped: ['Slack', 'Storage', 'Takeover permission', ...UNTRIED_IN_OCPS, 'File access'],
   });
 });
 
@@ -207,7 +219,7 @@ it('warns about one OCP under two host names', async () => {
   const env: Record<string, string> = (await createSetup()).env;
   const OCP_SH_URL = String(env.OCP_HZ_URL).replace('127.0.0.1', 'localhost');
   const report = await runDoctorInProcess({ ...env, OCP_SH_URL });
-  expect(report).toMatchObject({ code: 0, warnings: ['OCPs are different servers'] });
+  expect(report).toMatchObject({ code: 0, warnings: ['OCP addresses'] });
   expect(report.output).toMatch(/Version 4\.3\.5, \d+ clusters/);
 });
 

@@ -34,6 +34,12 @@ it.each([{}, { NODE_ENV: 'production' }])('warns that doctor has not loaded .env
   expect(doctor.stdout()).toMatch(/^warning +Settings file\n.*--env \.env/);
 });
 
+it('lists the settings file as skipped without --env and without a .env', async () => {
+  const doctor = await startCommand('doctor', {});
+  await doctor.exited;
+  expect(doctor.stdout()).toMatch(/^skipped +Settings file\n.*only with --env/);
+});
+
 it('names the lines whose quotes Docker would keep', async () => {
   const doctor = await startCommand('doctor --env .env', { '.env': `A='1'\nB=2\nC="3"` });
   await doctor.exited;

@@ -31,13 +31,14 @@ it.each([
 });
 
 const SHOP = { id: 1, name: 'shop', obClusterId: 1, status: 'RUNNING', addresses: ['10.0.0.1'] };
+const HOST_OPTIONS = { credentials: [{ id: 1 }], types: [{ id: 1 }] };
 
 function createOcp(name: string, clusters: readonly object[] = []) {
   return {
     name,
     listClusters: async () => clusters,
     fetchVersion: async () => '4.3.5',
-    fetchHostOptions: async () => ({ credentials: [] }),
+    fetchHostOptions: async () => HOST_OPTIONS,
     fetchResources: async () => ({}),
     fetchCluster: async () => undefined,
     listTasks: async () => [],
@@ -55,7 +56,7 @@ async function runCheck(name: string, overrides: object) {
 
 it.each([
   [[SHOP, { ...SHOP, status: 'MOVED_OUT' }], /^Version 4\.3\.5, 1 cluster\.$/],
-  [[], /0 clusters.*not tried/],
+  [[], /0 clusters\.$/],
 ])("prints an OCP's version and the number of clusters that it manages (%#)", async (clusters, expected) => {
   expect((await runCheck('OCP hz', { ocps: [createOcp('hz', clusters)] }))?.message).toMatch(expected);
 });
@@ -68,14 +69,62 @@ it.each([
   ['the record of a cluster that has left', { status: 'MOVED_OUT' }, false],
 ])('decides whether two OCPs are one server if the second lists %s', async (_, difference, isSame) => {
   const ocps = [createOcp('hz', [SHOP]), createOcp('sh', [{ ...SHOP, ...difference }])];
-  const name = 'OCPs are different servers';
+  const name = 'OCP addresses';
   const warning = { kind: 'warning', message: expect.stringMatching(/OCP_HZ_URL and OCP_SH_URL/) };
   expect(await runCheck(name, { ocps })).toEqual({ name, kind: 'passed', ...(isSame && warning) });
 });
 
+it.each([
+  ['4.3.2', 'warning'],
+  ['4.3.3', 'passed'],
+  ['4.3.10', 'passed'],
+  ['4.5.1.2', 'passed'],
+  ['4.5.2', 'warning'],
+  ['4.10', 'warning'],
+])('reports an OCP with version %s as %s', async (version, kind) => {
+  const ocps = [{ ...createOcp('hz'), fetchVersion: async () => version }];
+  expect(await runCheck('OCP hz', { ocps })).toHaveProperty('kind', kind);
+});
+
+it.each([
+  ['no SSH credential', { credentials: [] }],
+  ['no host type', { types: [] }],
+])('warns about an OCP with %s, unless it is the only one', async (text, missing) => {
+  const hz = { ...createOcp('hz'), fetchHostOptions: async () => ({ ...HOST_OPTIONS, ...missing }) };
+  const warning = { kind: 'warning', message: expect.stringContaining(text) };
+  expect(await runCheck('OCP hz', { ocps: [hz, createOcp('sh')] })).toMatchObject(warning);
+  expect(await runCheck('OCP hz', { ocps: [hz] })).toHaveProperty('kind', 'passed');
+});
+
+it.each([
+  ['Slack actions', /slash command.*channel membership/],
+  ['Stored secrets and heartbeat', /decrypting.*signature/],
+  ['Other clusters', /empty OCP.*hidden/],
+  ['Access from OCP to the hosts', /sudo.*ICMP.*ocp\.site\.url/],
+  ['Other OCP operations', /console links/],
+])('lists "%s" as skipped', async (name, text) => {
+  const setup = { slack: createSlack({}), backend: { location: 'mysql://db' }, ocps: [createOcp('hz')] };
+  expect(await runCheck(name, setup)).toMatchObject({
+    kind: 'skipped',
+    message: expect.stringMatching(text),
+  });
+});
+
+it.each([
+  [{ isPractice: true, leader: {} }, 'skipped'],
+  [{ isPractice: true, leader: undefined }, undefined],
+  [{ isPractice: false, leader: {} }, undefined],
+])(
+  'lists the real OCPs as skipped only if it checks their copies (%j)',
+  async ({ isPractice, leader }, kind) => {
+    const config = { ...loadConfig({}), isPractice };
+    expect((await runCheck('Real OCPs', { config, leader, ocps: [createOcp('hz')] }))?.kind).toBe(kind);
+  },
+);
+
 it('does not claim that two empty OCPs are different servers', async () => {
   const ocps = [createOcp('hz'), createOcp('sh')];
-  expect(await runCheck('OCPs are different servers', { ocps })).toHaveProperty('kind', 'skipped');
+  expect(await runCheck('OCP addresses', { ocps })).toHaveProperty('kind', 'skipped');
 });
 
 const failWith = (failure: OcpError['failure'], outcome: 'rejected' | 'unknown') => () =>
@@ -92,7 +141,7 @@ it.each([
   ['failed', 'is denied', failWith({ message: 'No.', kind: 'permission-denied' }, 'rejected')],
 ])('reports a takeover precheck as %s if it %s', async (kind, _, precheckTakeover) => {
   const ocps = [{ ...createOcp('hz'), precheckTakeover }, createOcp('sh')];
-  expect(await runCheck('Takeover precheck in OCP hz', { ocps })).toHaveProperty('kind', kind);
+  expect(await runCheck('Takeover permission in OCP hz', { ocps })).toHaveProperty('kind', kind);
 });
 
 function createSlack(channel: object, user: object = {}) {
