@@ -58,7 +58,7 @@ const PASSWORD_COMMAND_CHECK = createSkippedCheck(
 );
 const MONITORING_CHECK = createSkippedCheck(
   'Monitoring port',
-  'While Moveout runs, request /healthz from the machine that monitors it.',
+  'Not tried: whether Moveout can listen on it. While Moveout runs, request /healthz from the machine that monitors it.',
 );
 
 function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {

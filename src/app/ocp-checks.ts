@@ -172,7 +172,7 @@ async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOu
       .filter(({ clusters }) => clusters.some(isSameRecord))
       .map(({ setting }) => setting);
     if (settings.length < 2) continue;
-    const message = `${settings.join(' and ')} probably lead to one server, because they list ${cluster.name} under the same ID. Give each OCP its own URL.`;
+    const message = `${settings.join(' and ')} probably lead to one server, because they list the cluster ${cluster.name} under the same ID. Give each OCP its own URL.`;
     return { kind: 'warning', message };
   }
   if (listings.filter(({ clusters }) => clusters.length === 0).length > 1)

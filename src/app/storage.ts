@@ -64,7 +64,7 @@ export async function createStorage(
     const { location } = connection.backend;
     // Database errors already include their own advice.
     if (!(error instanceof StorageError) || location.startsWith('mysql:')) throw error;
-    const message = `${error.message} ${formatDirectoryFix(location, error)}, or set MOVEOUT_DATA_DIR to another directory.`;
+    const message = `${error.message} ${formatDirectoryFix(location, error)}. If it has no data yet, you can set MOVEOUT_DATA_DIR to another directory instead.`;
     throw new SetupError(message, { cause: error });
   }
 }

@@ -147,7 +147,7 @@ function describeInvalidValue(name: string, text: string): string {
 function formatHashAdvice(name: string): string {
   if (name === 'MOVEOUT_CHANNEL') return 'Use the channel ID, such as C0123456789, instead of its name.';
   if (/_(URL|PROXY)$/i.test(name))
-    return 'In a user name or password, write # as %23. After the host name, remove # and what follows it.';
+    return 'In a user name or password, write # as %23, as in user@tenant%23cluster. In the address of a web page, remove # and what follows it.';
   return `Put it in quotes, as in ${name}='a#b'.`;
 }
 

@@ -123,7 +123,7 @@ async function runHealthChecks(options: MonitorServerOptions) {
 }
 
 const LISTEN_ADVICE_BY_CODE: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'Stop the process that uses this port, or set MOVEOUT_METRICS_PORT to a free port.',
+  EADDRINUSE: 'Check whether Moveout is already running. If not, set MOVEOUT_METRICS_PORT to a free port.',
   EACCES: 'Set MOVEOUT_METRICS_PORT to a port above 1023.',
 };
 

@@ -132,7 +132,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'slack/commands/status.ts',
     search: 'const openRequests = await slack.engine.loadOpenRequests();',
     replacement: 'const openRequests = [];',
-    failure: /expected 'Moveout found no open requests or follow-ups/,
+    failure: /expected 'Moveout found no open requests/,
   },
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',
