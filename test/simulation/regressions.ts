@@ -822,4 +822,16 @@ export const REGRESSIONS = {
       { on: 'moved-out', after: 5, do: 'crash', crashPoint: 2 },
     ],
   },
+  'says that a retry has failed although the clock was set back': {
+    setup: { hasThirdOcp: true, isPermissive: true, requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', do: 'wait', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+      { on: 'approved', after: 20, do: 'slow-subtask', seconds: 200 },
+      { on: 'started', after: 5, do: 'change', change: 'host-shared', cluster: 'payments:1001' },
+      { on: 'stalled', nth: 2, after: 70, do: 'set-clock', bySeconds: -7200 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -149,6 +149,7 @@ function foldEventDetails(
       return {
         movedOutAt: history.movedOutAt ?? at,
         firstStallAt: undefined,
+        retriedAt: undefined,
         hasMovedOut: history.hasMovedOut || (isMoveOut && history.startedAt !== undefined),
         removedIds: { ...history.removedIds, ...removed },
       };

@@ -47,7 +47,7 @@ export interface MigrationHistory {
   readonly stall?: StallRecord;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
-  /** When an operator last repeated a step, unless they have chosen another recovery action since. */
+  /** When an operator last repeated a step, unless they have chosen another action or an operation was confirmed since. */
   readonly retriedAt?: string | undefined;
   /** The names of the credential files that were delivered to the requester, by cluster key. */
   readonly credentialFiles: Readonly<Record<string, string>>;

@@ -75,11 +75,9 @@ export function describeLastStall(
   migration: Migration,
   migrationIndex: number,
 ): Problem | undefined {
-  const { stall, retriedAt = '', movedOutAt = '' } = migration.history;
+  const { stall, retriedAt } = migration.history;
   if (stall === undefined) return undefined;
   const isBlocked = !mayHaveLeftSource(migration);
-  // If the cluster has moved out since, the retry has worked, and this is a different problem.
-  const isRetried = movedOutAt < retriedAt;
   return {
     ...classifyStall(route, stall),
     migrationIndex,
@@ -91,7 +89,7 @@ export function describeLastStall(
     retryUntil: isPending(migration)
       ? new Date(Date.parse(stall.at) + MAX_START_DELAY_MS).toISOString()
       : undefined,
-    retriedAt: isRetried ? retriedAt : undefined,
+    retriedAt,
   };
 }
 
