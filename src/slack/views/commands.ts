@@ -167,7 +167,7 @@ export function renderUnknownName(explanation: string, similar: readonly Cluster
 
 /** Renders `/moveout history` from one line per request. */
 export function renderHistory(lines: readonly string[]): MessageContent {
-  if (lines.length === 0) return buildMessage('No requests have finished yet.');
+  if (lines.length === 0) return buildMessage('Moveout found no finished requests.');
   return {
     text: formatCount(lines.length, 'finished request'),
     blocks: [
