@@ -172,12 +172,15 @@ export function applyObservation(
   return { ...(wasInSource && hasLeft ? markLeft(cluster, now.toISOString()) : cluster), locations };
 }
 
-/** Whether the cluster left its source while this was its latest request, through Moveout or in a console. */
+/**
+ * Whether the cluster left its source while this was its latest request, through Moveout or in a console.
+ * It is `false` until the migration has ended.
+ */
 export function hasLeftDuring(
-  { id, requestedAt }: { readonly id: string; readonly requestedAt: string },
-  { request, leftAt }: TrackedCluster,
+  { id }: { readonly id: string },
+  { request, isMigrating, leftAt, stayedAt }: TrackedCluster,
 ): boolean {
-  return request === id && leftAt !== undefined && leftAt >= requestedAt;
+  return request === id && !isMigrating && leftAt !== undefined && stayedAt === undefined;
 }
 
 /** Updates a tracked cluster with the progress of its migration. `now` is an ISO 8601 time. */

@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import type { BackupActivity } from '../../../src/domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
+  applyObservation,
+  hasLeftDuring,
   markMovedOut,
   mergeTrackedCluster,
   type TrackedCluster,
@@ -17,6 +19,7 @@ import {
 } from '../../../src/domain/follow-up/follow-up.ts';
 import { applyFollowUpAction } from '../../../src/domain/follow-up/follow-up-action.ts';
 import { type ObservedBackup, toObservedBackups } from '../../../src/domain/follow-up/observed-backup.ts';
+import { getMigration } from '../../../src/domain/request/request.ts';
 import {
   buildRequest,
   buildTrackedClusters,
@@ -233,6 +236,17 @@ it.each<[string, 'not-migrated' | 'rolled-back', string | undefined]>([
     records.map((tracked) => pruneTrackedCluster(tracked, observed, afterDays(days)));
   expect(prune(29)).toEqual(records);
   expect(prune(31)).toEqual([undefined]);
+});
+
+it.each([
+  ['runs forward', -1, 1],
+  ['was set back', 1, -1],
+])('tells a move in the console from an earlier migration if the clock %s', (_, earlierDay, laterDay) => {
+  const request = buildRequest(inFirstMigration({ type: 'ended', outcome: 'not-migrated' }));
+  const before = { ...TRACKED_CLUSTER, leftAt: afterDays(earlierDay).toISOString() };
+  const stayed = applyMigrationProgress(before, getMigration(request, 0), request.spec, request.requestedAt);
+  const moved = applyObservation(stayed, { locations: { hz: false }, managedBy: [] }, afterDays(laterDay));
+  expect([stayed, moved].map((tracked) => hasLeftDuring(request, tracked))).toEqual([false, true]);
 });
 
 it.each<[string, FollowUp, days: number, expected: boolean]>([
