@@ -2,7 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands.ts';
-import { captureEphemeralReply, startAppHarness } from '../support/app-harness.ts';
+import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
 
@@ -22,3 +23,13 @@ it.each(['active', 'clusters', 'archive'])(
     expect((await ada.openHome()).text()).toContain(HEADLINE);
   },
 );
+
+it('warns in the summary of a request if the record of a cluster was skipped', async () => {
+  const { ada, grace, dataDir, restart, stop } = await startAppHarness();
+  onTestFinished(stop);
+  await clickCardAction(grace, await submitMoveOutForm(ada, 'payments'), 'approve');
+  const card = await waitForCardAction(ada, 'summary', 'payments');
+  expect((await openCardModal(grace, card, 'summary')).text()).not.toContain(HEADLINE);
+  await restart(undefined, () => writeFile(join(dataDir, 'clusters', 'CL-000000000001.json'), '{'));
+  expect((await openCardModal(ada, card, 'summary')).text()).toContain(HEADLINE);
+});

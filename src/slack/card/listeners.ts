@@ -5,6 +5,7 @@ import { isRequestAction } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { buildSection, formatLink } from '../blocks/builders.ts';
+import { compact } from '../blocks/mrkdwn.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
@@ -19,6 +20,7 @@ import { buildErrorAction, handleModalSubmission, openModal } from '../modals/li
 import { createRequestView } from '../request-view.ts';
 import { isAlertReplaced } from '../thread/open-alerts.ts';
 import { authorizeViewer } from '../users/view-access.ts';
+import { SKIPPED_RECORDS_WARNING } from '../views/commands.ts';
 import { formatDetails } from '../views/details.ts';
 import { formatSummary } from '../views/summary.ts';
 import { formatTask } from '../views/task.ts';
@@ -127,7 +129,8 @@ async function loadInfoModal(
     const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
     return formatTask(view, { ...report, error });
   }
-  if (action === 'summary') return formatSummary(view);
+  if (action === 'summary')
+    return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...formatSummary(view)]);
   return formatDetails(view);
 }
 
