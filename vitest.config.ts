@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
+import { bundleTests } from './test/tools/bundler.ts';
 import { SlowestFirstSequencer } from './test/tools/sequencer.ts';
 
 // Node.js 20 optimizes code so eagerly that a tenth of a run is wasted on compiling what is hardly used again.
@@ -20,17 +21,20 @@ const SHARED = {
 // The acceptance mutations run with these settings too.
 export { SHARED };
 
-export default defineConfig({
-  test: {
-    reporters: ['default', './test/tools/reporter.ts'],
-    // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
-    maxWorkers: 3,
-    sequence: { sequencer: SlowestFirstSequencer },
-    // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
-    coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
-    projects: [
-      { test: { ...SHARED, name: 'everyday', include: ['test/**/*.test.ts'], exclude: [LONG] } },
-      { test: { ...SHARED, name: 'long', include: [LONG] } },
-    ],
-  },
+export default defineConfig(({ mode }) => {
+  const plugins = mode === 'bundled' ? [bundleTests()] : [];
+  return {
+    test: {
+      reporters: ['default', './test/tools/reporter.ts'],
+      // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
+      maxWorkers: 3,
+      sequence: { sequencer: SlowestFirstSequencer },
+      // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
+      coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
+      projects: [
+        { plugins, test: { ...SHARED, name: 'everyday', include: ['test/**/*.test.ts'], exclude: [LONG] } },
+        { plugins, test: { ...SHARED, name: 'long', include: [LONG] } },
+      ],
+    },
+  };
 });
