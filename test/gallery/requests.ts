@@ -312,7 +312,16 @@ export const FOLLOW_UP_SCENARIOS = {
   },
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario>;
 
+const sourceEmptied = (story: Story) =>
+  story
+    .begin()
+    .start()
+    .send('move-out')
+    .stall({ reason: 'unreachable', failure: { cause: { code: 'empty-lists', ocp: 'hz' }, ocp: 'hz' } });
+
 const OTHER_SCENARIOS = {
+  'source-emptied': { tell: sourceEmptied },
+  'source-emptied-without-target': { spec: NO_TARGET, tell: sourceEmptied },
   'busy-after-takeover': {
     tell: (story) =>
       takingOver(story)

@@ -834,4 +834,8 @@ export const REGRESSIONS = {
       { on: 'stalled', nth: 2, after: 70, do: 'set-clock', bySeconds: -7200 },
     ],
   },
+  'ends a move-out without a target whose response is lost and that empties the source': {
+    setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 }],
+  },
 } satisfies Record<string, Scenario>;

@@ -43,6 +43,16 @@ export function listProblemActions({ state, migrationIndex }: Problem, status: R
   return kinds.filter((kind) => kind !== 'retry-blocked' && kind !== 'pause' && kind !== 'cancel');
 }
 
+/**
+ * Whether a hand-off may be the only way to end a move-out without a target. A source that has released its last
+ * cluster lists nothing, and without having seen the task succeed, Moveout cannot tell that from a restart.
+ */
+export function mayNeedHandOff({ failure }: Problem, { target, recovery }: RequestStatus): boolean {
+  return (
+    target === undefined && recovery?.operation?.kind === 'move-out' && failure?.cause?.code === 'empty-lists'
+  );
+}
+
 /** Lists a problem's clusters for display. If an OCP may have taken them over unseen, their manager is unknown. */
 export function describeProblemClusters(
   { migrationIndex, code }: Problem,

@@ -1,7 +1,7 @@
 /** The wording of each problem code: what is wrong, what to do next, and the all-clear. */
 
 import type { ActionKind } from '../../domain/request/events.ts';
-import { getUrgency, listProblemActions } from '../../domain/status/advice.ts';
+import { getUrgency, listProblemActions, mayNeedHandOff } from '../../domain/status/advice.ts';
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';
 import { isOverride } from '../../domain/status/recovery-status.ts';
@@ -171,13 +171,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     allClear: ({ ocp }) => `OCP ${ocp} is responding again.`,
   },
   'ocp-inconclusive': {
-    describe: ({ ocp }, phrases) => [
-      [phrases.detail, `The migration of ${phrases.names} is waiting.`],
-      [
-        `Check ${phrases.names} in ${phrases.ocpLink}. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
-        formatOutageAdvice(ocp, phrases),
-      ],
-    ],
+    describe: describeInconclusiveOcp,
     allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
   },
   'non-ocp-failure': { describe: (_, { detail, manualLimit }) => [[detail], [CHECK_MOVEOUT, manualLimit]] },
@@ -469,6 +463,21 @@ function describeUnreachableOcp(
     ],
     [
       `Check whether ${ocpLink} is running. Moveout resumes as soon as it responds.`,
+      formatOutageAdvice(ocp, phrases),
+    ],
+  ];
+}
+
+function describeInconclusiveOcp(problem: ProblemWith<'ocp-inconclusive'>, phrases: Phrases): Explanation {
+  const { ocp } = problem;
+  const { status, names, detail, ocpLink, button } = phrases;
+  const handOffButton = mayNeedHandOff(problem, status) && button('hand-off');
+  return [
+    [detail, `The migration of ${names} is waiting.`],
+    [
+      `Check ${names} in ${ocpLink}. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
+      handOffButton &&
+        `If this was OCP ${ocp}'s last cluster, no answer will come. Once its Task Center shows that the move-out succeeded, choose ${handOffButton} from the ⋯ menu.`,
       formatOutageAdvice(ocp, phrases),
     ],
   ];

@@ -2,6 +2,7 @@
 
 import type { ActionKind } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { mayNeedHandOff } from '../../../src/domain/status/advice.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { findActiveStall } from '../../../src/domain/status/status.ts';
@@ -77,6 +78,8 @@ function chooseButton(status: RequestStatus): ActionKind | undefined {
     problems.some(({ state, failure }) => state === 'blocked' && failure?.cause?.code === 'move-out-aborted')
       ? 'cancel'
       : undefined,
+    // The faults are over, so a source that lists nothing has released its last cluster.
+    stall && mayNeedHandOff(stall, status) ? 'hand-off' : undefined,
     ...(isRetryFutile ? (['skip', 'roll-forward'] as const) : []),
     recommendedAction,
     ...FALLBACK_ACTIONS,

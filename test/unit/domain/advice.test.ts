@@ -1,7 +1,7 @@
 /** How urgent a problem is, and which actions are risky. */
 import { expect, it } from 'vitest';
 import type { ActionKind } from '../../../src/domain/request/events.ts';
-import { getUrgency, type Urgency } from '../../../src/domain/status/advice.ts';
+import { getUrgency, mayNeedHandOff, type Urgency } from '../../../src/domain/status/advice.ts';
 import { isOverride } from '../../../src/domain/status/recovery-status.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { UNRESTRICTED_SCHEDULE } from '../../fixtures/requests.ts';
@@ -52,6 +52,15 @@ it.each<[ActionKind, string, boolean, (story: Story) => Story]>([
     { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 0 },
   );
   expect(isOverride(kind, status)).toBe(expected);
+});
+
+it.each<[FixtureName, boolean]>([
+  ['source-emptied-without-target', true],
+  ['source-emptied', false],
+  ['problem-ocp-inconclusive', false],
+])('advises a hand-off in %s: %s', (name, expected) => {
+  const { status } = buildFixture(name).view;
+  expect(status.problems.map((problem) => mayNeedHandOff(problem, status))).toEqual([expected]);
 });
 
 it('never recommends an override', () => {
