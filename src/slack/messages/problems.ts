@@ -477,7 +477,7 @@ function describeInconclusiveOcp(problem: ProblemWith<'ocp-inconclusive'>, phras
     [
       `Check ${names} in ${ocpLink}. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
       handOffButton &&
-        `If this was OCP ${ocp}'s last cluster, no answer will come. Once its Task Center shows that the move-out succeeded, choose ${handOffButton} from the ⋯ menu.`,
+        `Only if its Task Center shows that its last cluster has moved out, and this card still waits, choose ${handOffButton} from the ⋯ menu.`,
       formatOutageAdvice(ocp, phrases),
     ],
   ];

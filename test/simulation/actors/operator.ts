@@ -59,9 +59,21 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
   for (const problem of status.problems)
     for (const key of request.migrations[problem.migrationIndex]?.clusters ?? [])
       await fixInConsole(world, problem, key);
-  const button = chooseButton(status);
+  const button = hasEmptiedSourceUnseen(world, status) ? 'hand-off' : chooseButton(status);
   const hasApproved = button === 'approve' && status.approvedBy.includes(APPROVER);
   if (button !== undefined) await click(world, request.id, button, hasApproved ? 'nominee' : 'approver');
+}
+
+/** Whether the card advises a hand-off, the source really has no cluster left, and Moveout has no task to read. */
+function hasEmptiedSourceUnseen({ ocps }: World, status: RequestStatus): boolean {
+  const stall = findActiveStall(status);
+  const source = ocps.getStates().get('hz');
+  return (
+    stall !== undefined &&
+    mayNeedHandOff(stall, status) &&
+    source?.clusters.length === 0 &&
+    !source.tasks.some(({ record }) => record.id === status.recovery?.operation?.taskId)
+  );
 }
 
 function chooseButton(status: RequestStatus): ActionKind | undefined {
@@ -78,8 +90,6 @@ function chooseButton(status: RequestStatus): ActionKind | undefined {
     problems.some(({ state, failure }) => state === 'blocked' && failure?.cause?.code === 'move-out-aborted')
       ? 'cancel'
       : undefined,
-    // The faults are over, so a source that lists nothing has released its last cluster.
-    stall && mayNeedHandOff(stall, status) ? 'hand-off' : undefined,
     ...(isRetryFutile ? (['skip', 'roll-forward'] as const) : []),
     recommendedAction,
     ...FALLBACK_ACTIONS,
