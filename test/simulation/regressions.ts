@@ -838,4 +838,20 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 }],
   },
+  'does not call a cluster unmanaged when the third OCP that took it over stops responding': {
+    setup: {
+      requests: [{ migrations: ['payments'] }],
+      sourceVersion: '4.2.2',
+      isSourceBare: true,
+      hasThirdOcp: true,
+      isPermissive: true,
+    },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 700, scope: 'tasks' },
+      { on: 'started', after: 70, do: 'slack', mode: 'lost-response', seconds: 400 },
+      { on: 'move-out-accepted', after: 70, do: 'crash', crashPoint: 36 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'stalled', after: 130, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

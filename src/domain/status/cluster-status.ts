@@ -152,8 +152,14 @@ function deriveManagement(evidence: ClusterEvidence): Management {
   const thirdOcp = observation.thirdOcps?.[key];
   if (location === 'other' || (location === 'none' && thirdOcp !== undefined))
     return { kind: 'elsewhere', ocp: thirdOcp };
-  if (location === 'none') return { kind: 'unmanaged', since: getUnmanagedSince(migration) };
-  return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
+  if (location !== 'none') return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
+  // An OCP that was seen with the cluster may still have it. Once the move-out is recorded, a stall says so instead.
+  const isInDoubt =
+    migration.knownLocations[key] === 'source' &&
+    migration.sightings?.some(
+      ({ ocp, cluster }) => cluster === key && observation.inconclusiveOcps?.includes(ocp),
+    );
+  return isInDoubt ? { kind: 'unknown' } : { kind: 'unmanaged', since: getUnmanagedSince(migration) };
 }
 
 function listOcpsByLocation(
