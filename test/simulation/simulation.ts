@@ -13,6 +13,7 @@ import {
 } from './actors/slack-user.ts';
 import { type Checker, startChecker, type Violation } from './checker.ts';
 import { MORNING_INVARIANTS, RECHECK_INVARIANTS, RESOLVED_INVARIANTS } from './invariants/catalog.ts';
+import { hadOcpFault } from './invariants/history.ts';
 import { isSelfHealing } from './invariants/progress.ts';
 import type { Scenario } from './scenario.ts';
 import { HOUR, MINUTE, now, runInVirtualTime, SECOND, sleep } from './virtual-time.ts';
@@ -41,8 +42,9 @@ export function simulate(scenario: Scenario): Promise<Run> {
     await injectFaults(world, checker, scenario);
     await heal(world);
     await finishRequests(world, checker);
-    // The clock is about to skip the night, in which any task would have finished.
-    await watch(checker, HOUR, () => !hasRunningTask(world));
+    // The clock is about to skip the night, in which any task and any login backoff would have ended.
+    const isBackingOff = () => hadOcpFault(world, now(), { modes: ['login-rejected'] });
+    await watch(checker, HOUR, () => !hasRunningTask(world) && !isBackingOff());
     await watch(checker, 3 * MINUTE);
     await askForVerdict(world);
     await followUp(world, checker);
