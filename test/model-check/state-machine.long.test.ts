@@ -9,6 +9,30 @@ const CONSOLE_ACTION = { consoleActions: 1 } as const;
 const OUTAGE = { outages: 1 } as const;
 
 it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
+  ['a manual change in a console', SINGLE, 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
+  ['an OCP outage', SINGLE, 'target', { outages: 1 }, MIGRATION_OUTCOMES],
+  [
+    'a host list that is unreadable',
+    SINGLE,
+    'target',
+    { hostOutages: 1, hasSlowDeletion: true },
+    MIGRATION_OUTCOMES,
+  ],
+  ['a host that goes offline and comes back', SINGLE, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
+  [
+    'a third OCP that shares a host and becomes unreachable',
+    SINGLE,
+    'target',
+    { hostSharings: 1, thirdOutages: 1 },
+    MIGRATION_OUTCOMES,
+  ],
+  [
+    'hosts that are not deleted, without a target',
+    SINGLE,
+    'none',
+    { hostOutages: 1, hasSlowDeletion: true },
+    ['moved-out', 'not-migrated', 'rolled-back'],
+  ],
   [
     'a move-out of a pair with console actions',
     PAIR,

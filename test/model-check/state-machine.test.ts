@@ -18,7 +18,6 @@ it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
   ],
   ['a migration of one cluster', SINGLE, 'target', {}, MIGRATION_OUTCOMES],
   ['a migration of a pair', PAIR, 'target', {}, MIGRATION_OUTCOMES],
-  ['a manual change in a console', SINGLE, 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
   [
     'a target that hides its clusters',
     SINGLE,
@@ -33,33 +32,10 @@ it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
     { hidingOcp: 'target' },
     ['not-migrated', 'rolled-back'],
   ],
-  ['an OCP outage', SINGLE, 'target', { outages: 1 }, MIGRATION_OUTCOMES],
   ['a decommissioned source', PAIR, 'target', { decommissionedOcp: 'source' }, MIGRATION_OUTCOMES],
   ['a decommissioned target', PAIR, 'target', { decommissionedOcp: 'target' }, MIGRATION_OUTCOMES],
   ['stale cluster lists', SINGLE, 'target', { staleLists: 2 }, MIGRATION_OUTCOMES],
   ['a reinstalled OCP', SINGLE, 'target', { ocpResets: 1 }, MIGRATION_OUTCOMES],
-  [
-    'a host list that is unreadable',
-    SINGLE,
-    'target',
-    { hostOutages: 1, hasSlowDeletion: true },
-    MIGRATION_OUTCOMES,
-  ],
-  ['a host that goes offline and comes back', SINGLE, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
-  [
-    'a third OCP that shares a host and becomes unreachable',
-    SINGLE,
-    'target',
-    { hostSharings: 1, thirdOutages: 1 },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'hosts that are not deleted, without a target',
-    SINGLE,
-    'none',
-    { hostOutages: 1, hasSlowDeletion: true },
-    ['moved-out', 'not-migrated', 'rolled-back'],
-  ],
 ])('holds all invariants for %s', { timeout: 600_000 }, (_, clusters, destination, modelFaults, outcomes) => {
   const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
   expect(result).toEqual({ outcomes, violations: [] });
