@@ -6,7 +6,7 @@ import { OCP_SCOPES } from '../../simulation/scenario.ts';
 import { createEngineHarness } from '../../support/engine-harness.ts';
 import { measureMigrations } from '../../tools/migration-benchmark.ts';
 
-/** Counts the calls to the OCPs in ten minutes in which these clusters wait for their start. */
+/** Counts the calls to the OCPs in an hour in which these clusters wait for their start. */
 async function countCallsWhileWaiting(clusterCount: number): Promise<number> {
   const names = Array.from({ length: clusterCount }, (_, index) => `shop${index}`);
   const harness = await createEngineHarness({
@@ -21,14 +21,14 @@ async function countCallsWhileWaiting(clusterCount: number): Promise<number> {
   );
   await harness.tick(id);
   const [since, earlierCount] = [harness.now().getTime(), harness.faults.calls.length];
-  await harness.run(id, () => harness.now().getTime() - since >= 10 * 60_000);
+  await harness.run(id, () => harness.now().getTime() - since >= HOUR_MS);
   await harness.close();
   return harness.faults.calls.slice(earlierCount).filter(({ name }) => /^(ocp|sh)\./.test(name)).length;
 }
 
 it('watches 50 waiting clusters with as few calls as one', async () => {
   // Each minute, it reads both cluster lists, and the hosts of the target because that lists no clusters.
-  expect([await countCallsWhileWaiting(1), await countCallsWhileWaiting(50)]).toEqual([30, 30]);
+  expect([await countCallsWhileWaiting(1), await countCallsWhileWaiting(50)]).toEqual([180, 180]);
 });
 
 it('migrates a cluster with at most 60 calls, of which 20 are lists and 2 are prechecks', async () => {
