@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
 import type { Plugin } from 'vitest/config';
+import { NODE_BUNDLE } from '../support/source-patch.ts';
 
 /** Vitest leaves the files in node_modules to Node.js, and they can find the packages there. */
 const CACHE_DIRECTORY = resolve('node_modules/.cache');
@@ -19,16 +20,13 @@ export function bundleTests(): Plugin {
   const outdir = mkdtempSync(join(CACHE_DIRECTORY, 'tests-'));
   process.once('exit', () => rmSync(outdir, { recursive: true, force: true }));
   buildSync({
+    ...NODE_BUNDLE,
     entryPoints,
     outdir,
     outbase: 'test',
     outExtension: { '.js': '.mjs' },
-    bundle: true,
     splitting: true,
     packages: 'external',
-    platform: 'node',
-    format: 'esm',
-    target: 'node20',
     sourcemap: true,
     sourcesContent: false,
   });
