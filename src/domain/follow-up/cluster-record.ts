@@ -73,7 +73,7 @@ export const trackedClusterSchema = z.object({
   sourceId: z.number().optional(),
   /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
-  /** When its migration ended without moving it. Cleared if it leaves the source after all. */
+  /** When its latest request was submitted, or ended without moving it. Cleared when it leaves the source. */
   stayedAt: z.iso.datetime().optional(),
   /**
    * Set if the migration was handed off while the source still managed the cluster. `task` is its failed
@@ -128,27 +128,35 @@ export function mergeTrackedCluster(
   return { ...before, ...latest, strategies: [...known, ...current.filter(isNew)] };
 }
 
-/** Records when a cluster left. From then on, a later read no longer drops the strategies that it had. */
+/** Whether `leftAt` belongs to the cluster's latest request. Times cannot tell, because the clock may be set back. */
+function hasLeft({ leftAt, stayedAt }: TrackedCluster): boolean {
+  return leftAt !== undefined && stayedAt === undefined;
+}
+
+/**
+ * Records when a cluster left. An earlier external OCP no longer applies, and a later read no longer drops the
+ * strategies that it had.
+ */
 export function markLeft(
-  { stayedAt: _stayedAt, ...tracked }: TrackedCluster,
+  { stayedAt: _stayedAt, externalOcp: _externalOcp, ...tracked }: TrackedCluster,
   leftAt: string,
 ): TrackedCluster {
   const strategies = tracked.strategies.map(({ isStillInSource: _, ...strategy }) => strategy);
   return { ...tracked, leftAt, strategies };
 }
 
-/** Records that the cluster left its source. An earlier hand-off or external OCP no longer applies. */
+/** Records that the cluster left its source. An earlier hand-off no longer applies. */
 export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
-  const { handoff: _, externalOcp: _externalOcp, ...tracked } = before;
+  const { handoff: _, ...tracked } = before;
   return { ...markLeft(tracked, leftAt), locations: { [tracked.source]: false } };
 }
 
 /** Whether a cluster that its migration left in the source is listed there under a new ID, so it has left and returned. */
 export function hasReturnedUnseen(
-  { source, sourceId, stayedAt, handoff }: TrackedCluster,
+  { source, sourceId, isMigrating, stayedAt, handoff }: TrackedCluster,
   record: Pick<ClusterSummary, 'ocp' | 'id'> | undefined,
 ): boolean {
-  const hasStayed = stayedAt !== undefined || handoff !== undefined;
+  const hasStayed = !isMigrating && (stayedAt !== undefined || handoff !== undefined);
   return hasStayed && sourceId !== undefined && record?.ocp === source && record.id !== sourceId;
 }
 
@@ -165,22 +173,19 @@ export function applyObservation(
   }: { readonly locations: TrackedCluster['locations']; readonly managedBy: readonly string[] },
   now: Date,
 ): TrackedCluster {
-  const { source, isMigrating, handoff, leftAt } = cluster;
+  const { source, isMigrating, handoff } = cluster;
   const wasInSource = cluster.locations[source] === true && !isMigrating && handoff === undefined;
   // An unreachable source still counts as having it, which must not renew the time on every check.
-  const hasLeft = !managedBy.includes(source) && (locations[source] === false || leftAt === undefined);
-  return { ...(wasInSource && hasLeft ? markLeft(cluster, now.toISOString()) : cluster), locations };
+  const isGone = !managedBy.includes(source) && (locations[source] === false || !hasLeft(cluster));
+  return { ...(wasInSource && isGone ? markLeft(cluster, now.toISOString()) : cluster), locations };
 }
 
 /**
  * Whether the cluster left its source while this was its latest request, through Moveout or in a console.
  * It is `false` until the migration has ended.
  */
-export function hasLeftDuring(
-  { id }: { readonly id: string },
-  { request, isMigrating, leftAt, stayedAt }: TrackedCluster,
-): boolean {
-  return request === id && !isMigrating && leftAt !== undefined && stayedAt === undefined;
+export function hasLeftDuring({ id }: { readonly id: string }, tracked: TrackedCluster): boolean {
+  return tracked.request === id && !tracked.isMigrating && hasLeft(tracked);
 }
 
 /** Updates a tracked cluster with the progress of its migration. `now` is an ISO 8601 time. */
@@ -192,8 +197,7 @@ export function applyMigrationProgress(
 ) {
   const { history, outcome, operation } = migration;
   const location = getFinalLocation(migration, getClusterKey(tracked));
-  const hasJustLeft =
-    location !== 'source' && (tracked.leftAt === undefined || tracked.leftAt < (history.startedAt ?? ''));
+  const hasJustLeft = location !== 'source' && !hasLeft(tracked);
   const next = hasJustLeft ? markMovedOut(tracked, now) : tracked;
   if (outcome === undefined) return next;
   const { isMigrating: _, stayedAt: _stayedAt, ...settled } = next;

@@ -80,7 +80,13 @@ async function claimCluster(
     source,
     sourceId: clusterSpec.id,
   };
-  const latest = { ...identity, strategies, isMigrating: true, locations: { [source]: true } } as const;
+  const latest = {
+    ...identity,
+    strategies,
+    isMigrating: true,
+    stayedAt: request.requestedAt,
+    locations: { [source]: true },
+  } as const;
   await engine.trackedClusters.update(id, (record) => {
     const {
       isResolved: _isResolved,

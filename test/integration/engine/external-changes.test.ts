@@ -260,3 +260,20 @@ it('deletes the backup settings of a cluster that is tracked past 30 days only f
   expect(listImports()).toHaveLength(1);
   expect((await harness.engine().secretStore.listIds()).filter((name) => name !== id)).toEqual([]);
 });
+
+it.each<[string, clockChangeMs: number, Partial<typeof NEXT_WEEK>, () => Promise<void>]>([
+  ['in the console before its turn', HOUR_MS, NEXT_WEEK, () => moveOutManually(harness.sh, PAYMENTS)],
+  ['after the clock was set back', -HOUR_MS, {}, async () => undefined],
+])('records when a migrated cluster moves out again %s', async (_, clockChangeMs, schedule, moveOut) => {
+  const getLeftAt = () => Date.parse(harness.engine().trackedClusters.list()[0]?.leftAt ?? '');
+  await harness.run(await harness.submitApprovedMigration(['payments']));
+  harness.advanceClock(clockChangeMs);
+  const requestedAt = harness.now().getTime();
+  const wayBack = { source: 'sh', target: 'hz', ...schedule };
+  const id = await harness.submitApprovedMigration(['payments'], {}, wayBack);
+  await moveOut();
+  await harness.run(id, ({ migrations }) => migrations.some(({ history }) => history.departed.length > 0));
+  await harness.tick(id);
+  expect(getLeftAt()).toBeGreaterThanOrEqual(requestedAt);
+  expect(getLeftAt()).toBeLessThanOrEqual(harness.now().getTime());
+});

@@ -249,6 +249,21 @@ it.each([
   expect([stayed, moved].map((tracked) => hasLeftDuring(request, tracked))).toEqual([false, true]);
 });
 
+/** It once moved to an external OCP and came back. Its latest request ended without moving it. */
+const STAYED = { ...MOVED_OUT, externalOcp, stayedAt: atMinute(2).toISOString(), locations: { hz: true } };
+
+it('does not let an earlier external OCP hide a move-out in the console', () => {
+  const moved = applyObservation(STAYED, { locations: { hz: false }, managedBy: [] }, atMinute(3));
+  expect(deriveFollowUps(moved, observeIn([]))).toEqual([{ kind: 'unmanaged' }]);
+});
+
+it('records once that a cluster has left again while its source is unreachable', () => {
+  const observation = { locations: { hz: true, sh: true }, managedBy: ['sh'] };
+  const moved = applyObservation(STAYED, observation, atMinute(3));
+  expect(moved.leftAt).toBe(atMinute(3).toISOString());
+  expect(applyObservation(moved, observation, atMinute(4))).toEqual(moved);
+});
+
 it.each<[string, FollowUp, days: number, expected: boolean]>([
   ['a pending backup', { kind: 'backup-pending', strategy: WEEKLY }, 0, true],
   ['a backup that is pending for a day', { kind: 'backup-pending', strategy: WEEKLY }, 1, false],
