@@ -73,7 +73,10 @@ export const trackedClusterSchema = z.object({
   sourceId: z.number().optional(),
   /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
-  /** When its latest request was submitted, or ended without moving it. Cleared when it leaves the source. */
+  /**
+   * Set until the cluster leaves the source of its latest request, so `leftAt` is from an earlier move. Once the
+   * migration has ended without moving it, this is the time of that end.
+   */
   stayedAt: z.iso.datetime().optional(),
   /**
    * Set if the migration was handed off while the source still managed the cluster. `task` is its failed
@@ -128,7 +131,7 @@ export function mergeTrackedCluster(
   return { ...before, ...latest, strategies: [...known, ...current.filter(isNew)] };
 }
 
-/** Whether `leftAt` belongs to the cluster's latest request. Times cannot tell, because the clock may be set back. */
+/** Whether the cluster has left the source of its latest request. This holds even if the clock was set back. */
 function hasLeft({ leftAt, stayedAt }: TrackedCluster): boolean {
   return leftAt !== undefined && stayedAt === undefined;
 }
@@ -137,7 +140,7 @@ function hasLeft({ leftAt, stayedAt }: TrackedCluster): boolean {
  * Records when a cluster left. An earlier external OCP no longer applies, and a later read no longer drops the
  * strategies that it had.
  */
-export function markLeft(
+function markLeft(
   { stayedAt: _stayedAt, externalOcp: _externalOcp, ...tracked }: TrackedCluster,
   leftAt: string,
 ): TrackedCluster {
@@ -149,6 +152,16 @@ export function markLeft(
 export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
   const { handoff: _, ...tracked } = before;
   return { ...markLeft(tracked, leftAt), locations: { [tracked.source]: false } };
+}
+
+/** Records that the cluster has left its source and is back, so it may leave again. */
+export function markReturned(tracked: TrackedCluster, now: string): TrackedCluster {
+  return { ...markLeft(tracked, now), ...(tracked.isMigrating && { stayedAt: now }) };
+}
+
+/** Whether the last check confirmed that the cluster is gone from `source`, and that is the OCP it last left. */
+export function isGoneFrom(tracked: TrackedCluster, source: string): boolean {
+  return tracked.source === source && tracked.locations[source] === false;
 }
 
 /** Whether a cluster that its migration left in the source is listed there under a new ID, so it has left and returned. */

@@ -9,10 +9,10 @@ import { CLUSTER_SCOPE } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
+  isGoneFrom,
   listUnreadScopes,
   mergeTrackedCluster,
   type TrackedCluster,
-  type TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
 import { openImportAtEnd } from '../../domain/follow-up/credential-import.ts';
 import type { Migration } from '../../domain/migration/migration.ts';
@@ -50,22 +50,24 @@ export async function trackCluster(
     (strategy) => !isRead(strategy),
   );
   if (strategies.length > 0) await engine.secretStore.put(id, JSON.stringify([...earlier, ...strategies]));
-  await claimCluster(engine, request, clusterSpec, [
-    ...strategies.map(({ scope, summary }) => ({ scope, summary })),
-    ...unreadable.map((scope) => ({ scope })),
-  ]);
+  await claimCluster(engine, request, clusterSpec, {
+    strategies: [
+      ...strategies.map(({ scope, summary }) => ({ scope, summary })),
+      ...unreadable.map((scope) => ({ scope })),
+    ],
+  });
 }
 
 /**
  * Makes a request the one that is migrating a cluster.
  *
- * @param strategies What the source has just reported. By default, the cluster's strategies are unknown.
+ * @param known What is known about it. By default, its strategies are unknown and its move-out is yet to be recorded.
  */
 async function claimCluster(
   engine: EngineContext,
   request: MigrationRequest,
   clusterSpec: ClusterSpec,
-  strategies: readonly TrackedStrategy[] = [{ scope: CLUSTER_SCOPE }],
+  known: Partial<Pick<TrackedCluster, 'strategies' | 'stayedAt'>> = {},
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;
@@ -82,10 +84,11 @@ async function claimCluster(
   };
   const latest = {
     ...identity,
-    strategies,
+    strategies: [{ scope: CLUSTER_SCOPE }],
     isMigrating: true,
     stayedAt: request.requestedAt,
     locations: { [source]: true },
+    ...known,
   } as const;
   await engine.trackedClusters.update(id, (record) => {
     const {
@@ -124,7 +127,11 @@ export async function trackMovedClusters(
     if (tracked === undefined) await claimCluster(engine, request, clusterSpec);
     // The strategies that an earlier request has read remain the best that is known.
     else if (tracked.request !== request.id && !hasMovedOn(tracked, request))
-      await claimCluster(engine, request, clusterSpec, []);
+      await claimCluster(engine, request, clusterSpec, {
+        strategies: [],
+        // A move-out that is already on record must not count twice.
+        stayedAt: isGoneFrom(tracked, request.spec.source) ? tracked.stayedAt : request.requestedAt,
+      });
   }
 }
 

@@ -1,7 +1,7 @@
 /** Executes the planner's commands. The result of each write goes back to the planner, which decides what it means. */
 import { isDeepStrictEqual } from 'node:util';
 import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
-import { markLeft } from '../../domain/follow-up/cluster-record.ts';
+import { markReturned } from '../../domain/follow-up/cluster-record.ts';
 import {
   applyHostAdditionResult,
   toHostAdditionResult,
@@ -212,7 +212,7 @@ async function learnFromEvent(
   }
   // Its backup strategies are gone, so the next read must not replace the saved ones.
   if (event.type === 'cluster-returned')
-    await updateTracked(event.cluster, (tracked) => markLeft(tracked, engine.clock.now().toISOString()));
+    await updateTracked(event.cluster, (tracked) => markReturned(tracked, engine.clock.now().toISOString()));
   if (migration.operation.kind === 'none') return;
   const { cluster, ocp } = migration.operation.intent;
   // The flag lets the form and the lists show that this cluster cannot be migrated.

@@ -48,6 +48,7 @@ async function observeTwice(id: string): Promise<void> {
 
 const listFollowUps = () =>
   listClusterFollowUps(harness.engine()).flatMap(({ followUps }) => followUps.map(({ kind }) => kind));
+const getLeftAt = () => Date.parse(harness.engine().trackedClusters.list()[0]?.leftAt ?? '');
 const listImports = () => listCredentialImports(harness.engine().trackedClusters.list());
 const loadStatus = async (id: string) => getRequestStatus(harness.engine(), await harness.loadRequest(id));
 const MOVED_TO_TARGET = {
@@ -265,7 +266,6 @@ it.each<[string, clockChangeMs: number, Partial<typeof NEXT_WEEK>, () => Promise
   ['in the console before its turn', HOUR_MS, NEXT_WEEK, () => moveOutManually(harness.sh, PAYMENTS)],
   ['after the clock was set back', -HOUR_MS, {}, async () => undefined],
 ])('records when a migrated cluster moves out again %s', async (_, clockChangeMs, schedule, moveOut) => {
-  const getLeftAt = () => Date.parse(harness.engine().trackedClusters.list()[0]?.leftAt ?? '');
   await harness.run(await harness.submitApprovedMigration(['payments']));
   harness.advanceClock(clockChangeMs);
   const requestedAt = harness.now().getTime();
@@ -276,4 +276,36 @@ it.each<[string, clockChangeMs: number, Partial<typeof NEXT_WEEK>, () => Promise
   await harness.tick(id);
   expect(getLeftAt()).toBeGreaterThanOrEqual(requestedAt);
   expect(getLeftAt()).toBeLessThanOrEqual(harness.now().getTime());
+});
+
+it('does not count a recorded move-out again when a later request finds the cluster gone', async () => {
+  const canceledId = await scheduleMigration();
+  await harness.click(canceledId, ADA, 'cancel');
+  await observeTwice(canceledId);
+  const id = await harness.submitMoveOut('payments');
+  await moveOutManually(harness.hz, PAYMENTS);
+  await checkAllClusters(harness.engine());
+  await observeTwice(canceledId);
+  const leftBy = harness.now().getTime();
+  harness.advanceClock(10 * HOUR_MS);
+  await harness.approve(id);
+  await harness.run(id);
+  expect(harness.engine().trackedClusters.list()).toMatchObject([{ request: id }]);
+  expect(getLeftAt()).toBeLessThanOrEqual(leftBy);
+});
+
+it('records the second move-out of a cluster that left and returned before its turn', async () => {
+  const id = await scheduleMigration();
+  await moveOutManually(harness.hz, PAYMENTS);
+  await takeOverManually(harness.hz);
+  await expect.poll(() => harness.fetchClusterStatus(harness.hz, PAYMENTS)).toBe('RUNNING');
+  harness.advanceClock(HOUR_MS);
+  await observeTwice(id);
+  const firstLeftAt = getLeftAt();
+  await moveOutManually(harness.hz, PAYMENTS);
+  harness.advanceClock(HOUR_MS);
+  await observeTwice(id);
+  await harness.click(id, ADA, 'hand-off');
+  await harness.tick(id);
+  expect(getLeftAt()).toBeGreaterThan(firstLeftAt);
 });
