@@ -74,8 +74,8 @@ export const trackedClusterSchema = z.object({
   /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
   /**
-   * Set until the cluster leaves the source of its latest request, so `leftAt` is from an earlier move. Once the
-   * migration has ended without moving it, this is the time of that end.
+   * Set while the cluster is still in the source of its latest request. Any `leftAt` is then from an earlier move.
+   * During the migration, only its presence matters. Afterward, it is the time at which the migration ended.
    */
   stayedAt: z.iso.datetime().optional(),
   /**
@@ -159,7 +159,7 @@ export function markReturned(tracked: TrackedCluster, now: string): TrackedClust
   return { ...markLeft(tracked, now), ...(tracked.isMigrating && { stayedAt: now }) };
 }
 
-/** Whether the last check confirmed that the cluster is gone from `source`, and that is the OCP it last left. */
+/** Whether the cluster's latest move was out of `source`, and it has not been seen there since. */
 export function isGoneFrom(tracked: TrackedCluster, source: string): boolean {
   return tracked.source === source && tracked.locations[source] === false;
 }
