@@ -9,11 +9,15 @@ import type { BackupSupport } from '../domain/follow-up/backup-strategy.ts';
 import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
 import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/follow-up-action.ts';
-import type { Failure } from '../domain/migration/failure.ts';
 import type { ActionKind, RequestSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import type { DatabaseAccount, RequestSecrets } from '../domain/request/secrets.ts';
-import type { TakeoverPrompts, TakeoverRequirements } from '../domain/request/takeover-prompts.ts';
+import type { RequestSecrets } from '../domain/request/secrets.ts';
+import type {
+  ClusterRejection,
+  PasswordPrompt,
+  PasswordRejection,
+  TakeoverPrompts,
+} from '../domain/request/takeover-prompts.ts';
 import type { ClusterFollowUps } from '../domain/status/follow-up-status.ts';
 import type { PastObservations } from '../domain/status/observations.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
@@ -111,7 +115,7 @@ interface DisplayQueries {
   fetchTargetRequirements(
     ocp: string,
     clusters: readonly Cluster[],
-  ): Promise<{ readonly takeoverRequirements: TakeoverRequirements; readonly backupSupport: BackupSupport }>;
+  ): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }>;
   getPastObservations(): PastObservations;
 }
 
@@ -152,36 +156,23 @@ export interface ActionResult {
 
 /** The takeover inputs that a user has entered, in the form or for an action on a request. */
 export interface SecretCheck extends Pick<RequestSpec, 'migrations'> {
-  readonly requirements: TakeoverRequirements;
+  readonly prompts: TakeoverPrompts;
   readonly secrets: RequestSecrets;
   /** The form's spec. With it, passwords come from MOVEOUT_PASSWORD_COMMAND if that is set. */
   readonly spec?: RequestSpec;
   /** The request whose stored secrets supply what was not entered. */
   readonly requestId?: string;
-  /** The user may not try any more passwords, so each one is rejected without asking the OCP. */
-  readonly isLockedOut?: boolean;
-}
-
-/** A cluster that an OCP cannot take over. */
-export interface ClusterRejection {
-  readonly cluster: ClusterSpec;
-  /** Absent if the user is locked out. */
-  readonly failure?: Failure;
-  /** The account whose password is wrong. Absent if the rejection has another cause. */
-  readonly account?: DatabaseAccount | undefined;
 }
 
 /** The result of a {@link SecretCheck}. It contains no stored password. */
 export interface SecretCheckResult extends Pick<RequestSpec, 'migrations'> {
   /** The secrets to submit: the entered ones, and those from MOVEOUT_PASSWORD_COMMAND. */
   readonly secrets: RequestSecrets;
-  /** The entered secrets that need not be entered again. */
-  readonly verifiedSecrets: RequestSecrets;
-  /** What the confirmation of an action must ask for next. */
-  readonly nextPrompts: TakeoverPrompts;
-  readonly wrongPasswords: readonly ClusterRejection[];
-  /** The rejections that have another cause than a wrong password. */
+  /** The password inputs to show next. */
+  readonly passwords: readonly PasswordPrompt[];
+  readonly wrongPasswords: readonly PasswordRejection[];
+  /** The rejections that no password input can fix. */
   readonly rejections: readonly ClusterRejection[];
-  /** Whether a password was tried that is correct for none of the clusters. */
+  /** Whether a password was entered that is correct for none of the clusters. */
   readonly hasGuess: boolean;
 }

@@ -25,6 +25,8 @@ async function fillAndSubmit(form: ModalDriver) {
   await form.waitForField(FIELDS.connectionMode);
   expect(form.hasField(FIELDS.rootPassword)).toBe(false);
   await form.select(FIELDS.connectionMode, 'direct');
+  // The command does not know this password.
+  await form.type(FIELDS.proxyroPassword, 'example-sys');
   await fillRequestForm(form);
   await form.submit();
   return form;

@@ -1,4 +1,5 @@
 /** The stored format is frozen. See "Changing the stored format" in docs/CONTRIBUTING.md. */
+
 import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -8,6 +9,7 @@ import moveout from '../../package.json' with { type: 'json' };
 import { trackedClusterSchema } from '../../src/domain/follow-up/cluster-record.ts';
 import { ocpRecordSchema } from '../../src/domain/follow-up/ocp-record.ts';
 import { eventSchema } from '../../src/domain/request/events.ts';
+import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
@@ -16,6 +18,16 @@ import { openCardModal, waitForCardAction } from '../support/slack/card-driver.t
 
 const versions = await readdir(RELEASE_DATA.directory);
 
+/** Version 3.0.0 stored no proxyro password for these clusters, so theirs is the OCP's default. */
+function withDefaultProxyro(ocp: OcpClient): OcpClient {
+  const proxyroPassword = 'example-sys';
+  return {
+    ...ocp,
+    precheckTakeover: (params) => ocp.precheckTakeover({ ...params, proxyroPassword }),
+    takeOver: (params) => ocp.takeOver({ ...params, proxyroPassword }),
+  };
+}
+
 it('has a fixture of this version', () => {
   expect(versions).toContain(moveout.version);
 });
@@ -23,7 +35,7 @@ it('has a fixture of this version', () => {
 it.each(versions)('finishes the requests that version %s has left open', async (version) => {
   const fixture = join(RELEASE_DATA.directory, version);
   const startTime = new Date(RELEASE_DATA.writtenAt.getTime() + 60_000);
-  const app = await startAppHarness({ env: RELEASE_DATA.env, startTime });
+  const app = await startAppHarness({ env: RELEASE_DATA.env, startTime, wrapOcp: withDefaultProxyro });
   onTestFinished(app.stop);
   await app.restart(undefined, async () => {
     await rm(app.dataDir, { recursive: true });

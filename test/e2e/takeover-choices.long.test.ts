@@ -5,8 +5,7 @@ import type { HostOptions } from '../../src/domain/request/takeover-prompts.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import { fillRequestForm, openForm, selectTarget, startAppHarness } from '../support/app-harness.ts';
-import { alterResponse, rejectWith } from '../support/fault-injector.ts';
-import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { alterResponse } from '../support/fault-injector.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
@@ -68,40 +67,4 @@ it('clears a typed credential ID when the target changes', async () => {
   await selectTarget(form, 'bj');
   expect(Object.values(form.values[FIELDS.credential] ?? {})).toMatchObject([{ value: null }]);
   await form.close();
-});
-
-it('still reads the SSH credential after a wrong password, because the field is still shown', async () => {
-  const form = await openFormForSh(undefined);
-  await form.type(FIELDS.credential, '7');
-  await form.select(FIELDS.hostType, '1');
-  await fillPasswords(form, 'mistyped');
-  await fillRequestForm(form);
-  await form.submit();
-  expect(form.getError(FIELDS.rootPassword)).toBeDefined();
-  await form.type(FIELDS.credential, 'seven');
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.credential]);
-  await form.close();
-});
-
-it('still reads the SSH credential of a Retry after a wrong password', async () => {
-  const { ada, grace, faults } = app;
-  const form = await openFormForSh(undefined);
-  faults.inject('sh.takeOver', rejectWith('The disk is full.'), 99);
-  await form.type(FIELDS.credential, '7');
-  await form.select(FIELDS.hostType, '1');
-  await fillPasswords(form, 'example-sys');
-  await fillRequestForm(form);
-  await form.submit();
-  const card = await waitForCardAction(grace, 'approve', 'payments');
-  await clickCardAction(grace, card, 'approve');
-  await clickCardAction(ada, await waitForCardAction(ada, 'retry', card), 'retry');
-  const retry = await waitForConfirmation(ada, 'retry');
-  await retry.type(FIELDS.rootPassword, 'mistyped');
-  await retry.submit();
-  expect(retry.getError(FIELDS.rootPassword)).toBeDefined();
-  await retry.type(FIELDS.credential, 'seven');
-  await retry.submit();
-  expect(Object.keys(retry.errors)).toEqual([FIELDS.credential]);
-  await retry.close();
 });

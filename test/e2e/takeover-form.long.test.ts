@@ -3,16 +3,13 @@
  * precheck.
  */
 
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/domain/cluster/precheck.ts';
 import { ACK_DEADLINE_MS } from '../../src/slack/client/web-client.ts';
 import {
   captureEphemeralReply,
-  ENCRYPTION_KEY,
-  fillRequestForm,
   openForm,
   selectClusters,
-  selectNoTarget,
   startAppHarness,
   submitMigrationForm,
   waitForForm,
@@ -32,32 +29,6 @@ it('shows the total number of hosts for several clusters', async () => {
   await form.waitForField(FIELDS.phrase);
   expect(form.text()).toMatch(/\b5 hosts/);
   expect(form.hasField(FIELDS.hosts)).toBe(false);
-  await form.close();
-});
-
-it('requires the proxyro password when applications connect through an OBProxy', async () => {
-  const form = await openForm(ada, 'analytics');
-  expect(form.hasField(FIELDS.proxyroPassword)).toBe(false);
-  await form.select(FIELDS.connectionMode, 'proxy');
-  await form.waitForField(FIELDS.proxyroPassword);
-  await form.type(FIELDS.proxyroPassword, 'wrong');
-  await form.type(FIELDS.rootPassword, 'example-sys');
-  await fillRequestForm(form);
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([expect.stringMatching(FIELDS.proxyroPassword)]);
-  // A move-out without a target needs no passwords.
-  await selectNoTarget(form);
-  await form.submit();
-  expect(form.errors).toEqual({});
-});
-
-it('asks for one proxyro password for all clusters', async () => {
-  const form = await selectClusters(ada, 'payments', 'billing', 'loyalty');
-  await form.waitForField(FIELDS.phrase);
-  await form.select(FIELDS.connectionMode, 'proxy');
-  await form.waitForField(FIELDS.proxyroPassword);
-  for (const field of [FIELDS.rootPassword, FIELDS.proxyroPassword])
-    expect(form.listFieldIds().filter((id) => field.test(id))).toHaveLength(1);
   await form.close();
 });
 
@@ -94,47 +65,17 @@ it('shows the warnings of a successful precheck before approval', async () => {
   await clickCardAction(ada, card, 'cancel');
 });
 
-describe('a wrong password', () => {
-  it('is reported at its field, and the other input is preserved', async () => {
-    await ada.runCommand('/moveout loyalty');
-    const form = await submitMigrationForm(ada, { password: 'wrong' });
-    expect(Object.keys(form.errors)).toEqual([expect.stringMatching(FIELDS.rootPassword)]);
-    await form.type(FIELDS.rootPassword, 'example-sys');
-    await form.submit();
-    await waitForCardAction(ada, 'approve', 'loyalty');
+it('reports a wrong password in an ephemeral message if the form was closed during the precheck', async () => {
+  await ada.runCommand('/moveout payments');
+  await waitForForm(ada);
+  const expireAckDeadline = watchTimeouts(ACK_DEADLINE_MS);
+  const { opened, open } = createGate();
+  faults.inject('sh.precheckTakeover', {
+    kind: 'preceded',
+    action: () => expireAckDeadline().then(() => opened),
   });
-
-  /** Submits a wrong password, whose precheck outlasts the deadline for the ack and ends at `finishPrecheck`. */
-  async function submitWithSlowPrecheck() {
-    await ada.runCommand('/moveout payments');
-    await waitForForm(ada);
-    const expireAckDeadline = watchTimeouts(ACK_DEADLINE_MS);
-    const { opened, open } = createGate();
-    faults.inject('sh.precheckTakeover', {
-      kind: 'preceded',
-      action: () => expireAckDeadline().then(() => opened),
-    });
-    const form = await submitMigrationForm(ada, { password: 'wrong' });
-    expect(form.listFieldIds()).toEqual([]);
-    return { form, finishPrecheck: open };
-  }
-
-  it('is reported in the restored form when the precheck is slow', async () => {
-    const { form, finishPrecheck } = await submitWithSlowPrecheck();
-    finishPrecheck();
-    await form.waitForField(FIELDS.phrase);
-    // The error is the last block, right above the submit button.
-    expect(JSON.stringify(form.view.blocks.at(-1))).toContain('root@sys');
-    expect(form.text()).not.toContain(ENCRYPTION_KEY);
-    // The reason is still there.
-    expect(form.text()).toContain('It moves to the new OCP');
-    await form.close();
-  });
-
-  it('is reported in an ephemeral message when the form was closed during the precheck', async () => {
-    const { form, finishPrecheck } = await submitWithSlowPrecheck();
-    expect(await captureEphemeralReply(ada, () => form.close().then(finishPrecheck))).toContain('root@sys');
-  });
+  const form = await submitMigrationForm(ada, { password: 'wrong' });
+  expect(await captureEphemeralReply(ada, () => form.close().then(open))).toContain('root@sys');
 });
 
 it('never falls back to a move-out without a target while a target is selected', async () => {

@@ -66,15 +66,13 @@ it('migrates a cluster whose password changed after the form was submitted', asy
   expect(list.match(/payments:1001/g)).toHaveLength(1);
 });
 
-it('asks only for the rejected input when the takeover of a primary and its standby is retried', async () => {
+it('requires only the rejected input when the takeover of a primary and its standby is retried', async () => {
   await (await openForm(ada, 'orders:1002')).click(BUTTONS.withStandbys);
   const card = await submitAndApprove('orders:1003', { credential: 'old-ssh' });
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 40_000 });
   await clickCardAction(ada, stalledCard, 'retry');
   const primaryRetry = await waitForConfirmation(ada, 'retry');
-  // The modal asks only for the rejected SSH credential.
-  expect(primaryRetry.hasField(FIELDS.rootPassword)).toBe(false);
-  expect(primaryRetry.getFieldText(FIELDS.credential)).not.toContain('[x]');
+  expect(primaryRetry.listMissingFields()).toMatchObject([{ blockId: FIELDS.credential }]);
   await primaryRetry.select(FIELDS.credential, /ops-ssh/);
   // The target takes over the primary and rejects the standby.
   faults.inject('sh.takeOver', {
@@ -84,8 +82,7 @@ it('asks only for the rejected input when the takeover of a primary and its stan
   await primaryRetry.submit();
   await clickCardAction(ada, await ada.waitForUpdate(card, /disk is full/), 'retry');
   const standbyRetry = await waitForConfirmation(ada, 'retry');
-  // Only the primary needs the proxyro password, and it has already been taken over.
-  expect(standbyRetry.hasField(FIELDS.proxyroPassword)).toBe(false);
+  expect(standbyRetry.listMissingFields()).toEqual([]);
   await standbyRetry.submit();
   await waitForCardAction(ada, 'summary', card, { timeoutMs: 40_000 });
 });
@@ -120,7 +117,7 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   await retryModal.close();
 
   // The stored password is reused for the rollback.
-  expect(confirmation.hasField(FIELDS.rootPassword)).toBe(false);
+  expect(confirmation.listMissingFields()).toMatchObject([{ blockId: FIELDS.credential }]);
   await confirmation.select(FIELDS.credential, /ops-ssh/);
   await confirmation.submit();
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', stalledCard), 'request-again');

@@ -1,15 +1,20 @@
 /** The request form, the cluster picker, and the notices that replace the form. */
+
 import type { ClusterFacts } from '../../src/domain/cluster/preflight.ts';
 import type { TakeoverRequirements } from '../../src/domain/request/takeover-prompts.ts';
 import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cluster-picker.ts';
 import { validateFields } from '../../src/slack/form/fields/fields.ts';
-import type { FormModel } from '../../src/slack/form/model.ts';
+import { type FormModel, toRequestPreview } from '../../src/slack/form/model.ts';
+import { toPasswordErrors } from '../../src/slack/form/password-check.ts';
 import {
   renderForm,
   renderLoadingView,
   renderNoticeModal,
   renderStandbyButtons,
 } from '../../src/slack/form/view.ts';
+import { formatTargetRejection } from '../../src/slack/messages/failures.ts';
+import { withNotice } from '../../src/slack/modals/lifecycle.ts';
+import { formatSubmissionError } from '../../src/slack/views/form/intro.ts';
 import { formatBlockedCluster, formatExistingRequest } from '../../src/slack/views/form/notices.ts';
 import { createTestCalendar } from '../fixtures/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
@@ -62,6 +67,10 @@ function renderExistingRequest(name: FixtureName) {
   );
 }
 
+function renderRejectedForm(form: FormModel) {
+  return { view: withNotice(renderForm(form).view, formatSubmissionError(toRequestPreview(form), [])) };
+}
+
 const backedUp = batch.map((migration, index) =>
   migration.map((facts) => ({ ...facts, backupStrategies: [{ scope: 'app', isKeyMissing: index === 0 }] })),
 );
@@ -88,9 +97,8 @@ const MODALS = {
     values: { ...backupForm.values, startsFirstBackups: false },
   }),
   'two clusters that share a host': renderForm(buildForm(neighbors, 'sh')),
-  'a cluster was skipped on submission': renderForm(
+  'a cluster was skipped on submission': renderRejectedForm(
     buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),
-    '',
   ),
   'the target is unreachable': renderForm(
     buildForm(single, 'sh', { takeoverRequirements: undefined, targetError: 'OCP sh is unreachable.' }),
@@ -139,10 +147,23 @@ const invalidForms = [
 ];
 const fieldErrors = invalidForms.flatMap((form) => Object.values(validateFields({}, form)));
 
+const objection = {
+  cause: { code: 'precheck-failed', ocp: 'sh', isStopped: false, hasIdcMismatch: false },
+  detail: 'The check has failed.',
+} as const;
+const passwordErrors = toPasswordErrors(buildForm(single, 'sh').takeoverRequirements?.passwords ?? [], [
+  { cluster: 'orders:1002', failure: objection, account: 'root@sys', isOmitted: false },
+  { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
+]);
+
 /** The samples of the form. */
 export const FORM_SAMPLES: readonly Sample[] = [
   ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
+  {
+    name: 'errors after the precheck, one per line',
+    content: [...Object.values(passwordErrors), formatTargetRejection('hz', objection)].join('\n'),
+  },
   {
     name: 'picker after Select All, for 1,000 clusters',
     content: renderFilledPicker({
@@ -158,7 +179,7 @@ export const FORM_SAMPLES: readonly Sample[] = [
   },
   ...['sh', undefined].map((target) => ({
     name: `50 clusters to ${target ?? 'no target'}`,
-    content: renderForm(buildForm(large, target), '').view,
+    content: renderRejectedForm(buildForm(large, target)).view,
     isLimitsOnly: true,
   })),
 ];

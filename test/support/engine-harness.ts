@@ -433,8 +433,10 @@ const HOST_ACCESS = { credentialId: 7, hostTypeId: 1 };
 
 /** Builds the secrets that a takeover of these example clusters needs. */
 function buildTakeoverSecrets(names: readonly string[]): RequestSecrets {
+  const passwords = Object.fromEntries(names.map((key) => [key, 'example-sys']));
   return {
-    'root@sys': Object.fromEntries(names.map((key) => [key, 'example-sys'])),
+    'root@sys': passwords,
+    'proxyro@sys': passwords,
     hosts: { hz: HOST_ACCESS, sh: HOST_ACCESS },
   };
 }

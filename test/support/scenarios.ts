@@ -37,7 +37,13 @@ export async function stallOnFailedTakeover(harness: EngineHarness): Promise<str
 /** Starts a takeover without Moveout, as a user of the OCP console would. */
 export async function takeOverManually({ ocp }: OcpSimulator, address = '10.20.1.11'): Promise<void> {
   const newHosts = { credentialId: 7, typeId: 1, sshPort: 22 };
-  await ocp.takeOver({ address, port: 2881, rootSysPassword: 'example-sys', newHosts });
+  await ocp.takeOver({
+    address,
+    port: 2881,
+    rootSysPassword: 'example-sys',
+    proxyroPassword: 'example-sys',
+    newHosts,
+  });
 }
 
 /** Moves a cluster out without Moveout, and waits until the OCP no longer lists it. */

@@ -42,8 +42,10 @@ const requestSpecSchema = z.object({
   target: z.string().optional(),
   /** Set if the target looked like a new installation, which may not be set up yet. */
   isTargetEmpty: z.literal(true).optional(),
-  /** The keys (`name:obClusterId`) of the clusters that applications reach through an OBProxy. */
+  /** The keys (`name:obClusterId`) of the clusters that may use an OBProxy, and so need their proxyro password. */
   proxied: z.array(z.string()).optional(),
+  /** How applications connect to the clusters without a linked OBProxy, if the requester was asked. */
+  connectionMode: z.enum(['direct', 'proxy']).optional(),
   /** The migrations in execution order. Each is one cluster, or standbys followed by their primary. */
   migrations: z.array(z.array(clusterSpecSchema).min(1)).min(1),
   excluded: z.array(excludedClusterSchema),

@@ -1,4 +1,5 @@
 /** Determines what users must enter before a takeover, both in the form and for recovery actions. */
+import type { Failure } from '../migration/failure.ts';
 import type { DatabaseAccount, RequestSecrets } from './secrets.ts';
 
 /** An OCP resource that users select by name, such as an SSH credential or a host type. */
@@ -19,13 +20,11 @@ export interface HostOptions {
 /** What an OCP needs in order to take a set of clusters over. Clusters are keys (`name:obClusterId`). */
 export interface TakeoverRequirements {
   readonly ocp: string;
-  /** Whether a password command is configured. */
-  readonly arePasswordsProvided: boolean;
   readonly hostOptions: Omit<HostOptions, 'known'>;
   /** The SSH credentials that the OCP has rejected, and that have not worked since. */
   readonly rejectedCredentialIds: readonly number[];
   readonly clusters: readonly string[];
-  /** The clusters that OBProxies log in to as proxyro. OCP resets that password unless it is supplied. */
+  /** The clusters that OBProxies may log in to as proxyro. A takeover without that password might reset it. */
   readonly proxied: readonly string[];
   /** Clusters without a known OBProxy. They may still have one: OCP does not list those that moved out first. */
   readonly unlinked: readonly string[];
@@ -38,52 +37,74 @@ export interface TakeoverRequirements {
 export interface PasswordPrompt {
   readonly account: DatabaseAccount;
   readonly clusters: readonly string[];
-  /** The shared password is wrong for these clusters, and there are too many to give each its own input. */
-  readonly exceedsInputLimit?: boolean;
+  readonly isRequired: boolean;
+  /** Set on the extra input of a cluster for which the shared one did not work. */
+  readonly isIndividual?: true;
+}
+
+/** The takeover requirements, together with the inputs that a user fills in. */
+export interface TakeoverPrompts extends TakeoverRequirements {
+  readonly passwords: readonly PasswordPrompt[];
+  /** What was chosen for an earlier attempt. */
+  readonly chosenHostSettings?: NonNullable<RequestSecrets['hosts']>[string] | undefined;
+}
+
+/** A cluster that an OCP cannot take over. */
+export interface ClusterRejection {
+  /** `name:obClusterId`. */
+  readonly cluster: string;
+  readonly failure: Failure;
+}
+
+/** A rejection that the user can fix in a password input. */
+export interface PasswordRejection extends ClusterRejection {
+  readonly account: DatabaseAccount;
+  /** No password was sent, so OCP has tried its default. */
+  readonly isOmitted: boolean;
 }
 
 /** Users enter one password for all clusters. If it is wrong for some, each gets its own input, up to this limit. */
 export const MAX_PASSWORD_INPUTS = 5;
 
-/**
- * Derives the inputs to show for the requirements that `secrets` does not meet.
- *
- * @param wasRejected Whether OCP has rejected the takeover before. If nothing is missing, all inputs are then
- * offered for correction.
- */
-export function deriveTakeoverPrompts(
-  requirements: TakeoverRequirements,
-  secrets: RequestSecrets,
-  wasRejected = false,
-) {
-  const { ocp, clusters, proxied, newHosts, arePasswordsProvided } = requirements;
-  const allPrompts: readonly PasswordPrompt[] = [
-    { account: 'root@sys', clusters },
-    { account: 'proxyro@sys', clusters: proxied },
-  ];
-  const missing = allPrompts.flatMap((prompt): PasswordPrompt[] => {
-    const { account, clusters: promptKeys } = prompt;
-    const missingKeys = promptKeys.filter(
-      (key) => !arePasswordsProvided && secrets[account]?.[key] === undefined,
-    );
-    // If only some passwords are missing, the shared one was wrong for those clusters.
-    const isPartial = missingKeys.length < promptKeys.length;
-    if (isPartial && missingKeys.length <= MAX_PASSWORD_INPUTS)
-      return missingKeys.map((key) => ({ account, clusters: [key] }));
-    return [{ account, clusters: missingKeys, exceedsInputLimit: isPartial }];
-  });
-  const chosenHostSettings = secrets.hosts?.[ocp];
-  const lacksCredential = newHosts.length > 0 && chosenHostSettings?.credentialId === undefined;
-  const isComplete =
-    wasRejected && !lacksCredential && missing.every((prompt) => prompt.clusters.length === 0);
-  return {
-    ...requirements,
-    chosenHostSettings,
-    /** Nothing is missing, and the inputs only allow corrections. */
-    isComplete,
-    passwords: (isComplete ? allPrompts : missing).filter((prompt) => prompt.clusters.length > 0),
-    needsSshCredential: lacksCredential || (isComplete && newHosts.length > 0),
-  };
+/** Whether an input supplies this account's password for this cluster. */
+export function coversPassword(
+  prompt: PasswordPrompt,
+  { account, cluster }: Pick<PasswordRejection, 'account' | 'cluster'>,
+): boolean {
+  return prompt.account === account && prompt.clusters.includes(cluster);
 }
-/** The takeover requirements, together with the inputs that a user must fill in. */
-export type TakeoverPrompts = Readonly<ReturnType<typeof deriveTakeoverPrompts>>;
+
+/**
+ * Returns the inputs with which a user can correct the rejected passwords. If too many clusters need one of their
+ * own, those get none.
+ */
+export function revisePasswordPrompts(
+  prompts: readonly PasswordPrompt[],
+  rejections: readonly PasswordRejection[],
+): PasswordPrompt[] {
+  return prompts
+    .flatMap((prompt) =>
+      revisePrompt(
+        prompt,
+        rejections.filter((rejection) => coversPassword(prompt, rejection)),
+      ),
+    )
+    .filter(({ clusters }) => clusters.length > 0);
+}
+
+function revisePrompt(prompt: PasswordPrompt, rejections: readonly PasswordRejection[]): PasswordPrompt[] {
+  const { account, clusters } = prompt;
+  const rejected = rejections.map(({ cluster }) => cluster);
+  const isOmitted = rejections.some((rejection) => rejection.isOmitted);
+  // A password that fits no cluster is probably a typo.
+  if (rejected.length === clusters.length && !isOmitted) return [prompt];
+
+  const shared = { ...prompt, clusters: clusters.filter((key) => !rejected.includes(key)) };
+  const isRequired = isOmitted || account === 'root@sys';
+  if (rejected.length > MAX_PASSWORD_INPUTS)
+    return [isOmitted ? { account, clusters: rejected, isRequired } : shared];
+  return [
+    shared,
+    ...rejected.map((key) => ({ account, clusters: [key], isRequired, isIndividual: true }) as const),
+  ];
+}

@@ -13,7 +13,6 @@ import type { ActionKind } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getOcpName } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
-import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { type EngineContext, getMemory } from '../context.ts';
@@ -21,9 +20,9 @@ import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { createPlannerContext, saveMemory } from '../migration/reconciler.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
-import { addSecrets, loadRequestSecrets } from '../secrets/request-secrets.ts';
+import { addSecrets } from '../secrets/request-secrets.ts';
 import { getRequestStatus } from '../status-reader.ts';
-import { fetchTakeoverRequirements } from '../takeover/required-inputs.ts';
+import { fetchRecoveryPrompts } from '../takeover/required-inputs.ts';
 import { appendEvents } from './event-writer.ts';
 import { requireRequest } from './request-lookup.ts';
 
@@ -51,9 +50,7 @@ export async function prepareAction(
 
   const { role, clusterSpecs: clusters } = takeover;
   const ocp = getOcpByName(engine, getOcpName(request.spec, role));
-  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, request.spec.proxied ?? []);
-  const stored = await loadRequestSecrets(engine.secretStore, request.id);
-  return { unreachableOcps, clusters, prompts: deriveTakeoverPrompts(requirements, stored, true) };
+  return { unreachableOcps, clusters, prompts: await fetchRecoveryPrompts(engine, request, ocp, clusters) };
 }
 
 /**

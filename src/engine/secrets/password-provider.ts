@@ -9,33 +9,33 @@ import type { PasswordProvider } from '../../ports/runtime.ts';
 import type { EngineContext } from '../context.ts';
 
 /**
- * Fetches the root@sys password of each cluster, and the proxyro@sys password of each proxied one.
+ * Fetches the root@sys and proxyro@sys passwords of each cluster. The command may fail for proxyro@sys, unless the
+ * cluster is proxied and `known` lacks that password too.
  *
- * @returns `secrets` with the fetched passwords added, and in `missing` the reason for each failure, by
- * cluster key.
+ * @returns The fetched passwords, and in `missing` the reason for each failure, by cluster key.
  */
 export async function fetchProvidedPasswords(
   readPassword: PasswordProvider,
   { source, proxied = [] }: Pick<RequestSpec, 'source' | 'proxied'>,
   clusterSpecs: readonly ClusterSpec[],
-  secrets: RequestSecrets,
+  known: RequestSecrets,
 ) {
-  const rootPasswords: Record<string, string> = { ...secrets['root@sys'] };
-  const proxyroPasswords: Record<string, string> = { ...secrets['proxyro@sys'] };
+  const rootPasswords: Record<string, string> = {};
+  const proxyroPasswords: Record<string, string> = {};
   const missing: Record<string, FailedCheck> = {};
   const fetchPasswords = async (clusterSpec: ClusterSpec) => {
     const key = getClusterKey(clusterSpec);
     try {
       rootPasswords[key] = await readPassword(source, clusterSpec, 'root@sys');
-      if (proxied.includes(key))
-        proxyroPasswords[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
+      proxyroPasswords[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
     } catch (error) {
       if (!(error instanceof PreconditionError)) throw error;
-      missing[key] = { failure: error.failure };
+      const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
+      if (!(key in rootPasswords) || needsProxyro) missing[key] = { failure: error.failure };
     }
   };
   await Promise.all(clusterSpecs.map(fetchPasswords));
-  return { secrets: { ...secrets, 'root@sys': rootPasswords, 'proxyro@sys': proxyroPasswords }, missing };
+  return { secrets: { 'root@sys': rootPasswords, 'proxyro@sys': proxyroPasswords }, missing };
 }
 
 /** Returns the keys of the clusters for which the password command provides a proxyro@sys password. */

@@ -116,7 +116,7 @@ export async function precheckWithStoredSecrets(
     firstResult.failure.kind !== 'wrong-ssh-credential';
   if (!isPasswordWrong || engine.readPassword === undefined) return firstResult;
 
-  const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], {});
+  const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], stored);
   const providerFailure = provided.missing[key];
   if (providerFailure !== undefined)
     return missing ? { failure: { ...missing.failure, ...providerFailure.failure } } : firstResult;

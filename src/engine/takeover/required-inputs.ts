@@ -1,22 +1,30 @@
 /** Reads from an OCP what it needs for a takeover. */
+
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
-import type { TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import type { DatabaseAccount } from '../../domain/request/secrets.ts';
+import type {
+  PasswordPrompt,
+  TakeoverPrompts,
+  TakeoverRequirements,
+} from '../../domain/request/takeover-prompts.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { findProvidedProxyroPasswords } from '../secrets/password-provider.ts';
+import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 
 /**
  * Reads what an OCP needs in order to take these clusters over. Clusters in the result are keys
  * (`name:obClusterId`).
  *
- * @param proxied The clusters that are declared to use an OBProxy.
+ * @param proxied The clusters to treat as proxied, even if no OBProxy is linked.
  */
-export async function fetchTakeoverRequirements(
-  engine: Pick<EngineContext, 'readPassword' | 'ocpRecords'>,
+async function fetchTakeoverRequirements(
+  engine: Pick<EngineContext, 'ocpRecords'>,
   ocp: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
   proxied: readonly string[],
@@ -29,7 +37,6 @@ export async function fetchTakeoverRequirements(
   const { rejectedCredentials = {} } = findOcpRecord(engine.ocpRecords.list(), ocp.name) ?? {};
   return {
     ocp: ocp.name,
-    arePasswordsProvided: engine.readPassword !== undefined,
     hostOptions,
     rejectedCredentialIds: Object.keys(rejectedCredentials).map(Number),
     clusters: clusters.map(getClusterKey),
@@ -51,13 +58,46 @@ export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promi
   return options?.credentials && options.credentials.length > 0;
 }
 
-/** Reads what the form must know about its target OCP. */
+/** Reads what the form must know about its target OCP. It asks for no password that the password command provides. */
 export async function fetchTargetRequirements(
   engine: Pick<EngineContext, 'readPassword' | 'ocpRecords'>,
   ocp: OcpClient,
   clusters: readonly Cluster[],
 ) {
-  const proxied = await findProvidedProxyroPasswords(engine, clusters);
-  const takeoverRequirements = await fetchTakeoverRequirements(engine, ocp, clusters, proxied);
-  return { takeoverRequirements, backupSupport: await ocp.fetchBackupSupport() };
+  // With its password at hand, a cluster is safe however applications connect, so the form need not ask about that.
+  const provided = await findProvidedProxyroPasswords(engine, clusters);
+  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, provided);
+  const { clusters: keys } = requirements;
+  const passwords: PasswordPrompt[] = [
+    { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
+    { account: 'proxyro@sys', clusters: keys.filter((key) => !provided.includes(key)), isRequired: false },
+  ];
+  return {
+    takeoverRequirements: { ...requirements, passwords },
+    backupSupport: await ocp.fetchBackupSupport(),
+  };
+}
+
+/** Reads the inputs of a recovery action. Every password can be corrected, and one that Moveout lacks is required. */
+export async function fetchRecoveryPrompts(
+  engine: EngineContext,
+  { id, spec, migrations }: MigrationRequest,
+  ocp: OcpClient,
+  clusterSpecs: readonly ClusterSpec[],
+): Promise<TakeoverPrompts> {
+  const requirements = await fetchTakeoverRequirements(engine, ocp, clusterSpecs, spec.proxied ?? []);
+  const { clusters, proxied } = requirements;
+  const stored = await loadRequestSecrets(engine.secretStore, id);
+  const demanded = migrations
+    .filter(
+      ({ history: { stall } }) =>
+        stall?.failure?.kind === 'wrong-proxyro-password' && stall.failure.ocp === ocp.name,
+    )
+    .flatMap((migration) => migration.clusters);
+  const toPrompt = (account: DatabaseAccount, needed: readonly string[]) => {
+    const isMissing = clusters.some((key) => needed.includes(key) && stored[account]?.[key] === undefined);
+    return { account, clusters, isRequired: isMissing && engine.readPassword === undefined };
+  };
+  const passwords = [toPrompt('root@sys', clusters), toPrompt('proxyro@sys', [...proxied, ...demanded])];
+  return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[ocp.name] };
 }

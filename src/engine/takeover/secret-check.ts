@@ -5,21 +5,27 @@ import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { PrecheckResult, TakeoverParams } from '../../domain/cluster/precheck.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
-import { SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
+import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
-import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
-import type { ClusterRejection, SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
+import {
+  type ClusterRejection,
+  type PasswordRejection,
+  revisePasswordPrompts,
+  type TakeoverPrompts,
+} from '../../domain/request/takeover-prompts.ts';
+import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
 import type { EngineContext } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from './precheck.ts';
 
-/** The result for one cluster. An accepted cluster carries the warnings that the precheck added. */
-type ClusterVerdict =
-  | { readonly kind: 'accepted'; readonly cluster: ClusterSpec }
-  | ({ readonly kind: 'rejected' } & ClusterRejection);
+/** The result for one cluster. An accepted cluster has no failure, and carries the warnings that the precheck added. */
+interface ClusterVerdict {
+  readonly clusterSpec: ClusterSpec;
+  readonly failure?: Failure;
+}
 
 /**
  * Runs the takeover precheck for every cluster. The resulting migrations carry the warnings that it adds.
@@ -27,35 +33,24 @@ type ClusterVerdict =
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkSecrets(engine: EngineContext, input: SecretCheck): Promise<SecretCheckResult> {
-  const { requirements, migrations, spec, requestId, isLockedOut } = input;
+  const { prompts, migrations, spec, requestId } = input;
   const { readPassword, secretStore } = engine;
-  const target = getOcpByName(engine, requirements.ocp);
+  const target = getOcpByName(engine, prompts.ocp);
   const provided =
     spec &&
     readPassword &&
     (await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets));
-  const newSecrets = provided?.secrets ?? input.secrets;
+  const newSecrets = mergeSecrets(provided?.secrets ?? {}, input.secrets);
   const stored = requestId === undefined ? {} : await loadRequestSecrets(secretStore, requestId);
   const secrets = mergeSecrets(stored, newSecrets);
-  const checkCluster = async (cluster: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
-    if (isLockedOut) return { kind: 'rejected', cluster, account: 'root@sys' };
-    const missing = provided?.missing[getClusterKey(cluster)];
+  const checkCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
+    const missing = provided?.missing[getClusterKey(clusterSpec)];
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
     const stage = { kind: 'before-move-out', clusterCount } as const;
-    const check = missing ?? (await runPrecheck(target, cluster, secrets, stage));
-    if ('failure' in check) {
-      const { failure } = check;
-      const secretField =
-        provided || failure.kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[failure.kind];
-      return {
-        kind: 'rejected',
-        cluster,
-        failure,
-        account: secretField === 'hosts' ? undefined : secretField,
-      };
-    }
-    const warnings = [...cluster.warnings, ...listWarnings(engine, target.name, check)];
-    return { kind: 'accepted', cluster: { ...cluster, warnings } };
+    const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
+    if ('failure' in check) return { clusterSpec, ...check };
+    const warnings = [...clusterSpec.warnings, ...listWarnings(engine, target.name, check)];
+    return { clusterSpec: { ...clusterSpec, warnings } };
   };
   const queue = new PQueue({ concurrency: 4 });
   const verdicts = await Promise.all(
@@ -63,24 +58,42 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
       queue.addAll(migration.map((cluster) => () => checkCluster(cluster, migration.length))),
     ),
   );
-  const rejections = verdicts.flat().filter((verdict) => verdict.kind === 'rejected');
-  const wrongPasswords = rejections.filter(({ account }) => account !== undefined);
-  const acceptedKeys = verdicts
-    .flat()
-    .flatMap(({ kind, cluster }) => (kind === 'accepted' ? [getClusterKey(cluster)] : []));
-  const isGuess = ({ cluster, account = 'root@sys' }: ClusterRejection) => {
-    const passwords = secrets[account] ?? {};
-    return !acceptedKeys.some((key) => passwords[key] === passwords[getClusterKey(cluster)]);
+  const rejections = verdicts.flat().flatMap((verdict) => toRejection(verdict, prompts, secrets) ?? []);
+  const wrongPasswords = rejections.filter(
+    (rejection): rejection is PasswordRejection => 'account' in rejection,
+  );
+  const accepted = verdicts.flat().filter(({ failure }) => failure === undefined);
+  const isGuess = ({ cluster, account }: PasswordRejection) => {
+    const entered = input.secrets[account] ?? {};
+    const fitsAnother = accepted.some(
+      ({ clusterSpec }) => entered[getClusterKey(clusterSpec)] === entered[cluster],
+    );
+    return cluster in entered && !fitsAnother;
   };
   return {
-    migrations: verdicts.map((migration) => migration.map(({ cluster }) => cluster)),
+    migrations: verdicts.map((migration) => migration.map(({ clusterSpec }) => clusterSpec)),
     secrets: newSecrets,
-    verifiedSecrets: omitWrongPasswords(input.secrets, wrongPasswords),
-    nextPrompts: deriveTakeoverPrompts(requirements, omitWrongPasswords(secrets, wrongPasswords), true),
+    passwords: revisePasswordPrompts(prompts.passwords, wrongPasswords),
     wrongPasswords,
-    rejections: rejections.filter(({ account }) => account === undefined),
-    hasGuess: !isLockedOut && wrongPasswords.some(isGuess),
+    rejections: rejections.filter((rejection) => !('account' in rejection)),
+    hasGuess: wrongPasswords.some(isGuess),
   };
+}
+
+/** A wrong password that has no input, because it comes from the password command, is an ordinary rejection. */
+function toRejection(
+  { clusterSpec, failure }: ClusterVerdict,
+  { passwords }: TakeoverPrompts,
+  secrets: RequestSecrets,
+): ClusterRejection | PasswordRejection | undefined {
+  if (failure === undefined) return undefined;
+  const cluster = getClusterKey(clusterSpec);
+  const field = failure.kind && SECRET_FIELD_BY_FAILURE[failure.kind];
+  const account = passwords.find(
+    (prompt) => prompt.account === field && prompt.clusters.includes(cluster),
+  )?.account;
+  if (account === undefined) return { cluster, failure };
+  return { cluster, failure, account, isOmitted: secrets[account]?.[cluster] === undefined };
 }
 
 function listWarnings(
@@ -96,16 +109,4 @@ function listWarnings(
       : []),
     ...(failure ? [{ code: 'ssh-credential-failed', ocp, failure } as const] : []),
   ];
-}
-
-function omitWrongPasswords(
-  { key: _, ...secrets }: RequestSecrets,
-  wrongPasswords: readonly ClusterRejection[],
-): RequestSecrets {
-  let verified: RequestSecrets = secrets;
-  for (const { cluster, account = 'root@sys' } of wrongPasswords) {
-    const { [getClusterKey(cluster)]: _, ...others } = verified[account] ?? {};
-    verified = { ...verified, [account]: others };
-  }
-  return verified;
 }

@@ -1,25 +1,22 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import type { ActionPreparation } from '../../ports/engine.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
-import { buildSection } from '../blocks/builders.ts';
-import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
+import { formatChannel } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import {
-  CREDENTIAL_BLOCK_ID,
-  HOST_TYPE_BLOCK_ID,
   parseTakeoverSecrets,
   renderTakeoverFields,
-  validateCredential,
-  validateHostType,
+  validateTakeoverInputs,
 } from '../form/fields/takeover.ts';
-import { checkCredentials, formatRejection, toPasswordFieldErrors } from '../form/password-check.ts';
+import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
 import { formatDenial } from '../messages/errors.ts';
-import { type ModalHeader, renderConfirmationModal } from '../modals/lifecycle.ts';
+import { type ModalHeader, rejectInputs, renderConfirmationModal } from '../modals/lifecycle.ts';
 import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getTextValue, type ViewState } from '../modals/view-state.ts';
 import { createRequestView } from '../request-view.ts';
@@ -34,8 +31,6 @@ interface PendingConfirmation extends Pick<ActionPreparation, 'prompts' | 'clust
   readonly decision: CardDecision;
   /** The blocks above the takeover inputs. */
   readonly body?: readonly KnownBlock[];
-  /** Secrets from an earlier submission of this modal. */
-  readonly enteredSecrets?: RequestSecrets;
 }
 
 /**
@@ -63,11 +58,10 @@ function renderPendingConfirmation(slack: SlackContext, confirmation: PendingCon
   const blocks = [...body, ...renderTakeoverFields(prompts, true)];
   const onSubmit = (state: ViewState) =>
     withRequestId(decision.id, async () => {
-      const enteredSecrets = mergeSecrets(
-        confirmation.enteredSecrets ?? {},
-        parseTakeoverSecrets(prompts, state),
-      );
-      const errorResponse = await validateConfirmation(slack, state, { ...confirmation, enteredSecrets });
+      const enteredSecrets = parseTakeoverSecrets(prompts, state);
+      const errors = validateTakeoverInputs(prompts, state);
+      if (Object.keys(errors).length > 0) return rejectInputs(errors);
+      const errorResponse = await verifyPasswords(slack, confirmation, enteredSecrets);
       return (
         errorResponse ??
         recordDecision(
@@ -80,44 +74,30 @@ function renderPendingConfirmation(slack: SlackContext, confirmation: PendingCon
   return renderConfirmationModal(header, blocks, { userId: decision.userId, onSubmit });
 }
 
-/** Verifies the entered takeover inputs with the OCP. Resolves to `undefined` if none is known to be wrong. */
-async function validateConfirmation(
+/** Verifies the entered passwords with the OCP. Resolves to `undefined` if none is known to be wrong. */
+async function verifyPasswords(
   slack: SlackContext,
-  state: ViewState,
   confirmation: PendingConfirmation,
+  enteredSecrets: RequestSecrets,
 ): Promise<ModalResponse | undefined> {
-  const { prompts, clusters = [], enteredSecrets = {}, decision } = confirmation;
+  const { prompts, clusters = [], decision } = confirmation;
   if (prompts === undefined) return undefined;
-  const credentialError = validateCredential(prompts, state);
-  if (credentialError !== undefined)
-    return { text: credentialError, errors: { [CREDENTIAL_BLOCK_ID]: credentialError } };
-  const hostTypeError = validateHostType(prompts, state);
-  if (hostTypeError !== undefined)
-    return { text: hostTypeError, errors: { [HOST_TYPE_BLOCK_ID]: hostTypeError } };
   const hasEnteredPassword = (key: string) =>
     enteredSecrets['root@sys']?.[key] !== undefined || enteredSecrets['proxyro@sys']?.[key] !== undefined;
   const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
-  const check = { requirements: prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
+  const check = { prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
   const result = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {
     // The secrets are checked again before the takeover, so an unreachable OCP does not block the decision.
-    if (!(error instanceof OcpError)) throw error;
+    if (error instanceof OcpError) return undefined;
+    throw error;
   });
-  const [firstWrong] = result?.wrongPasswords ?? [];
-  if (result === undefined || firstWrong === undefined) return undefined;
-  const { wrongPasswords, verifiedSecrets, nextPrompts } = result;
-  const text = escapeText(formatRejection(firstWrong));
-  const errors = toPasswordFieldErrors(prompts, nextPrompts, wrongPasswords);
-  return {
-    ...renderPendingConfirmation(slack, {
-      ...confirmation,
-      body: [buildSection(text)],
-      // Field errors leave the current inputs on screen, so the next submission must read those.
-      prompts: errors === undefined ? nextPrompts : prompts,
-      enteredSecrets: verifiedSecrets,
-    }),
-    text,
-    errors,
-  };
+  if (result === undefined || 'text' in result) return result;
+  const { wrongPasswords, passwords } = result;
+  if (wrongPasswords.length === 0) return undefined;
+  const rejection = rejectInputs(toPasswordErrors(prompts.passwords, wrongPasswords));
+  if (isDeepStrictEqual(passwords, prompts.passwords)) return rejection;
+  const modal = renderPendingConfirmation(slack, { ...confirmation, prompts: { ...prompts, passwords } });
+  return { ...modal, text: rejection.text };
 }
 
 /** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */

@@ -7,6 +7,7 @@ import {
   handleModalSubmission,
   updateModal,
 } from '../modals/lifecycle.ts';
+import type { SubmissionState } from '../modals/modal-sessions.ts';
 import { SUBMIT_LABEL } from '../views/form/intro.ts';
 import { PICKER_ID, parseFilledPicker, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
@@ -28,7 +29,7 @@ const FORM_LOADING_MESSAGE = `The form is still updating for your last choice. R
 /** Registers the request form's listeners: opening, picking clusters, changing a field, and submitting. */
 export function registerFormListeners(app: App, slack: SlackContext): void {
   /** Returns the modal's form, its draft while the form loads, or `undefined` if it has no form session. */
-  const getFormSession = (viewId: string): FormModel | FormDraft | undefined => {
+  const getFormSession = (viewId: string): ((FormModel | FormDraft) & SubmissionState) | undefined => {
     const session = slack.modalSessions.get(viewId);
     if (session === undefined || 'onSubmit' in session) return undefined;
     // A form can be open for an hour, and its start time and estimate depend on the current time.
@@ -79,8 +80,8 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
       const session = getFormSession(view.id);
       if (session === undefined)
         return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
-      // The form is still loading. The choice is picked up on submission.
-      if (!('migrations' in session)) return;
+      // While the form is loading or being checked, the choice is left to the next submission.
+      if (!('migrations' in session) || session.isSubmitting) return;
       const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
       if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(slack, view.id, form, form.loadedClusters);
       await updateModal(slack, view.id, renderForm(form));
@@ -96,7 +97,7 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
     if (rendered === undefined) return ack(buildErrorAction(view));
     if (!('migrations' in rendered)) return ack(buildErrorAction(view, FORM_LOADING_MESSAGE));
     const updated = applyViewState(rendered, view.state.values, DYNAMIC_FIELD_IDS);
-    if (!isRenderedWithChoices(rendered, updated)) {
+    if (!rendered.isSubmitting && !isRenderedWithChoices(rendered, updated)) {
       await ack(buildErrorAction(view, rendered.targetError ?? FORM_LOADING_MESSAGE));
       return populateForm(slack, view.id, updated);
     }
@@ -109,12 +110,9 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
 /** Whether the rendered form had all the fields that the submitted choices require. */
 function isRenderedWithChoices(
   { values, takeoverRequirements }: FormModel,
-  { values: { target, connectionMode, start } }: FormModel,
+  { values: { target, start } }: FormModel,
 ): boolean {
   const hasTargetFields =
     takeoverRequirements !== undefined || target === undefined || target === MANUAL_TAKEOVER;
-  const hasConnectionFields = (connectionMode === 'proxy') === (values.connectionMode === 'proxy');
-  return (
-    hasTargetFields && target === values.target && hasConnectionFields && start.kind === values.start.kind
-  );
+  return hasTargetFields && target === values.target && start.kind === values.start.kind;
 }

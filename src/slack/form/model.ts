@@ -23,8 +23,7 @@ import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
-import type { RequestSecrets } from '../../domain/request/secrets.ts';
-import { deriveTakeoverPrompts, type TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
+import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { PastObservations, SchedulePolicy } from '../../domain/status/observations.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpDescription } from '../../ports/ocp-client.ts';
@@ -68,7 +67,7 @@ export function isStartComplete(start: StartChoice): start is StartPolicy {
 }
 
 /** The values of the form's fields, except for the encryption key and passwords. */
-export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers'>> {
+export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'connectionMode'>> {
   readonly start?: StartChoice;
   readonly pauseAfterFirst?: boolean;
   /** Absent until the user has changed or submitted the box, which is checked by default. */
@@ -79,8 +78,6 @@ export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approv
   readonly target?: string | undefined;
   /** The first target that the modal showed. Absent until the user has changed or submitted it. */
   readonly firstTarget?: string | undefined;
-  /** How applications connect to clusters without a linked OBProxy: `direct` or `proxy`. */
-  readonly connectionMode?: string | undefined;
   readonly retainedHosts?: readonly string[];
 }
 
@@ -117,11 +114,9 @@ export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];
   /** What the target OCP needs for the takeover. Absent without a target, or if `targetError` is set. */
-  readonly takeoverRequirements?: TakeoverRequirements | undefined;
+  readonly takeoverRequirements?: TakeoverPrompts | undefined;
   /** What the target OCP supports. Set with `takeoverRequirements`. */
   readonly backupSupport?: BackupSupport;
-  /** Secrets from an earlier submission that proved correct. They never include the encryption key. */
-  readonly enteredSecrets?: RequestSecrets | undefined;
   /** Why the target OCP cannot take the clusters over, as a message for the user. */
   readonly targetError?: string | undefined;
 }
@@ -131,15 +126,23 @@ export function getFormTakeoverPrompts({
   takeoverRequirements,
   migrations,
   values,
-  enteredSecrets = {},
 }: FormModel): TakeoverInputs | undefined {
   if (takeoverRequirements === undefined) return undefined;
   const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const unlinked = takeoverRequirements.unlinked.filter((key) => clusters.includes(key));
   const linked = takeoverRequirements.proxied.filter((key) => clusters.includes(key));
   const proxied = values.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
+  const passwords = takeoverRequirements.passwords.flatMap((prompt) => {
+    const covered = prompt.clusters.filter((key) => clusters.includes(key));
+    const isRequired = prompt.isRequired || covered.some((key) => proxied.includes(key));
+    return covered.length === 0 ? [] : [{ ...prompt, clusters: covered, isRequired }];
+  });
   return {
-    ...deriveTakeoverPrompts({ ...takeoverRequirements, clusters, proxied, unlinked }, enteredSecrets),
+    ...takeoverRequirements,
+    clusters,
+    proxied,
+    unlinked,
+    passwords,
     isTargetChanged: values.firstTarget !== undefined && values.firstTarget !== takeoverRequirements.ocp,
   };
 }
@@ -278,6 +281,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
       }),
     ),
     ...(prompts && { target: prompts.ocp, proxied: [...prompts.proxied] }),
+    ...(prompts?.unlinked.length && { connectionMode: values.connectionMode }),
   };
 }
 

@@ -1,10 +1,16 @@
 /** Limits password guessing, and tells users which of their takeover inputs were rejected. */
 
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
-import type { ClusterRejection, SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
+import {
+  coversPassword,
+  type PasswordPrompt,
+  type PasswordRejection,
+} from '../../domain/request/takeover-prompts.ts';
+import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
 import type { SlackContext } from '../context.ts';
 import { formatPlainFailure } from '../messages/failures.ts';
+import { joinItems } from '../messages/lists.ts';
+import { rejectInputs } from '../modals/lifecycle.ts';
+import type { ModalResponse } from '../modals/modal-sessions.ts';
 import { getPasswordBlockId } from './fields/takeover.ts';
 import { MAX_WRONG_PASSWORDS } from './password-attempts.ts';
 
@@ -13,49 +19,46 @@ const LOCKOUT_MESSAGE = `You have entered ${MAX_WRONG_PASSWORDS} incorrect passw
 /**
  * Verifies takeover inputs unless the user is locked out, and counts a wrong password against them.
  *
+ * @returns The result of the check, or the response to a user who is locked out.
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkCredentials(
   { engine, log, passwordAttempts }: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
   userId: string,
   check: SecretCheck,
-): Promise<SecretCheckResult> {
-  const arePasswordsProvided = check.spec !== undefined && check.requirements.arePasswordsProvided;
-  const isLockedOut = !arePasswordsProvided && passwordAttempts.isBlocked(userId);
-  if (isLockedOut)
+): Promise<SecretCheckResult | ModalResponse> {
+  const filledPrompt = check.prompts.passwords.find(({ account, clusters }) =>
+    clusters.some((key) => check.secrets[account]?.[key] !== undefined),
+  );
+  if (filledPrompt !== undefined && passwordAttempts.isBlocked(userId)) {
     log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
-  const forgetAttempt = isLockedOut ? undefined : passwordAttempts.startAttempt(userId);
-  const result = await engine.checkSecrets({ ...check, isLockedOut }).catch((error: unknown) => {
+    return rejectInputs({ [getPasswordBlockId(filledPrompt)]: LOCKOUT_MESSAGE });
+  }
+  const forgetAttempt = passwordAttempts.startAttempt(userId);
+  const result = await engine.checkSecrets(check).catch((error: unknown) => {
     // An outage must not lock anyone out.
-    forgetAttempt?.();
+    forgetAttempt();
     throw error;
   });
   if (result.hasGuess) log.warn('user entered a wrong database password', { user: userId });
-  else forgetAttempt?.();
+  else forgetAttempt();
   return result;
 }
 
-/** Says in plain text why the OCP cannot take a cluster over. */
-export function formatRejection({ failure }: ClusterRejection): string {
-  return failure === undefined ? LOCKOUT_MESSAGE : formatPlainFailure(failure);
-}
-
-/**
- * Maps wrong passwords to errors by block ID. Returns `undefined` if an error belongs to a field that the
- * current modal lacks, in which case the modal must be rendered again.
- */
-export function toPasswordFieldErrors(
-  current: TakeoverPrompts | undefined,
-  next: TakeoverPrompts | undefined,
-  wrongPasswords: readonly ClusterRejection[],
-): Record<string, string> | undefined {
-  const blockIds = current?.passwords.map(getPasswordBlockId) ?? [];
-  const errors = (next?.passwords ?? []).flatMap((prompt) => {
-    const rejection = wrongPasswords.find(
-      ({ account, cluster }) =>
-        account === prompt.account && prompt.clusters.includes(getClusterKey(cluster)),
-    );
-    return rejection === undefined ? [] : [[getPasswordBlockId(prompt), formatRejection(rejection)] as const];
+/** Explains the rejected passwords in plain text, by the block ID of their input. */
+export function toPasswordErrors(
+  prompts: readonly PasswordPrompt[],
+  wrongPasswords: readonly PasswordRejection[],
+): Record<string, string> {
+  const errors = prompts.flatMap((prompt) => {
+    const rejections = wrongPasswords.filter((rejection) => coversPassword(prompt, rejection));
+    const [first] = rejections;
+    if (first === undefined) return [];
+    const password = `the ${prompt.account} password of ${joinItems(rejections.map(({ cluster }) => cluster))}`;
+    const text = first.isOmitted
+      ? `Enter ${password}, because the takeover needs it.`
+      : `Check ${password}. ${formatPlainFailure(first.failure)}`;
+    return [[getPasswordBlockId(prompt), text] as const];
   });
-  return errors.every(([field]) => blockIds.includes(field)) ? Object.fromEntries(errors) : undefined;
+  return Object.fromEntries(errors);
 }

@@ -1,21 +1,35 @@
+import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
+import type { Failure } from '../../domain/migration/failure.ts';
+import {
+  type ClusterRejection,
+  coversPassword,
+  type TakeoverPrompts,
+} from '../../domain/request/takeover-prompts.ts';
 import type { RequestSubmission, SecretCheckResult } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
-import { formatPlainFailure } from '../messages/failures.ts';
-import { SEVERITY_ICONS } from '../messages/icons.ts';
+import { formatTargetRejection } from '../messages/failures.ts';
+import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
+import { formatSubmissionError } from '../views/form/intro.ts';
 import { validateApprovers } from './approver-check.ts';
 import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { explainExistingRequest } from './loader.ts';
-import { excludeMigrations, type FormModel, getFormTakeoverPrompts, toRequestSpec } from './model.ts';
-import { checkCredentials, formatRejection, toPasswordFieldErrors } from './password-check.ts';
+import {
+  excludeMigrations,
+  type FormModel,
+  getFormTakeoverPrompts,
+  toRequestPreview,
+  toRequestSpec,
+} from './model.ts';
+import { checkCredentials, toPasswordErrors } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
 
 /**
@@ -25,30 +39,28 @@ import { renderForm, renderNoticeModal } from './view.ts';
  * which clusters were excluded and why.
  */
 export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
+  // This comes before any call, so that a typo is reported at its field however slow Slack and OCP are.
+  const errors = validateFields(state, form);
+  if (Object.keys(errors).length > 0) return rejectInputs(errors);
   const denial = await slack.users.checkRole(form.userId, 'requester');
   if (denial !== undefined) {
     slack.log.warn('denied', { user: form.userId, action: 'submit form', reason: denial });
-    const text = formatAccessDenied(denial, 'the channel');
-    return { text, errors: { [PHRASE_BLOCK_ID]: text } };
+    return rejectInputs({ [PHRASE_BLOCK_ID]: formatAccessDenied(denial, 'the channel') });
   }
-  const errors = validateFields(state, form);
-  if (Object.keys(errors).length > 0) return { text: '', errors };
   const approversError = await validateApprovers(slack, form);
-  if (approversError !== undefined)
-    return rerenderForm(form, approversError, { [APPROVERS_BLOCK_ID]: approversError });
+  if (approversError !== undefined) return rejectInputs({ [APPROVERS_BLOCK_ID]: approversError });
 
   const spec = toRequestSpec(form);
   const secrets = parseFormSecrets(state, form);
   const prompts = getFormTakeoverPrompts(form);
   if (prompts === undefined) return submitOrReportConflict(slack, { viewId, spec, secrets });
   const { requester, migrations } = spec;
-  const check = { requirements: prompts, migrations, spec, secrets };
-  const result = await checkCredentials(slack, requester, check).catch(toFailure);
-  if (!('wrongPasswords' in result)) {
-    const message = formatPlainFailure(result);
-    return rerenderForm(form, message, { [TARGET_OCP_BLOCK_ID]: message });
-  }
-  if (result.wrongPasswords.length + result.rejections.length > 0) return renderRemainingForm(form, result);
+  const result = await checkCredentials(slack, requester, { prompts, migrations, spec, secrets }).catch(
+    (error: unknown) => rejectTarget(form, toFailure(error)),
+  );
+  if ('text' in result) return result;
+  if (result.wrongPasswords.length + result.rejections.length > 0)
+    return respondToRejections(form, prompts, result);
   return submitOrReportConflict(slack, {
     viewId,
     spec: { ...spec, migrations: result.migrations },
@@ -72,56 +84,32 @@ async function submitOrReportConflict(
   return { text, ...renderNoticeModal(text, []) };
 }
 
-/** Shows the form again after a failed precheck, without the clusters that cannot be part of this request. */
-function renderRemainingForm(
+/** Reports a failed precheck. The form gains inputs for individual passwords, and loses the clusters that cannot move. */
+function respondToRejections(
   form: FormModel,
-  { wrongPasswords, rejections, verifiedSecrets }: SecretCheckResult,
+  prompts: TakeoverPrompts,
+  { passwords, wrongPasswords, rejections }: SecretCheckResult,
 ): ModalResponse {
-  const findRejectionReason = (migration: readonly ClusterFacts[]) =>
-    rejections.find(({ cluster: clusterSpec }) =>
-      migration.some(({ cluster }) => getClusterKey(cluster) === getClusterKey(clusterSpec)),
+  const withoutInput = wrongPasswords
+    .filter((rejection) => !passwords.some((prompt) => coversPassword(prompt, rejection)))
+    .map(
+      ({ cluster }): ClusterRejection => ({ cluster, failure: { cause: { code: 'different-password' } } }),
+    );
+  const exclusions = [...rejections, ...withoutInput];
+  const errors = toPasswordErrors(passwords, wrongPasswords);
+  if (exclusions.length === 0 && isDeepStrictEqual(passwords, prompts.passwords)) return rejectInputs(errors);
+
+  const findReason = (migration: readonly ClusterFacts[]) =>
+    exclusions.find((exclusion) =>
+      migration.some(({ cluster }) => getClusterKey(cluster) === exclusion.cluster),
     )?.failure;
-  const accepted = { ...excludeMigrations(form, findRejectionReason), enteredSecrets: verifiedSecrets };
-  const overLimitKeys =
-    getFormTakeoverPrompts(accepted)?.passwords.flatMap((prompt) =>
-      prompt.exceedsInputLimit ? prompt.clusters : [],
-    ) ?? [];
-  const remaining = excludeMigrations(accepted, (migration) =>
-    migration.some(({ cluster }) => overLimitKeys.includes(getClusterKey(cluster)))
-      ? { cause: { code: 'different-password' } }
-      : undefined,
-  );
-  const reason = rejections.map(formatRejection)[0] ?? '';
-  if (remaining.migrations.length === 0) return rerenderForm(form, reason, { [TARGET_OCP_BLOCK_ID]: reason });
-  const hasAllMigrations = remaining.migrations.length === form.migrations.length;
-  const errors = hasAllMigrations
-    ? toPasswordFieldErrors(getFormTakeoverPrompts(form), getFormTakeoverPrompts(remaining), wrongPasswords)
-    : undefined;
-  const wrongPassword = wrongPasswords.find(({ cluster }) => !overLimitKeys.includes(getClusterKey(cluster)));
-  // Field errors leave the SSH credential and host type on screen, so the next submission must read them again.
-  const enteredSecrets = errors === undefined ? verifiedSecrets : { ...verifiedSecrets, hosts: {} };
-  return rerenderForm(
-    { ...remaining, enteredSecrets },
-    wrongPassword && formatRejection(wrongPassword),
-    errors,
-  );
+  const takeoverRequirements = form.takeoverRequirements && { ...form.takeoverRequirements, passwords };
+  const remaining = excludeMigrations({ ...form, takeoverRequirements }, findReason);
+  if (remaining.migrations.length === 0) return rejectTarget(form, exclusions[0]?.failure);
+  const reasons = Object.values(errors).map((error) => escapeText(error, 1_000));
+  return { ...renderForm(remaining), text: formatSubmissionError(toRequestPreview(remaining), reasons) };
 }
 
-/**
- * Shows the form again after a failed submission.
- *
- * @param errorMessage Not needed for excluded clusters, which the form lists anyway.
- * @param errors Field errors, which take precedence over the new view. Pass them if no fields change.
- */
-function rerenderForm(
-  form: FormModel,
-  errorMessage?: string,
-  errors?: ModalResponse['errors'],
-): ModalResponse {
-  const reason = errorMessage ?? formatPlainFailure(form.excluded.at(-1)?.reason);
-  return {
-    ...renderForm(form, escapeText(errorMessage ?? '', 1_000)),
-    text: `${SEVERITY_ICONS.error} Your request was not sent. ${escapeText(reason, 1_000)}`,
-    errors,
-  };
+function rejectTarget({ ocp }: FormModel, failure: Failure | undefined): ModalResponse {
+  return rejectInputs({ [TARGET_OCP_BLOCK_ID]: formatTargetRejection(ocp.name, failure) });
 }

@@ -14,13 +14,7 @@ import { escapeText } from '../blocks/mrkdwn.ts';
 import { selectPlural } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import {
-  CHECK_AGAIN_LABEL,
-  formatFormIntro,
-  formatSubmissionError,
-  formatTargetError,
-  SUBMIT_LABEL,
-} from '../views/form/intro.ts';
+import { CHECK_AGAIN_LABEL, formatFormIntro, formatTargetError, SUBMIT_LABEL } from '../views/form/intro.ts';
 import { listVisibleFields } from './fields/fields.ts';
 import {
   type ClusterSelection,
@@ -35,21 +29,13 @@ export const FORM_CALLBACK_ID = 'form';
 /** The action ID prefix of buttons that open the form. Their value is an encoded selection. */
 export const OPEN_FORM_ACTION_ID = 'form.open';
 
-/**
- * Renders the request form.
- *
- * @param submissionError Why the previous submission failed, in mrkdwn. Empty if skipped clusters are the only
- * reason, and `undefined` if nothing was submitted.
- */
-export function renderForm(form: FormModel, submissionError?: string): RenderedModal {
+export function renderForm(form: FormModel): RenderedModal {
   const { ocp, targetError } = form;
   const preview = toRequestPreview(form);
-  const footerLines = submissionError === undefined ? [] : formatSubmissionError(preview, submissionError);
   const blocks: KnownBlock[] = [
     ...buildSections(formatIntro(form, preview), { maxBlocks: 20 }),
     ...listVisibleFields(form).flatMap((field) => field.render(form)),
     ...(ocp.notice === undefined ? [] : [buildContextBlock(escapeText(ocp.notice, 1_000))]),
-    ...buildSections(footerLines, { maxBlocks: 5 }),
   ];
   const buttons = { submit: targetError === undefined ? SUBMIT_LABEL : CHECK_AGAIN_LABEL, close: 'Cancel' };
   const title = selectPlural(listFormClusters(form).length, 'Move Out Cluster', 'Move Out Clusters');

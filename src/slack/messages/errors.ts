@@ -6,6 +6,7 @@ import type { RoleDenial } from '../../domain/actions/permissions.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatMention, truncate } from '../blocks/mrkdwn.ts';
+import { SEVERITY_ICONS } from './icons.ts';
 import { joinItems } from './lists.ts';
 
 /** Formats why a user lacks a role. `channel` is the text that refers to Moveout's channel. */
@@ -78,6 +79,11 @@ export const INTERNAL_ERROR_MESSAGE =
 /** Formats a click or submission that the storage refused. `reason` is a sentence from the storage layer. */
 export function formatNotSaved(reason: string): string {
   return `Nothing was saved. ${reason} Try again.`;
+}
+
+/** Formats why the inputs of a modal were not accepted. `reasons` are lines of mrkdwn. */
+export function formatRejectedInput(reasons: readonly string[]): string {
+  return [`${SEVERITY_ICONS.error} *Nothing was submitted.*`, ...reasons].join('\n');
 }
 
 const STATUS_ADVICE = 'Run `/moveout status` to see what was saved.';

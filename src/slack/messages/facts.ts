@@ -1,4 +1,3 @@
-/** The two facts that every problem comes with: whether the database is running, and who manages it. */
 import type { RequestSpec } from '../../domain/request/events.ts';
 import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
@@ -91,4 +90,15 @@ export function formatRoughDuration({ roughDurationMs }: RequestStatus): string 
       ? ` per cluster, or ${formatEstimatedDuration(roughDurationMs)} in total`
       : '';
   return `Allow about ${formatEstimatedDuration(ROUGH_CLUSTER_DURATION_MS)}${total}. No migration like this one has been timed yet.`;
+}
+
+/** Formats the requester's answer on how applications connect; `undefined` if the form did not ask. */
+export function formatConnectionMode({
+  connectionMode,
+  requester,
+  proxied = [],
+}: RequestSpec): string | undefined {
+  if (connectionMode === undefined) return undefined;
+  const direct = proxied.length > 0 ? 'Directly where no OBProxy is linked' : 'Directly';
+  return `*Applications connect:* ${connectionMode === 'direct' ? direct : 'Through an OBProxy'}, according to ${formatMention(requester)}.`;
 }

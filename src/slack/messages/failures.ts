@@ -30,6 +30,13 @@ export function formatPlainFailure(failure: Failure | undefined): string {
   return describeFailure(failure ?? {}, PLAIN_TEXT);
 }
 
+/** Formats why the form's target cannot take over, as plain text. An objection in unknown words may be about the source. */
+export function formatTargetRejection(source: string, failure: Failure = {}): string {
+  const reason = formatPlainFailure(failure);
+  if (failure.cause?.code !== 'precheck-failed' || failure.kind !== undefined) return reason;
+  return `${reason} If the only cause is that OCP ${source} still manages the cluster, choose None under Target OCP, and take it over in the console afterward.`;
+}
+
 const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
   'metadata-cluster': "stores OCP's own data",
   'other-task-running': 'another OCP task is running',

@@ -9,7 +9,12 @@ import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { formatActionError, reportError } from '../error-reporter.ts';
-import { SESSION_EXPIRED_MESSAGE, VIEW_REJECTED_MESSAGE, WRONG_USER_MESSAGE } from '../messages/errors.ts';
+import {
+  formatRejectedInput,
+  SESSION_EXPIRED_MESSAGE,
+  VIEW_REJECTED_MESSAGE,
+  WRONG_USER_MESSAGE,
+} from '../messages/errors.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { CONFIRMATION_CLOSE_LABEL } from '../views/confirmation.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
@@ -110,15 +115,46 @@ function toErrorResponse({ blocks }: ViewOutput, text: string): ModalResponse {
   return { text, errors: blockId === undefined ? undefined : { [blockId]: text } };
 }
 
-function renderResponseView(
-  { title, callback_id: callbackId }: ViewOutput,
-  { text, view }: ModalResponse,
-): ModalView {
-  return view ?? renderTextModal({ title: title.text, callbackId }, text);
+/** Builds the response that rejects these inputs. `errors` is plain text by block ID. */
+export function rejectInputs(errors: Readonly<Record<string, string>>): ModalResponse {
+  return {
+    text: formatRejectedInput(Object.values(errors).map((error) => escapeText(error, 1_000))),
+    errors,
+  };
 }
 
+const NOTICE_BLOCK_ID = 'notice';
+
+/** Shows mrkdwn right above a modal's submit button, in place of any earlier notice. */
+export function withNotice(view: ModalView, text: string): ModalView {
+  const blocks = view.blocks.filter(({ block_id }) => block_id !== NOTICE_BLOCK_ID);
+  const notice = buildSections(text.split('\n'), { maxBlocks: 1 });
+  return {
+    ...view,
+    blocks: [...blocks, ...notice.map((block) => ({ ...block, block_id: NOTICE_BLOCK_ID }))],
+  };
+}
+
+/**
+ * Renders a response as a view. Slack keeps what was typed for as long as the inputs keep their IDs, so nothing
+ * is lost, and no secret has to be sent back.
+ */
+function renderResponseView(submitted: ViewOutput, { text, view, errors }: ModalResponse): ModalView {
+  if (view !== undefined) return view.submit === undefined ? view : withNotice(view, text);
+  const { title, callback_id: callbackId, blocks, submit, close } = submitted;
+  const header = { title: title.text, callbackId };
+  if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
+  const buttons = { submit: submit.text, close: close.text };
+  return withNotice(buildModal({ ...header, ...buttons, blocks, notifyOnClose: true }), text);
+}
+
+/** Slack shows field errors only for inputs of the submitted view, so any other reason becomes a notice. */
 function toResponseAction(view: ViewOutput, response: ModalResponse): ViewResponseAction {
-  if (response.errors) return { response_action: 'errors', errors: { ...response.errors } };
+  const errors = { ...response.errors };
+  const blockIds = Object.keys(errors);
+  const isInput = (id: string) =>
+    view.blocks.some(({ type, block_id }) => type === 'input' && block_id === id);
+  if (blockIds.length > 0 && blockIds.every(isInput)) return { response_action: 'errors', errors };
   return { response_action: 'update', view: renderResponseView(view, response) };
 }
 
@@ -128,6 +164,8 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
 }
 
 type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
+
+const PENDING_MESSAGE = '⏳ Working on it… Editing or closing this dialog does not undo your submission.';
 
 /** The pauses between checks for a placeholder. They add up to more than Slack waits for an ack. */
 const PLACEHOLDER_POLL_MS = [100, 200, 400, 800, 1_600];
@@ -166,7 +204,7 @@ export async function ackWithPlaceholder(
 /**
  * Runs `onSubmit` for the modal's owner, and acknowledges the submission within Slack's deadline.
  *
- * If `onSubmit` is too slow, the modal shows a placeholder and is updated when the result is available.
+ * If `onSubmit` is too slow, the modal says so below its inputs, and is updated when the result is available.
  */
 export async function handleModalSubmission(
   slack: SlackContext,
@@ -174,36 +212,36 @@ export async function handleModalSubmission(
   onSubmit: ConfirmationSession['onSubmit'],
 ): Promise<void> {
   const userId = body.user.id;
-  if (slack.modalSessions.get(view.id)?.userId !== userId) {
+  const session = slack.modalSessions.get(view.id);
+  if (session?.userId !== userId) {
     slack.log.warn('denied', { user: userId, action: 'submit form', reason: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
-  const submit = async (): Promise<ModalResponse | undefined> => {
-    try {
-      const response = await onSubmit(view.state.values);
-      if (response?.session !== undefined) slack.modalSessions.set(view.id, response.session);
-      return response;
-    } catch (error) {
-      reportError(slack, 'submission', error, { user: userId });
-      return toErrorResponse(view, formatActionError(wrapSlackError(error)));
-    }
-  };
-  const submission = submit();
-  const pendingResponse: ModalResponse = { text: 'Working on it…' };
-  const ackResponse = await pTimeout(submission, {
-    milliseconds: ACK_DEADLINE_MS,
-    fallback: () => pendingResponse,
+  if (session.isSubmitting) return ack(buildErrorAction(view, PENDING_MESSAGE));
+  slack.modalSessions.set(view.id, { ...session, isSubmitting: true });
+
+  const submission = onSubmit(view.state.values).catch((error: unknown) => {
+    reportError(slack, 'submission', error, { user: userId });
+    return toErrorResponse(view, formatActionError(wrapSlackError(error)));
   });
-  const wasAckedInTime = ackResponse !== pendingResponse;
-  if (wasAckedInTime) await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
-  else await ackWithPlaceholder(slack, { ack, view }, renderResponseView(view, pendingResponse));
+  const isInTime = await pTimeout(
+    submission.then(() => true),
+    { milliseconds: ACK_DEADLINE_MS, message: false },
+  );
+  if (!isInTime)
+    await ackWithPlaceholder(
+      slack,
+      { ack, view },
+      renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE)),
+    );
+
   const response = await submission;
-  const savedResponse = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
-  const isOpen =
-    wasAckedInTime ||
-    (await updateModal(slack, view.id, { view: renderResponseView(view, response ?? savedResponse) }));
-  const needsMoreInput = response?.errors !== undefined || response?.view !== undefined;
-  if (!isOpen || !needsMoreInput) slack.modalSessions.delete(view.id);
+  if (response?.errors || response?.view) slack.modalSessions.set(view.id, response.session ?? session);
+  else slack.modalSessions.delete(view.id);
+  if (isInTime) return response === undefined ? ack() : ack(toResponseAction(view, response));
+
+  const saved = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
+  const isOpen = await updateModal(slack, view.id, { view: renderResponseView(view, response ?? saved) });
   // A user who has closed the modal would otherwise assume that the submission succeeded.
   if (!isOpen && response)
     await sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, response.text);

@@ -10,8 +10,13 @@ export interface ConfirmationSession {
   onSubmit(state: ViewState): Promise<ModalResponse | undefined>;
 }
 
+export interface SubmissionState {
+  /** Set while a submission is being checked. Its inputs stay on screen, but changing them has no effect. */
+  readonly isSubmitting?: true;
+}
+
 /** The state behind an open modal: a request form or a confirmation. */
-type ModalSession = FormDraft | ConfirmationSession;
+type ModalSession = (FormDraft | ConfirmationSession) & SubmissionState;
 
 /** A modal's view and session. Without `session`, the modal keeps its previous one. */
 export interface RenderedModal {
@@ -21,13 +26,13 @@ export interface RenderedModal {
 
 /** The response to a submission that did not succeed. Without `view` or `errors`, only `text` is shown. */
 export interface ModalResponse extends Partial<RenderedModal> {
-  /** In mrkdwn. It is sent as a private message if the user has closed the modal. */
+  /** The reason in mrkdwn. It appears below the inputs, or in a private message if the user has closed the modal. */
   readonly text: string;
-  /** Error messages by block ID. Slack shows them in the open modal, so no input is lost. */
+  /** Error messages by block ID, in plain text. They replace `text` if they are in time for the acknowledgment. */
   readonly errors?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A session may hold passwords, and Slack does not report a closed browser, so sessions expire. */
+/** Slack does not report a closed browser, so sessions expire. */
 const SESSION_TTL_MS = 3_600_000;
 
 /** The sessions of open modals, by Slack view ID. They are lost on restart. */
@@ -45,7 +50,7 @@ export function createModalSessionStore(): ModalSessionStore {
     get: (viewId) => sessions.get(viewId),
     set(viewId, session) {
       sessions.set(viewId, session);
-      // The reference is weak so that the timer does not retain the passwords of a closed form.
+      // The reference is weak so that the timer does not retain a closed form.
       const reference = new WeakRef(session);
       setTimeout(() => {
         if (sessions.get(viewId) === reference.deref()) sessions.delete(viewId);

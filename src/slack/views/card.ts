@@ -1,4 +1,5 @@
 /** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
+
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
 import { isChore } from '../../domain/follow-up/follow-up.ts';
@@ -22,7 +23,13 @@ import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from 
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
-import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';
+import {
+  formatConnectionMode,
+  formatDatabases,
+  formatImpact,
+  formatManagement,
+  formatPerCluster,
+} from '../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import {
   formatFollowUpGroup,
@@ -153,6 +160,7 @@ function describeApproval(view: RequestView): CardBody {
       `*Hosts to delete from OCP ${status.source}'s inventory:* ${deletion}`,
       retained.length > 0 &&
         `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
+      formatConnectionMode(spec),
       ...formatBackupForecast(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),

@@ -1,4 +1,5 @@
 /** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
+
 import type { KnownBlock } from '@slack/types';
 import { choosesDestination } from '../../domain/migration/migration.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
@@ -18,7 +19,7 @@ import { compact, escapeText, formatMention, type TextParts } from '../blocks/mr
 import { formatButtonReference } from '../messages/actions.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
-import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
+import { formatConnectionMode, formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../messages/links.ts';
@@ -136,6 +137,7 @@ function describeApproval(view: RequestView): TextParts {
     `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
     formatDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
+    formatConnectionMode(spec),
     ...formatBackupForecast(spec),
     hostCount > 0 &&
       `*Hosts:* Moveout deletes ${formatCount(hostCount, 'host')} from OCP ${source}'s inventory. The servers keep running.`,

@@ -6,7 +6,7 @@ import type { RequestSpec } from '../../domain/request/events.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatFullTime } from '../messages/dates.ts';
-import { formatOcpConstant } from '../messages/facts.ts';
+import { formatConnectionMode, formatOcpConstant } from '../messages/facts.ts';
 import { formatScopes, formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import { formatTarget, joinItems } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
@@ -20,6 +20,7 @@ export function formatDetails(view: RequestView): string[] {
     spec.exportedInConsole && "The requester exported the credentials in OCP's console.",
     spec.keepClusterInfo &&
       `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
+    formatConnectionMode(spec),
     ...formatBackupForecast(spec, Number.POSITIVE_INFINITY),
     ...formatWarnings(view, Number.POSITIVE_INFINITY),
     ...formatSkippedClusters(spec, Number.POSITIVE_INFINITY),

@@ -1,9 +1,8 @@
 /** How an OCP's rejection, starting from its HTTP response, affects a migration's secrets and operations. */
 import { afterEach, assert, describe, expect, it } from 'vitest';
-import { deriveTakeoverPrompts } from '../../../src/domain/request/takeover-prompts.ts';
 import { prepareAction } from '../../../src/engine/request/action-handler.ts';
 import { addSecrets, loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
-import { fetchTakeoverRequirements } from '../../../src/engine/takeover/required-inputs.ts';
+import { fetchRecoveryPrompts } from '../../../src/engine/takeover/required-inputs.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import { renderTakeoverFields } from '../../../src/slack/form/fields/takeover.ts';
 import {
@@ -81,11 +80,8 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     expect(secrets['root@sys']).toEqual({ [PAYMENTS]: 'example-sys' });
 
     const clusterSpecs = request.migrations[0]?.clusterSpecs ?? [];
-    const requirements = await fetchTakeoverRequirements(harness.engine(), harness.sh.ocp, clusterSpecs, []);
-    expect(deriveTakeoverPrompts(requirements, secrets, true)).toMatchObject({
-      isComplete: true,
-      passwords: expect.arrayContaining([{ account: 'root@sys', clusters: [PAYMENTS] }]),
-    });
+    const { passwords } = await fetchRecoveryPrompts(harness.engine(), request, harness.sh.ocp, clusterSpecs);
+    expect(passwords).toContainEqual({ account: 'root@sys', clusters: [PAYMENTS], isRequired: false });
     harness.faults.clear();
     await harness.click(id, GRACE, 'retry');
     expect(summarizeState(await harness.run(id))).toBe('migrated');
@@ -131,6 +127,7 @@ describe('secrets after a rejection', () => {
     expect((await harness.loadRequest(id)).migrations[0]?.history.stall?.failure?.kind).toBe(kind);
     expect(await loadSecrets(id)).toEqual({
       'root@sys': { [PAYMENTS]: 'example-sys' },
+      'proxyro@sys': { [PAYMENTS]: 'example-sys' },
       hosts: { hz: CREDENTIAL, sh: CREDENTIAL },
     });
   });

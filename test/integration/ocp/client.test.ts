@@ -232,7 +232,7 @@ it('aborts a takeover, which leaves a stale record but lets another OCP take ove
 });
 
 function buildTakeoverParams(address: string): TakeoverParams {
-  return { address, port: 2881, rootSysPassword: 'example-sys' };
+  return { address, port: 2881, rootSysPassword: 'example-sys', proxyroPassword: 'example-sys' };
 }
 
 async function fetchClusterId(ocp: OcpClient, key: string): Promise<number> {

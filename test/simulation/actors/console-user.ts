@@ -39,7 +39,12 @@ function buildRequest(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' | 'a
     const hostInfo = { hostTypeId: 1, credentialId: SSH_CREDENTIALS[0].id, sshPort: 22 };
     return {
       path: 'ob/clusters/takeOver',
-      body: { ...getEndpoint(key), rootSysPassword: getPassword(world, key), hostInfo },
+      body: {
+        ...getEndpoint(key),
+        rootSysPassword: getPassword(world, key),
+        proxyroPassword: getPassword(world, key),
+        hostInfo,
+      },
     };
   }
   const task = listTasks(states, key).findLast(

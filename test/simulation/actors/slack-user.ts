@@ -60,7 +60,7 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
   const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;
   const secrets = {
     key: ENCRYPTION_KEY,
-    ...(target && enterInputs(world, spec, keys, target, credential.id)),
+    ...(target && enterInputs(world, keys, target, credential.id)),
   };
   const submit = () => engine.submitRequest({ viewId: form.migrations.join(), spec, secrets });
   // Slack may deliver a submission twice.
@@ -99,7 +99,6 @@ function planMigration(
 
 function enterInputs(
   world: World,
-  { proxied }: RequestSpec,
   keys: readonly string[],
   ocp: string,
   credentialId: number,
@@ -107,7 +106,7 @@ function enterInputs(
   const passwords = Object.fromEntries(keys.map((key) => [key, getPassword(world, key)]));
   return {
     'root@sys': passwords,
-    'proxyro@sys': proxied && passwords,
+    'proxyro@sys': passwords,
     hosts: { [ocp]: { credentialId, hostTypeId: 1 } },
   };
 }
@@ -183,7 +182,7 @@ function reenterInputs(
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return undefined;
   const keys = takeover.clusterSpecs.map(getClusterKey);
-  return enterInputs(world, request.spec, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
+  return enterInputs(world, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
 }
 
 /** Runs `/moveout status`, which checks the open follow-ups again. */

@@ -433,7 +433,7 @@ export function keepsProxiesWorking(
 ): boolean {
   const { proxyroPassword, retainClusterInfo = false } = getBody(write);
   const isProxied = spec.proxied !== undefined;
-  if (write.call === 'takeOver') return (proxyroPassword !== undefined) === isProxied;
+  if (write.call === 'takeOver') return !isProxied || proxyroPassword !== undefined;
   if (write.call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
   return (
     retainClusterInfo === (isProxied && findRecord(write.before.get('hz'), key)?.type !== 'STANDBY') ||

@@ -128,7 +128,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
       Object.assign(messages.findLast(isProgress) ?? {}, how);
     },
     /** Calls a method, and fails as `fetch` does. */
-    call(method: string, body: unknown): FetchResponse {
+    call(method: string, body: unknown): FetchResponse | Promise<FetchResponse> {
       const args: Arguments = Object.fromEntries(new URLSearchParams(typeof body === 'string' ? body : ''));
       if (hasFault('down')) throw createFetchError('ECONNREFUSED');
       if (hasFault('rate-limited')) return toResponse(429, {});
@@ -163,6 +163,6 @@ function createFetchError(code: string): TypeError {
 const HEADERS = new Headers({ 'retry-after': '30' });
 
 /** A real `Response` would read its body through a stream, which is slow. */
-function toResponse(status: number, body: object): FetchResponse {
+export function toResponse(status: number, body: object): FetchResponse {
   return { status, headers: HEADERS, text: async () => JSON.stringify(body) } as unknown as FetchResponse;
 }

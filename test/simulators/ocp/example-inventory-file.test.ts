@@ -7,7 +7,10 @@ async function migrate(cluster: string, password: string) {
   const inventory = await loadInventory('docs/examples/inventory.json');
   const harness = await createEngineHarness({ inventory });
   onTestFinished(() => harness.close());
-  const id = await harness.submitApprovedMigration([cluster], { 'root@sys': { [cluster]: password } });
+  const id = await harness.submitApprovedMigration([cluster], {
+    'root@sys': { [cluster]: password },
+    'proxyro@sys': { [cluster]: password },
+  });
   expect(summarizeState(await harness.run(id))).toBe('migrated');
   expect(await harness.fetchClusterStatus(harness.sh, cluster)).toBe('RUNNING');
   return harness;

@@ -4,7 +4,7 @@
  * They are repeated here on purpose: Slack sends them back after an upgrade, so a change must fail a test.
  */
 
-/** The block IDs of input fields. A password field's ID ends with its cluster's key, or a count of clusters. */
+/** The block IDs of input fields. A password field's ID ends with its cluster's key, or with `shared`. */
 export const FIELDS = {
   picker: 'form.pick',
   selection: 'form.selection',

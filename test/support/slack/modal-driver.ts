@@ -8,6 +8,7 @@ import type {
 } from '../../../src/simulators/slack/shared/protocol.ts';
 import {
   getInitialState,
+  isEmptyState,
   listOptions,
   listStatefulElements,
   type StatefulElement,
@@ -19,7 +20,7 @@ import { type ButtonMatcher, buildClick, listActionIds } from './button-finder.t
 import type { ControlApiClient } from './control-http.ts';
 
 interface ModalDriverOptions {
-  readonly http: ControlApiClient;
+  readonly http: Pick<ControlApiClient, 'post'>;
   readonly user: string;
   readonly view: ViewSnapshot;
   /** Fetches the current version of the view, or `undefined` if it is closed. */
@@ -109,6 +110,11 @@ export class ModalDriver {
   /** Lists the block ID of each field. */
   listFieldIds(): string[] {
     return this.#listFields().map(({ blockId }) => blockId);
+  }
+
+  /** Lists the required fields that are empty. */
+  listMissingFields(): StatefulElement[] {
+    return this.#listFields().filter((field) => !field.block.optional && isEmptyState(this.#getState(field)));
   }
 
   hasField(id: FieldId): boolean {

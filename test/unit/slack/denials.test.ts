@@ -1,10 +1,12 @@
 /** Denials appear in the audit log. */
+
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { populateForm } from '../../../src/slack/form/loader.ts';
-import type { FormModel } from '../../../src/slack/form/model.ts';
 import { submitForm } from '../../../src/slack/form/submission.ts';
 import { handleModalSubmission } from '../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
+import { buildClusterFacts } from '../../fixtures/clusters.ts';
+import { buildForm } from '../../fixtures/forms.ts';
 import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
 import { createSlackContext } from '../../support/slack-context.ts';
 
@@ -35,7 +37,9 @@ it('logs a user who may not open the form', async () => {
 it('logs a submission by a user who lost the permission after opening the form', async () => {
   const { harness, slack, warn } = await openForm();
   harness.denials.set(`${ADA} as requester`, 'not-in-channel');
-  await submitForm(slack, 'V1', slack.modalSessions.get('V1') as FormModel, {});
+  const type = (value: string) => ({ input: { type: 'plain_text_input', value } });
+  const state = { key: type('Correct-Horse-7'), reason: type('To retire hz'), phrase: type('move out') };
+  await submitForm(slack, 'V1', buildForm([[buildClusterFacts()]], undefined, { userId: ADA }), state);
   expect(warn.mock.calls).toEqual([
     ['denied', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
   ]);

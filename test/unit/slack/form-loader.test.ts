@@ -10,7 +10,7 @@ import {
   toRequestPreview,
   toRequestSpec,
 } from '../../../src/slack/form/model.ts';
-import { FORM_CALLBACK_ID } from '../../../src/slack/form/view.ts';
+import { FORM_CALLBACK_ID, renderForm } from '../../../src/slack/form/view.ts';
 import { SEVERITY_ICONS } from '../../../src/slack/messages/icons.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
@@ -122,7 +122,11 @@ it.each([
     const listeners = new Map<unknown, (event: object) => Promise<void>>();
     registerFormListeners({ action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App, slack);
     const ack = vi.fn();
-    const view = { id: 'V1', state: { values: {} } };
+    const view = {
+      ...renderForm(slack.modalSessions.get('V1') as FormModel).view,
+      id: 'V1',
+      state: { values: {} },
+    };
     await listeners.get(FORM_CALLBACK_ID)?.({ ack, body: { user: { id: ADA } }, view });
     expect(Object.hasOwn(ack.mock.lastCall?.[0].errors, FIELDS.startAt)).toBe(isRejected);
   },

@@ -5,7 +5,7 @@ import { selectFirstBatch } from '../../../src/domain/cluster/selection.ts';
 import { parseFilledPicker } from '../../../src/slack/form/cluster-picker.ts';
 import { applyViewState, validateFields } from '../../../src/slack/form/fields/fields.ts';
 import { renderHostsField } from '../../../src/slack/form/fields/hosts.ts';
-import { type FormModel, getFormTakeoverPrompts, hasCanary } from '../../../src/slack/form/model.ts';
+import { type FormModel, hasCanary } from '../../../src/slack/form/model.ts';
 import { renderForm } from '../../../src/slack/form/view.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
 import { buildClusterFacts, buildExampleHost } from '../../fixtures/clusters.ts';
@@ -30,8 +30,8 @@ describe('the text fields', () => {
     [FIELDS.key]: KEY,
     [FIELDS.reason]: 'The source is retired',
     [FIELDS.phrase]: 'move out',
-    'root@sys c0:1002': 'root-secret',
-    'proxyro@sys c0:1002': 'proxy-secret',
+    'root@sys shared': 'root-secret',
+    'proxyro@sys shared': 'proxy-secret',
   };
 
   function listRejectedTexts(changes: Readonly<Record<string, string>>): string[] {
@@ -47,12 +47,12 @@ describe('the text fields', () => {
     [FIELDS.key, 'Abcdefghijk1'],
     [FIELDS.reason, 'x'],
     [FIELDS.reason, `${KEY.slice(0, -1)} root-secre proxy-secre`],
-    ['proxyro@sys c0:1002', ''],
   ])('accept the field %s with %j', (id, text) => {
     expect(listRejectedTexts({ [id]: text })).toEqual([]);
   });
 
   it.each([
+    ['proxyro@sys shared', ''],
     [FIELDS.phrase, 'move outside'],
     [FIELDS.key, 'Abcdefghij1'],
     [FIELDS.key, `${KEY} `],
@@ -130,24 +130,5 @@ describe('the number of clusters', () => {
     const form = buildForm(buildMigrations(count));
     expect(renderForm(form).view.blocks.some(({ block_id }) => block_id === FIELDS.canary)).toBe(isOffered);
     expect(hasCanary(form)).toBe(isChecked);
-  });
-});
-
-describe('passwords that differ from the shared one', () => {
-  function listPrompts(differingCount: number) {
-    const enteredSecrets = { 'root@sys': { 'c0:1002': 'shared' } };
-    const form = buildForm(buildMigrations(differingCount + 1), 'sh', { enteredSecrets });
-    return getFormTakeoverPrompts(form)?.passwords.map(({ clusters, exceedsInputLimit = false }) => ({
-      clusterCount: clusters.length,
-      exceedsInputLimit,
-    }));
-  }
-
-  it.each([0, 1, 5])('get one input each if there are %i', (count) => {
-    expect(listPrompts(count)).toEqual(Array(count).fill({ clusterCount: 1, exceedsInputLimit: false }));
-  });
-
-  it('exceed the limit if there are 6', () => {
-    expect(listPrompts(6)).toEqual([{ clusterCount: 6, exceedsInputLimit: true }]);
   });
 });

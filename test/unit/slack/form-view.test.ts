@@ -15,11 +15,6 @@ it('names clusters as code, and lists the skipped ones with their reason above t
   expect(intro).not.toMatch(/[^`](campaigns|search)/);
 });
 
-it('repeats the skipped clusters above the submit button only after a submission', () => {
-  expect(renderForm(form).view.blocks.at(-1)?.type).toBe('input');
-  expect(JSON.stringify(renderForm(form, '').view.blocks.at(-1))).toContain('`search`');
-});
-
 it('says when a cluster left, and who requested it', () => {
   const { view } = buildFixture('completed');
   const [cluster] = view.status.clusters;

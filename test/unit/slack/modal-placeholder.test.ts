@@ -35,7 +35,14 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
     clients: { interactive: { views: { update } } },
     users: { checkRole: async () => 'not-in-channel' },
   } as unknown as SlackContext;
-  const view = { id: 'V1', hash: '0', title: { text: 'Approve' }, callback_id: 'form', state: { values } };
+  const view = {
+    id: 'V1',
+    hash: '0',
+    title: { text: 'Approve' },
+    callback_id: 'form',
+    blocks: [],
+    state: { values },
+  };
   const args = { ack, body: { user: { id: 'U1' } }, view };
   return { slack, shown, args: args as unknown as Parameters<typeof handleModalSubmission>[1] };
 }

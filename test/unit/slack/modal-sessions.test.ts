@@ -63,6 +63,7 @@ it('shows a progress message and then "Saved" for a slow submission', async () =
     hash: 'submitted',
     title: { text: 'Back to OCP hz' },
     callback_id: 'card.roll-back',
+    blocks: [],
     state: { values: {} },
   };
   const submission = {

@@ -1,8 +1,9 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { SecretCheck } from '../../../src/ports/engine.ts';
+import { afterEach, assert, beforeEach, expect, it, vi } from 'vitest';
 import type { SlackContext } from '../../../src/slack/context.ts';
 import { createPasswordAttemptLimiter } from '../../../src/slack/form/password-attempts.ts';
 import { checkCredentials } from '../../../src/slack/form/password-check.ts';
+import { buildClusterFacts } from '../../fixtures/clusters.ts';
+import { buildForm } from '../../fixtures/forms.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -49,17 +50,16 @@ it.each([
   'checks only five of many parallel forms with %s (blocked afterward: %s)',
   async (_, isBlocked, respond) => {
     const precheck = vi.fn(respond);
-    const checkSecrets = async ({ isLockedOut }: SecretCheck) =>
-      isLockedOut ? { hasGuess: false } : precheck();
+    const prompts = buildForm([[buildClusterFacts()]], 'sh').takeoverRequirements;
+    assert(prompts);
+    const check = { prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
     const passwordAttempts = createPasswordAttemptLimiter();
     const slack = {
-      engine: { checkSecrets },
+      engine: { checkSecrets: precheck },
       log: { warn: vi.fn() },
       passwordAttempts,
     } as unknown as SlackContext;
-    await Promise.allSettled(
-      Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', {} as SecretCheck)),
-    );
+    await Promise.allSettled(Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', check)));
     expect(precheck).toHaveBeenCalledTimes(5);
     expect(passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
   },

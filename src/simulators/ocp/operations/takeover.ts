@@ -122,17 +122,20 @@ function toTakenOverCluster(cluster: SimulatedCluster, id: number): SimulatedClu
  */
 function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverParams): RunningCluster {
   const { state } = context;
-  const { address, port, rootSysPassword, proxyroPassword = rootSysPassword } = params;
+  const { address, port, rootSysPassword, proxyroPassword } = params;
   const runningCluster = findRunningCluster(context, params);
   if (runningCluster === undefined)
     throw createOcpRejection('preCheckFailed', `No OceanBase cluster responds at ${address}:${port}.`);
   const key = getClusterKey(runningCluster.cluster);
-  const isWrong = (password: string) =>
+  const isWrong = (password: string | undefined) =>
     !state.behavior.takesAnyLogin && password !== runningCluster.rootSysPassword;
   if (isWrong(rootSysPassword))
     throw createOcpRejection('wrongPassword', `The password of root@sys is wrong for ${key}.`);
-  // In the simulator, root@sys and proxyro@sys share a password.
-  if (isWrong(proxyroPassword))
+  // Without a password, OCP tries the default one, which only clusters before OceanBase 4.0 have ("Manage the
+  // proxyro account"). In the simulator, root@sys and proxyro@sys share a password.
+  const usesDefault =
+    proxyroPassword === undefined && /^[1-3]\./.test(runningCluster.cluster.obVersion ?? '');
+  if (!usesDefault && isWrong(proxyroPassword))
     throw createOcpRejection('wrongProxyro', `The password of proxyro@sys is wrong for ${key}.`);
   if (state.clusters.some((record) => !isMovedOut(record) && getClusterKey(record) === key))
     throw createOcpRejection('alreadyExists', `Cluster ${key} to be taken over already exists.`);

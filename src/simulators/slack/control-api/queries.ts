@@ -111,7 +111,7 @@ function toMessageSnapshot({ files }: Workspace, message: SimulatedMessage): Mes
   };
 }
 
-function toViewSnapshot({ id, hash, body }: StoredView): ViewSnapshot {
+export function toViewSnapshot({ id, hash, body }: StoredView): ViewSnapshot {
   const getLabel = (text: Json | undefined) => (isObject(text) ? asString(text.text) : undefined);
   return {
     id,

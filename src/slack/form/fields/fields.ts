@@ -1,15 +1,10 @@
 /** The fields of the request form, in display order, and the functions that operate on all of them. */
 
-import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
+import type { RequestSecrets } from '../../../domain/request/secrets.ts';
 import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
 import { buildCheckbox, buildSection, buildTextInput } from '../../blocks/builders.ts';
 import { formatInputError } from '../../messages/input-errors.ts';
-import {
-  getSelectedValue,
-  getSelectedValues,
-  getTextValue,
-  type ViewState,
-} from '../../modals/view-state.ts';
+import { getSelectedValues, getTextValue, type ViewState } from '../../modals/view-state.ts';
 import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from '../model.ts';
 import { APPROVERS_FIELD } from './approvers.ts';
 import { FIRST_BACKUPS_FIELD } from './first-backups.ts';
@@ -18,12 +13,10 @@ import { OBPROXY_FIELD } from './obproxy.ts';
 import { START_AT_FIELD, START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
 import {
   CONNECTION_MODE_BLOCK_ID,
-  CREDENTIAL_BLOCK_ID,
-  HOST_TYPE_BLOCK_ID,
+  parseConnectionMode,
   parseTakeoverSecrets,
   renderTakeoverFields,
-  validateCredential,
-  validateHostType,
+  validateTakeoverInputs,
 } from './takeover.ts';
 import { TARGET_OCP_BLOCK_ID, TARGET_OCP_FIELD } from './target-ocp.ts';
 
@@ -36,22 +29,11 @@ export const PHRASE_BLOCK_ID = 'phrase';
 
 const FORM_FIELDS: readonly FormField[] = [
   TARGET_OCP_FIELD,
-  // `renderTakeoverFields` renders this field, between the two kinds of passwords.
+  // Of the takeover's inputs, only the connection mode is a value of the form. The others are secrets.
   {
     id: CONNECTION_MODE_BLOCK_ID,
-    render: () => [],
-    parse: (state) => ({ connectionMode: getSelectedValue(state, CONNECTION_MODE_BLOCK_ID) }),
-  },
-  {
-    id: CREDENTIAL_BLOCK_ID,
     render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
-    validate: (state, form) => validateCredential(getFormTakeoverPrompts(form), state),
-  },
-  // `renderTakeoverFields` renders this field, too.
-  {
-    id: HOST_TYPE_BLOCK_ID,
-    render: () => [],
-    validate: (state, form) => validateHostType(getFormTakeoverPrompts(form), state),
+    parse: (state) => ({ connectionMode: parseConnectionMode(state) }),
   },
   {
     id: HOSTS_BLOCK_ID,
@@ -155,12 +137,8 @@ export function applyViewState(
   return { ...form, values };
 }
 
-/** Returns the submitted secrets, merged over those that an earlier submission verified. */
 export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecrets {
-  const secrets = mergeSecrets(
-    form.enteredSecrets ?? {},
-    parseTakeoverSecrets(getFormTakeoverPrompts(form), state),
-  );
+  const secrets = parseTakeoverSecrets(getFormTakeoverPrompts(form), state);
   return { ...secrets, key: getTextValue(state, KEY_BLOCK_ID) };
 }
 
@@ -170,5 +148,5 @@ export function validateFields(state: ViewState, form: FormModel): Record<string
     const text = validate?.(state, form);
     return text === undefined ? [] : [[id, text] as const];
   });
-  return Object.fromEntries(errors);
+  return { ...validateTakeoverInputs(getFormTakeoverPrompts(form), state), ...Object.fromEntries(errors) };
 }

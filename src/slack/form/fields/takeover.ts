@@ -14,28 +14,25 @@ import {
 import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
 import { compact, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
-import { getTextValue, type ViewState } from '../../modals/view-state.ts';
+import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
 export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';
-export const CREDENTIAL_BLOCK_ID = 'credential';
-export const HOST_TYPE_BLOCK_ID = 'host-type';
+const CREDENTIAL_BLOCK_ID = 'credential';
+const HOST_TYPE_BLOCK_ID = 'host-type';
 
 /** The prompts of a modal, and whether it showed those of another OCP first. */
 export type TakeoverInputs = TakeoverPrompts & { readonly isTargetChanged?: boolean };
 
-/**
- * Returns the block ID of a password field. It changes with the clusters that the prompt covers, so that
- * Slack shows an empty field instead of the rejected password.
- */
-export function getPasswordBlockId({ account, clusters }: PasswordPrompt): string {
-  return `${account} ${clusters.length === 1 ? clusters.join() : clusters.length}`;
+/** Returns the block ID of a password input. A shared one keeps its ID, and so its text, when clusters leave it. */
+export function getPasswordBlockId({ account, clusters, isIndividual }: PasswordPrompt): string {
+  return `${account} ${isIndividual ? clusters.join() : 'shared'}`;
 }
 
 /** Renders the takeover inputs. A recovery action omits the connection mode, which is part of the spec. */
 export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isRecovery = false): KnownBlock[] {
   if (prompts === undefined) return [];
-  const { passwords, unlinked, needsSshCredential } = prompts;
+  const { passwords, unlinked, newHosts } = prompts;
   const renderPasswords = (account: DatabaseAccount) =>
     passwords
       .filter((prompt) => prompt.account === account)
@@ -44,36 +41,40 @@ export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isReco
     ...renderPasswords('root@sys'),
     ...(unlinked.length === 0 || isRecovery ? [] : [renderConnectionModeField(prompts)]),
     ...renderPasswords('proxyro@sys'),
-    ...(needsSshCredential ? renderCredentialFields(prompts) : []),
+    ...(newHosts.length > 0 ? renderCredentialFields(prompts) : []),
   ];
 }
 
 function renderPasswordField(
   prompt: PasswordPrompt,
-  { ocp, clusters, isComplete }: TakeoverPrompts,
+  { ocp, clusters }: TakeoverPrompts,
   isRecovery: boolean,
 ): KnownBlock {
-  const { account } = prompt;
+  const { account, isRequired } = prompt;
   const clusterSuffix =
     prompt.clusters.length === clusters.length ? '' : ` for ${joinItems(prompt.clusters)}`;
-  const singleClusterHints = {
-    'root@sys': `OCP ${ocp} needs this password to take the cluster over.`,
-    // During a recovery, the source may be down or no longer manage the cluster.
-    'proxyro@sys': isRecovery
-      ? 'OBProxies log in with this password. If you do not know it, ask the requester.'
-      : 'If you do not know this password, set a new one in the source OCP first: open OBProxy, then click Change Password of proxyro User.',
-  };
-  const multiClusterHint =
-    prompt.clusters.length > MAX_PASSWORD_INPUTS
-      ? `Enter the password that most clusters share. If up to ${MAX_PASSWORD_INPUTS} clusters use a different one, you will be asked for theirs next. For more, set MOVEOUT_PASSWORD_COMMAND.`
-      : 'If some clusters use a different password, you will be asked for theirs next.';
-  const hint = prompt.clusters.length > 1 ? multiClusterHint : singleClusterHints[account];
   return buildTextInput({
     id: getPasswordBlockId(prompt),
     label: `${account} password${clusterSuffix}`,
-    hint: isComplete ? 'Leave this empty to use the password that was entered before.' : hint,
-    optional: isComplete,
+    hint: isRecovery && !isRequired ? 'Leave this empty to change nothing.' : formatPasswordHint(prompt, ocp),
+    optional: !isRequired,
   });
+}
+
+function formatPasswordHint({ account, clusters, isRequired }: PasswordPrompt, ocp: string): string {
+  const need = `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`;
+  const sharing = `Up to ${MAX_PASSWORD_INPUTS} clusters with a different password get their own field next.`;
+  return compact([
+    clusters.length === 1 ? need : sharing,
+    clusters.length > MAX_PASSWORD_INPUTS && 'For more, set MOVEOUT_PASSWORD_COMMAND.',
+    account === 'proxyro@sys' &&
+      'Changing this password can cut off OBProxies. If you do not know it, see docs/runbook.md.',
+  ]).join(' ');
+}
+
+export function parseConnectionMode(state: ViewState) {
+  const selected = getSelectedValue(state, CONNECTION_MODE_BLOCK_ID);
+  return selected === 'direct' || selected === 'proxy' ? selected : undefined;
 }
 
 function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): KnownBlock {
@@ -106,7 +107,7 @@ function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
   const { ocp, newHosts, hostOptions, chosenHostSettings, rejectedCredentialIds } = prompts;
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
-  const hint = `Enter the credential's ID. To find it in OCP ${ocp}, open Credential Management and select the Host tab.`;
+  const hint = `OCP ${ocp} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
   const isRejected = (id?: number) => id !== undefined && rejectedCredentialIds.includes(id);
   const initialId = isRejected(chosenHostSettings?.credentialId)
     ? undefined
@@ -163,21 +164,27 @@ function parseHostSettings(prompts: TakeoverInputs, state: ViewState) {
   };
 }
 
-/** Returns an error message if an SSH credential is required and none of this OCP was chosen. */
-export function validateCredential(prompts: TakeoverInputs | undefined, state: ViewState) {
-  if (!prompts?.needsSshCredential || parseHostSettings(prompts, state).credentialId !== undefined)
-    return undefined;
-  return prompts.hostOptions.credentials?.length
-    ? `Select an SSH credential of OCP ${prompts.ocp}.`
-    : 'Enter the numeric ID of the SSH credential.';
-}
+/** Returns the errors of the takeover inputs by block ID, as far as they show without asking the OCP. */
+export function validateTakeoverInputs(
+  prompts: TakeoverInputs | undefined,
+  state: ViewState,
+): Record<string, string> {
+  if (prompts === undefined) return {};
+  const { ocp, passwords, newHosts, hostOptions } = prompts;
+  const errors: Record<string, string> = {};
+  // The user may have submitted before Slack showed that an input has become required.
+  for (const blockId of passwords.filter(({ isRequired }) => isRequired).map(getPasswordBlockId))
+    if (getTextValue(state, blockId) === '') errors[blockId] = 'Enter the password.';
+  if (newHosts.length === 0) return errors;
 
-/** Returns an error message if the OCP offers several host types and none of them was chosen. */
-export function validateHostType(prompts: TakeoverInputs | undefined, state: ViewState) {
-  if (!prompts?.needsSshCredential || prompts.hostOptions.types.length <= 1) return undefined;
-  return parseHostSettings(prompts, state).hostTypeId === undefined
-    ? `Select a host type of OCP ${prompts.ocp}.`
-    : undefined;
+  const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
+  if (credentialId === undefined)
+    errors[CREDENTIAL_BLOCK_ID] = hostOptions.credentials?.length
+      ? `Select an SSH credential of OCP ${ocp}.`
+      : 'Enter the numeric ID of the SSH credential.';
+  if (hostTypeId === undefined && hostOptions.types.length > 1)
+    errors[HOST_TYPE_BLOCK_ID] = `Select a host type of OCP ${ocp}.`;
+  return errors;
 }
 
 /**
@@ -185,14 +192,13 @@ export function validateHostType(prompts: TakeoverInputs | undefined, state: Vie
  */
 export function parseTakeoverSecrets(prompts: TakeoverInputs | undefined, state: ViewState): RequestSecrets {
   if (prompts === undefined) return {};
-  const { ocp, passwords, needsSshCredential } = prompts;
+  const { ocp, passwords } = prompts;
   const enteredPasswords = passwords.map((prompt): RequestSecrets => {
     const password = getTextValue(state, getPasswordBlockId(prompt));
     if (password === '') return {};
     return { [prompt.account]: Object.fromEntries(prompt.clusters.map((key) => [key, password])) };
   });
   const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
-  const hosts =
-    needsSshCredential && credentialId !== undefined ? { [ocp]: { credentialId, hostTypeId } } : {};
+  const hosts = credentialId !== undefined ? { [ocp]: { credentialId, hostTypeId } } : {};
   return [...enteredPasswords, { hosts }].reduce(mergeSecrets, {});
 }

@@ -1,9 +1,11 @@
 /** The text above and below the fields of the request form. All of it is mrkdwn. */
+
 import type { Cluster } from '../../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../../messages/backups.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
+import { formatRejectedInput } from '../../messages/errors.ts';
 import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../messages/findings.ts';
 import { formatHeadlineNames } from '../../messages/headline.ts';
@@ -49,16 +51,14 @@ export function formatTargetError(preview: RequestView, target: string, reason: 
 }
 
 /**
- * Explains a failed submission. It repeats the skipped clusters, because the top of the form is out of view.
- *
- * @param reason In mrkdwn. Empty if the skipped clusters are the only reason.
+ * Explains why the form has changed after a submission. It repeats the skipped clusters, because the top of the form
+ * is out of view.
  */
-export function formatSubmissionError(preview: RequestView, reason: string): string[] {
-  return compact([
-    `${SEVERITY_ICONS.error} *Your request has not been sent yet.*`,
-    reason,
+export function formatSubmissionError(preview: RequestView, reasons: readonly string[]): string {
+  return formatRejectedInput([
+    ...reasons,
     ...formatSkippedClusters(preview.spec),
-    `To continue with ${formatHeadlineNames(preview.status.clusters)}, fill in any empty fields and click *${SUBMIT_LABEL}*.`,
+    `To continue with ${formatHeadlineNames(preview.status.clusters)}, click *${SUBMIT_LABEL}* again.`,
   ]);
 }
 

@@ -1,0 +1,158 @@
+/** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
+import { assert, describe, expect, it } from 'vitest';
+import { ENCRYPTION_KEY } from '../support/app-harness.ts';
+import { FIELDS } from '../support/slack/ids.ts';
+import { delay, type Responder, reject, type Variation } from './ocp-variation.ts';
+import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
+
+/** Gives each cluster its own password for an account: `pw-` and the third number of its addresses. */
+const withOwnPasswords =
+  (field: string): Responder =>
+  ({ body, forward }) => {
+    const isCorrect = body[field] === `pw-${body.address.split('.')[2]}`;
+    return forward({ ...body, [field]: body[field] && (isCorrect ? PASSWORD : 'wrong') });
+  };
+
+async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
+  const form = await openForm(clusters);
+  await fill(form);
+  await form.type(FIELDS.proxyroPassword, PASSWORD);
+  return form;
+}
+
+describe.each([
+  { pace: 'quick', slackLatencyMs: 0, ocpSeconds: 0 },
+  { pace: 'slow', slackLatencyMs: 2_500, ocpSeconds: 2.5 },
+])('with $pace responses, the form', ({ slackLatencyMs, ocpSeconds }) => {
+  function run({ ocp = {}, ...conditions }: Conditions, script: (trial: Trial) => Promise<void>) {
+    const slowOcp: Variation = { ...ocp, 'GET .*|PreCheck': delay(ocpSeconds) };
+    return runTrial(
+      { isExportedInConsole: false, slackLatencyMs, ocp: slowOcp, ...conditions },
+      async (trial) => {
+        await script(trial);
+        expect(trial.world.storage.listRequests()).toHaveLength(1);
+        for (const secret of [PASSWORD, ENCRYPTION_KEY])
+          expect(trial.slack.received.join()).not.toContain(secret);
+      },
+    );
+  }
+
+  it.each([
+    ['phrase', FIELDS.phrase, 'move out'],
+    ['key', FIELDS.key, ENCRYPTION_KEY],
+  ])('rejects a mistyped %s at its field', (_, field, correct) =>
+    run({}, async (trial) => {
+      const form = await openFilledForm(trial);
+      await form.type(field, 'typo');
+      await trial.submit(form);
+      expect(Object.keys(form.errors)).toEqual([field]);
+      await form.type(field, correct);
+      expect(await trial.submit(form)).toBeUndefined();
+    }),
+  );
+
+  it.each([
+    ['root@sys', FIELDS.rootPassword],
+    ['proxyro@sys', FIELDS.proxyroPassword],
+  ])('reports a wrong %s password, and keeps what was entered', (account, field) =>
+    run({}, async (trial) => {
+      const form = await openFilledForm(trial);
+      await form.type(field, 'wrong');
+      const { values } = form;
+      expect(await trial.submit(form)).toContain(account);
+      expect(form.values).toEqual(values);
+      await form.type(field, PASSWORD);
+      expect(await trial.submit(form)).toBeUndefined();
+    }),
+  );
+
+  it('reports an approver who cannot approve', () =>
+    run({}, async (trial) => {
+      const form = await openFilledForm(trial);
+      await form.selectUsers(FIELDS.approvers, ['U0ADA']);
+      expect(await trial.submit(form)).toBeDefined();
+      await form.selectUsers(FIELDS.approvers, ['U0GRACE']);
+      expect(await trial.submit(form)).toBeUndefined();
+    }));
+
+  it.each([
+    ['a rejection', reject(400, 'OBE19999', 'Not today.')],
+    ['a web page', () => '<html>'],
+  ])('reports %s from the precheck, and can be submitted again', (_, takeOverPreCheck) =>
+    run({ ocp: { takeOverPreCheck } }, async (trial) => {
+      const form = await openFilledForm(trial);
+      expect(await trial.submit(form)).toContain('OCP sh');
+      trial.variation.end();
+      expect(await trial.submit(form)).toBeUndefined();
+    }),
+  );
+
+  it('requires the proxyro password once OCP asks for it, and counts no omission as a guess', () =>
+    run({}, async (trial) => {
+      for (let attempt = 0; attempt < 6; attempt += 1) {
+        const form = await trial.openForm();
+        await trial.fill(form);
+        expect(await trial.submit(form)).toContain('proxyro@sys');
+        expect(form.listMissingFields()).toMatchObject([{ blockId: 'proxyro@sys payments:1001' }]);
+      }
+      await trial.submit(await openFilledForm(trial));
+      expect(trial.world.storage.listRequests()[0]?.spec).toMatchObject({
+        connectionMode: 'direct',
+        proxied: [],
+      });
+    }));
+
+  it('requires the proxyro password if applications use an OBProxy', () =>
+    run({}, async (trial) => {
+      const form = await trial.openForm();
+      await trial.fill(form);
+      await form.select(FIELDS.connectionMode, 'proxy');
+      await trial.slack.settle();
+      await form.refresh();
+      expect(form.listMissingFields()).toHaveLength(1);
+      await trial.complete(form);
+      expect(trial.world.storage.listRequests()[0]?.spec.proxied).toEqual(['payments:1001']);
+    }));
+
+  it.each([
+    ['root@sys', 'rootSysPassword', FIELDS.rootPassword],
+    ['proxyro@sys', 'proxyroPassword', FIELDS.proxyroPassword],
+  ])('adds a field for a cluster whose %s password differs', (account, parameter, field) =>
+    run(
+      {
+        requests: [{ migrations: ['payments', 'logistics'] }],
+        ocp: { takeOverPreCheck: withOwnPasswords(parameter) },
+      },
+      async (trial) => {
+        const form = await openFilledForm(trial, 'payments logistics');
+        await form.type(field, 'pw-1');
+        expect(await trial.submit(form)).toContain('logistics');
+        await form.type(`${account} logistics:1005`, 'pw-5');
+        expect(await trial.submit(form)).toBeUndefined();
+      },
+    ),
+  );
+
+  it('keeps what was entered in the confirmation of a rollback', () =>
+    run({ ocp: { 'sh .*takeOver': reject(400, 'OBE19999', 'Not today.') } }, async (trial) => {
+      await trial.migrate();
+      const modal = await trial.click('roll-back');
+      assert(modal);
+      await trial.fill(modal);
+      await modal.type(FIELDS.proxyroPassword, 'wrong');
+      expect(await trial.submit(modal)).toContain('proxyro@sys');
+      await modal.type(FIELDS.proxyroPassword, '');
+      expect(await trial.submit(modal)).toBeUndefined();
+      expect(trial.getStatus().clusters).toMatchObject([{ phase: 'rolling-back' }]);
+    }));
+});
+
+it('ignores a change and a second submission while the first is being checked', () =>
+  runTrial({ ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
+    const form = await openFilledForm(trial);
+    await form.submit();
+    await form.select(FIELDS.connectionMode, 'proxy');
+    expect(await trial.submit(form)).toBeUndefined();
+    expect(trial.world.journal.list('write')).toHaveLength(1);
+    expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { connectionMode: 'direct' } }]);
+  }));

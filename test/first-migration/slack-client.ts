@@ -1,0 +1,94 @@
+/** Joins the Slack simulator's modals to the real Bolt listeners without a socket, so that both run in virtual time. */
+import { readFileSync } from 'node:fs';
+import { App } from '@slack/bolt';
+import pTimeout from 'p-timeout';
+import { assert, vi } from 'vitest';
+import { parseAppManifest } from '../../src/simulators/slack/app-manifest.ts';
+import { toViewSnapshot } from '../../src/simulators/slack/control-api/queries.ts';
+import { userActionHandlers } from '../../src/simulators/slack/control-api/user-actions.ts';
+import { SlackApiError } from '../../src/simulators/slack/errors.ts';
+import { LIMITS } from '../../src/simulators/slack/limits.ts';
+import type { JsonObject, UserActionResult } from '../../src/simulators/slack/shared/protocol.ts';
+import type { EnvelopeAck } from '../../src/simulators/slack/socket-mode/ack.ts';
+import { parseArgs } from '../../src/simulators/slack/web-api/call.ts';
+import { viewMethods } from '../../src/simulators/slack/web-api/views.ts';
+import { createWorkspace } from '../../src/simulators/slack/workspace.ts';
+import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';
+import { now, sleep } from '../simulation/virtual-time.ts';
+import { CHANNEL, toResponse } from '../simulation/world/slack.ts';
+import type { World } from '../simulation/world/world.ts';
+import { ModalDriver } from '../support/slack/modal-driver.ts';
+
+const manifest = parseAppManifest(readFileSync('manifest.yml', 'utf8'));
+
+/** Starts the world's bot, and connects a Slack client to it. Each of the bot's Slack calls takes `latencyMs` longer. */
+export async function startWithSlackClient(world: World, latencyMs = 0) {
+  const workspace = createWorkspace({ seed: exampleWorkspace, manifest, now });
+  /** The views and acknowledgments that Slack has received, as JSON. */
+  const received: string[] = [];
+  const listeners: Promise<void>[] = [];
+
+  const { call } = world.slack;
+  world.slack.call = async (method, body) => {
+    await sleep(latencyMs);
+    const args = parseArgs('', String(body))?.args;
+    const result = args && viewMethods[method]?.run({ workspace, args, tokenType: 'bot' });
+    if (result === undefined) return call(method, body);
+    received.push(JSON.stringify(args));
+    return toResponse(200, result instanceof SlackApiError ? result.toBody() : { ok: true, ...result });
+  };
+
+  const start = vi.spyOn(App.prototype, 'start');
+  await world.bot.start();
+  const [app] = start.mock.contexts;
+  start.mockRestore();
+  assert(app instanceof App);
+
+  workspace.sockets.dispatch = (_type, body) => {
+    const acked = new Promise<EnvelopeAck>((resolve) => {
+      const ack = async (payload: JsonObject = {}) => {
+        const json = JSON.stringify(payload);
+        received.push(json);
+        resolve({ kind: 'acked', payload: JSON.parse(json), latencyMs: 0 });
+      };
+      listeners.push(app.processEvent({ body, ack }));
+    });
+    return pTimeout(acked, { milliseconds: LIMITS.ackMs });
+  };
+
+  /** Acts as a user. Fails if the acknowledgment is late, or if Slack would reject it. */
+  async function post<Result>(action: string, body: object): Promise<Result> {
+    const result = await userActionHandlers[action]?.(workspace, body as JsonObject);
+    assert((result as UserActionResult).ok, JSON.stringify(result));
+    return result as Result;
+  }
+
+  /** Waits until the listeners have finished what they do after their acknowledgment. */
+  const settle = () => Promise.all(listeners);
+
+  async function findModal(user: string): Promise<ModalDriver | undefined> {
+    await settle();
+    const fetchView = async () => {
+      const stored = workspace.views.findByUser(user, 'modal');
+      return stored && toViewSnapshot(stored);
+    };
+    const view = await fetchView();
+    return view && new ModalDriver({ http: { post }, user, view, fetchView });
+  }
+
+  return {
+    received,
+    settle,
+    /** Returns the modal that the command opens. */
+    async runCommand(user: string, text: string) {
+      await post('command', { as: user, channel: CHANNEL, text });
+      return findModal(user);
+    },
+    /** Clicks an element of a message with these blocks, and returns the modal that opens. */
+    async click(user: string, blocks: JsonObject[], element: object) {
+      const { ts } = workspace.messages.post({ channel: CHANNEL, author: 'U0BOT', text: '', blocks });
+      await post('click', { as: user, container: { kind: 'message', channel: CHANNEL, ts }, ...element });
+      return findModal(user);
+    },
+  };
+}
