@@ -103,7 +103,7 @@ it('A host that runs another service has no box and stays', async () => {
 it('The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that', async () => {
   isLegacyOcp = true;
   const countTakeovers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
-  faults.inject('hz.deleteHosts', rejectWith('A host is in use.'));
+  faults.inject('hz.deleteHosts', rejectWith('A host is in use.'), 4);
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
   const card = await approveRequest('payments');

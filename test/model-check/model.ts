@@ -478,7 +478,7 @@ function* generateHostDeletions(state: ModelState, hosts: readonly RemainingHost
   yield ['the deletion is requested, and nothing happens', applyEvents(sent, requested, answered)];
   yield [
     'the deletion is rejected',
-    applyEvents(sent, requested, { ...answered, rejection: { message: 'Rejected.' } }),
+    applyEvents(sent, requested, { ...answered, rejection: { message: 'Rejected.', certainty: 'definite' } }),
   ];
 }
 

@@ -42,6 +42,7 @@ const FAST_TIMEOUTS = {
   debounceMs: 1_000,
   unmanagedStallAfterMs: 2_000,
   warnAfterMs: 500,
+  hostDeletionRepeatMs: 100,
   recoveryGraceMs: 200,
   progressIntervalMs: 300,
   cardRefreshMs: 1_000,

@@ -17,7 +17,7 @@ export interface HostDeletion {
   /** Hosts that were approved for deletion, but stay in the source. */
   readonly retained: readonly string[];
   /** The deletions that the source was asked for, with a move-out or separately. */
-  readonly requests: readonly (DeletionRequest & { readonly isAnswered?: true })[];
+  readonly requests: readonly DeletionRequest[];
   /** Why the source rejected the last separate deletion. */
   readonly rejection?: Failure | undefined;
   /** The clusters whose hosts no longer delay the takeover. */
@@ -63,7 +63,7 @@ const MAX_DELETION_REPEATS = 3;
 
 /**
  * Whether Moveout must ask the source to delete a host. It asks once, and once more if the host was offline then.
- * A request whose outcome is unknown is repeated up to three times.
+ * While the host stays online, the request is repeated up to three times, whatever the source has answered.
  */
 export function needsDeletionRequest(
   host: RemainingHost,
@@ -75,8 +75,7 @@ export function needsDeletionRequest(
     ({ name, isOffline }) => name === host.name && (!isOffline || host.status === 'offline'),
   );
   if (covering.length === 0) return true;
-  const isUnanswered = host.status === 'online' && !covering.some(({ isAnswered }) => isAnswered);
-  return isUnanswered && isRepeatDue && covering.length <= MAX_DELETION_REPEATS;
+  return host.status === 'online' && isRepeatDue && covering.length <= MAX_DELETION_REPEATS;
 }
 
 /** Describes hosts as an event stores them when their deletion is requested. */
@@ -123,10 +122,4 @@ export function addDeletionRequests(
     rejection: undefined,
     mayInventoryBeEmpty: hasOnlyTheseHosts,
   };
-}
-
-/** Records that the source has responded, so that no request is repeated. */
-export function acknowledgeRequests(deletion: HostDeletion, rejection?: Failure): HostDeletion {
-  const requests = deletion.requests.map((request) => ({ ...request, isAnswered: true as const }));
-  return { ...deletion, requests, rejection };
 }

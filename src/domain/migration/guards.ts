@@ -160,13 +160,14 @@ export function mayHaveBlockingHost(input: TransitionInput): boolean {
   );
 }
 
-/** Whether a host may still block, and its deletion was rejected or is overdue. */
+/** Whether a host may still block, and its deletion is overdue or was rejected for good. */
 export function hasDeletionFailed(input: TransitionInput): boolean {
-  const { migration, hosts } = input;
-  return (
-    mayHaveBlockingHost(input) &&
-    (hosts?.isOverdue === true || migration.hostDeletion.rejection !== undefined)
-  );
+  const { hostDeletion } = input.migration;
+  const canRepeat = getRemainingHosts(input).some((host) => needsDeletionRequest(host, hostDeletion, true));
+  // OCP rejects a host that is not idle yet, but repeating does not help with a known cause, such as a permission.
+  const { rejection } = hostDeletion;
+  const isRejected = rejection !== undefined && (!canRepeat || rejection.certainty === 'definite');
+  return mayHaveBlockingHost(input) && (input.hosts?.isOverdue === true || isRejected);
 }
 
 /** Whether no host blocks, and the events do not say so yet. */

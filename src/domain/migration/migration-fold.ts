@@ -1,6 +1,5 @@
 /** Applies events to the state of a migration. */
 import {
-  acknowledgeRequests,
   addDeletionRequests,
   clearClusters,
   type HostDeletion,
@@ -37,11 +36,10 @@ function foldHostDeletion(migration: MigrationState, event: MigrationEvent): Hos
     return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
   if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
     const reset = resetClusters(hostDeletion, [event.intent.cluster]);
-    // The move-out's own task shows what has become of these requests.
-    return acknowledgeRequests(addDeletionRequests(reset, { ...event, hosts: event.hostsToDelete ?? [] }));
+    return addDeletionRequests(reset, { ...event, hosts: event.hostsToDelete ?? [] });
   }
   if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
-  if (event.type === 'host-deletion-answered') return acknowledgeRequests(hostDeletion, event.rejection);
+  if (event.type === 'host-deletion-answered') return { ...hostDeletion, rejection: event.rejection };
   if (event.type === 'host-deletion-deferred')
     return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
   if (event.type === 'stalled' && event.reason === 'hosts-not-deleted')

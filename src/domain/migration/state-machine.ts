@@ -149,20 +149,20 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   [
     'none',
-    'a host should be deleted, and its deletion has not been requested or got no response',
+    'a host should be deleted, and its deletion has not been requested or is due to be repeated',
     hasHostToRequest,
     requestDeletion(),
   ],
   ['none', 'the source lists no online host that should be deleted', canClearHosts, clearHosts()],
   [
     'none',
-    'there is no target, and the deletion was rejected or is unconfirmed after ten minutes',
+    'there is no target, and the deletion was rejected for good or is unconfirmed after ten minutes',
     and(not(hasDestination), hasDeletionFailed),
     clearHosts(),
   ],
   [
     'none',
-    'the deletion was rejected, or is unconfirmed after ten minutes',
+    'the deletion was rejected for good, or is unconfirmed after ten minutes',
     hasDeletionFailed,
     stallOnHosts(),
   ],

@@ -25,7 +25,7 @@ export const DEFAULT_TIMEOUTS = {
   warnAfterMs: 30_000,
   /** How long an OCP may take to delete the hosts of a cluster that has left it. */
   hostDeletionMs: 10 * 60_000,
-  /** The interval between repetitions of a host deletion whose outcome is unknown. */
+  /** The interval between repetitions of a host deletion that has had no effect. */
   hostDeletionRepeatMs: 60_000,
   /** The interval between preflight checks of a blocked or rejected migration. */
   blockedRecheckMs: 10 * 60_000,

@@ -5,6 +5,7 @@ import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
+import { OcpError } from '../../../src/ports/ocp-client.ts';
 import type { OcpSimulator } from '../../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import type { SimulatedHost } from '../../../src/simulators/ocp/state/schemas.ts';
@@ -150,7 +151,7 @@ describe("the source's host list after the move-out", () => {
     expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut']);
   });
 
-  it('is read again before a takeover is retried, and a host that has reappeared stalls the migration', async () => {
+  it('is read again before a takeover is retried, and a host that has reappeared delays it', async () => {
     harness = await createEngineHarness();
     const { hosts } = harness.hz.state();
     const id = await stallOnRejectedTakeover(harness);
@@ -158,6 +159,7 @@ describe("the source's host list after the move-out", () => {
       .filter(({ name }) => name === 'payments-c1')
       .map((host) => ({ ...host, services: [] }));
     await harness.hz.updateState((state) => ({ ...state, hosts: [...state.hosts, ...readded] }));
+    harness.faults.inject('ocp.deleteHosts', rejectWith('It is in use.'), 99);
     await harness.click(id, GRACE, 'retry');
     await runForMinutes(id, 1);
     harness.faults.inject('ocp.listHosts', NO_RESPONSE, 3);
@@ -270,16 +272,23 @@ describe('the separate deletion', () => {
     ]);
   });
 
-  it("stalls the migration immediately, with OCP's reason, if it is rejected", async () => {
-    harness = await createEngineHarness({ wrapOcp: asLegacyOcp });
-    const id = await harness.submitApprovedMigration(['payments']);
-    harness.faults.inject('ocp.deleteHosts', rejectWith('It is in use.'));
-    const stalled = await runForMinutes(id, 3);
-    expect([summarizeState(stalled), stalled.migrations[0]?.history.stall?.failure?.message]).toEqual([
-      STALLED,
-      'It is in use.',
-    ]);
-  });
+  it.each([
+    [4, { message: 'It is in use.' }],
+    [1, { message: 'No permission.', certainty: 'definite' }],
+  ] as const)(
+    "stalls the migration with OCP's reason after %i rejections like %j",
+    async (count, failure) => {
+      harness = await createEngineHarness({ wrapOcp: asLegacyOcp });
+      const id = await harness.submitApprovedMigration(['payments']);
+      const error = new OcpError(failure, { outcome: 'rejected' });
+      harness.faults.inject('ocp.deleteHosts', { kind: 'throws', error }, 99);
+      const { migrations } = await harness.run(id, (request) => summarizeState(request) === STALLED);
+      expect([migrations[0]?.history.stall?.failure, countCalls('ocp.deleteHosts')]).toEqual([
+        failure,
+        count,
+      ]);
+    },
+  );
 
   it('is not needed when the move-out has deleted the hosts', async () => {
     harness = await createEngineHarness();

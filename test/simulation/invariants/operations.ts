@@ -343,8 +343,8 @@ export function reportsTrueOutcome(
 }
 
 /**
- * The deletion of a host is requested once, and once more if it has been offline. A request whose outcome is unknown,
- * as after a crash, is repeated at most three times, a minute apart.
+ * The deletion of a host is requested once, and once more if it has been offline. A request that has no effect
+ * is repeated at most three times, a minute apart.
  */
 export function requestsEachDeletionOnce(write: WriteEntry, subject: Subject, world: World): boolean {
   if (
@@ -361,9 +361,7 @@ export function requestsEachDeletionOnce(write: WriteEntry, subject: Subject, wo
   const isRepeat = (other: WriteEntry) =>
     other !== write && other.at > since && isDeepStrictEqual(other.body, write.body);
   const earlier = world.journal.list('write').filter(isRepeat);
-  const mayRepeat = ({ outcome, at }: WriteEntry) =>
-    (outcome === 'unknown' || world.faults.list('storage', at).length > 0) && at <= now() - MINUTE;
-  return earlier.length <= 3 && earlier.every(mayRepeat);
+  return earlier.length <= 3 && earlier.every(({ at }) => at <= now() - MINUTE);
 }
 
 /** From V4.3.5 on, the move-out skips exactly the hosts that are offline. */

@@ -109,7 +109,7 @@ export function waitsTenMinutesForHosts(entry: Entry<'event'>, subject: Subject,
   );
 }
 
-/** Moveout gives up on hosts that the source still lists only after it has answered, or was asked four times. */
+/** Moveout gives up on hosts that the source still lists only after a rejection, or after it has asked four times. */
 export function repeatsUnansweredDeletions(entry: Entry<'event'>, _subject: Subject, world: World): boolean {
   const isAlone =
     world.setup.requests.flatMap(({ migrations }) => migrations.flatMap((name) => MIGRATIONS[name]))
@@ -117,7 +117,7 @@ export function repeatsUnansweredDeletions(entry: Entry<'event'>, _subject: Subj
   if (!givesUpOnHosts(entry) || !isAlone || !hadOnly(world, isDeletionFault)) return true;
   const deletions = world.journal.list('write').filter(({ call }) => call === 'batchDelete');
   return (
-    deletions.length === 0 || deletions.length > 3 || deletions.some(({ outcome }) => outcome !== 'unknown')
+    deletions.length === 0 || deletions.length > 3 || deletions.some(({ outcome }) => outcome === 'rejected')
   );
 }
 
