@@ -51,7 +51,7 @@ interface ActionContext {
 interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
-  /** The unreachable OCPs that the confirmation named. */
+  /** The silent or inconclusive OCPs that the confirmation named. */
   readonly waivedOcps: readonly string[];
   /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
   readonly observations: ReadonlyMap<number, CurrentLocations>;

@@ -141,7 +141,7 @@ export function shouldListCluster(
     operation.kind !== 'none' && operation.intent.cluster === cluster && operation.intent.ocp === ocp;
   // After a move-out the hosts may still name the cluster, which proves nothing.
   if (hasOperation && operation.intent.kind === 'move-out') return false;
-  if (hasOperation && operation.kind === 'succeeded') return true;
+  if (hasOperation && operation.kind !== 'sent') return true;
   return knownLocations[cluster] === ocp || (stallReason !== undefined && ocp === 'target');
 }
 

@@ -46,7 +46,7 @@ export type Presence =
 
 /** What Moveout already knows about a cluster in one OCP. */
 export interface Expectation {
-  /** `released` once the cluster has moved out of this OCP. */
+  /** `released` if the OCP's hosts may still name the cluster although it has left, as after a move-out. */
   readonly location: 'here' | 'released' | 'elsewhere';
   /** Whether Moveout has an open operation in this OCP. */
   readonly isOperating?: boolean;

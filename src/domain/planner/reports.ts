@@ -7,11 +7,12 @@ import type { Failure } from '../migration/failure.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { isOcpRequired, resolveLocation, shouldListCluster } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
+import { mayHaveLeftSource } from '../migration/migration.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
 import type { Expectation } from '../observation/presence.ts';
-import { classifyPresence, isManaging, isUnresponsive, mayHaveCluster } from '../observation/presence.ts';
+import { classifyPresence, isManaging, mayHaveCluster } from '../observation/presence.ts';
 import type { ReadSource } from '../observation/snapshot.ts';
-import { readEach } from '../observation/snapshot.ts';
+import { attempt, read, readEach } from '../observation/snapshot.ts';
 import type { ClusterLocation, MigrationEvent, OcpRole } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { PlannerContext } from './plan.ts';
@@ -34,18 +35,29 @@ export function askSourceAndTarget(context: PlannerContext): PresenceReport[] {
     const source = toReadSource(context, ocp, isOcpRequired(migration, role));
     return readEach(migration.clusterSpecs, (clusterSpec) => {
       const key = getClusterKey(clusterSpec);
-      const presence = classifyPresence(snapshot, source, clusterSpec, getExpectation(migration, key, role));
+      const presence = classifyPresence(
+        snapshot,
+        source,
+        clusterSpec,
+        getExpectation(context, source, key, role),
+      );
       return { ocp, role, key, presence };
     });
   }).flat();
 }
 
-function getExpectation(migration: Migration, key: string, role: OcpRole): Expectation {
+function getExpectation(
+  context: PlannerContext,
+  source: ReadSource,
+  key: string,
+  role: OcpRole,
+): Expectation {
+  const { migration } = context;
   const { operation, knownLocations, history } = migration;
   const isOperating = operation.kind !== 'none' && operation.intent.ocp === role;
   const isDone = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
   const isHere = isDone ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
-  const otherwise = role === 'source' ? 'released' : 'elsewhere';
+  const otherwise = role === 'target' && mayHaveArrived(context, source, key) ? 'elsewhere' : 'released';
   return {
     location: isHere ? 'here' : otherwise,
     isOperating,
@@ -53,6 +65,22 @@ function getExpectation(migration: Migration, key: string, role: OcpRole): Expec
     // Only the target needs the ID, because the source still lists the servers that the spec names.
     id: role === 'target' ? history.ids[key]?.target : undefined,
   };
+}
+
+/**
+ * Whether the target's hosts may reveal a takeover that its cluster list hides. Otherwise they prove nothing: they
+ * may still name the cluster after a takeover was rolled back, even one of an earlier request.
+ */
+function mayHaveArrived({ migration, snapshot }: PlannerContext, target: ReadSource, key: string): boolean {
+  const { operation, history, stallReason, destination } = migration;
+  if (operation.kind === 'task' && operation.intent.ocp === 'target') {
+    const task = attempt(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
+    return !('value' in task && task.value?.state === 'rolled-back');
+  }
+  const hasHadTakeover = history.ids[key]?.target !== undefined;
+  // On the way to the target, its own precheck rejects a cluster that it already has.
+  const isOnItsWay = stallReason === undefined && destination === 'target';
+  return mayHaveLeftSource(migration) && !hasHadTakeover && !isOnItsWay;
 }
 
 /** Asks the OCPs outside the request, including any that was removed from the settings after a sighting. */
@@ -84,7 +112,7 @@ export function resolveReports(
     role !== undefined &&
     presence.kind === 'unknown' &&
     mayHaveCluster(presence) &&
-    !(isUnresponsive(presence) && migration.waivedOcps?.includes(ocp));
+    !migration.waivedOcps?.includes(ocp);
   if (own.some(isDoubtful)) return 'unknown';
   const isManagedBy = (role: OcpRole) => {
     const report = own.find((candidate) => candidate.role === role);

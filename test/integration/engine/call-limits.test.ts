@@ -27,8 +27,8 @@ async function countCallsWhileWaiting(clusterCount: number): Promise<number> {
 }
 
 it('watches 50 waiting clusters with as few calls as one', async () => {
-  // Each minute, it reads both cluster lists, and the hosts of the target because that lists no clusters.
-  expect([await countCallsWhileWaiting(1), await countCallsWhileWaiting(50)]).toEqual([180, 180]);
+  // Each minute, it reads both cluster lists.
+  expect([await countCallsWhileWaiting(1), await countCallsWhileWaiting(50)]).toEqual([120, 120]);
 });
 
 it('migrates a cluster with at most 60 calls, of which 20 are lists and 2 are prechecks', async () => {

@@ -179,8 +179,10 @@ describe('manual changes in an OCP console', () => {
     };
     const summary = { ...takingOver, standbys: [], addresses: ['10.20.1.11'] };
     harness.stubResponse<object[]>('sh.listClusters', (listed) => [...listed, summary], 900);
+    harness.stubResponse<object[]>('sh.listTasks', () => [{ id: 9, state: 'running' }], 900);
     await chooseRecovery(id, 'roll-back');
-    await harness.run(id);
+    const until = harness.now().getTime() + 180_000;
+    await harness.run(id, () => harness.now().getTime() > until);
     expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut']);
   });
 
