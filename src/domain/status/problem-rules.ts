@@ -22,7 +22,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'preflight-failed': { ...NEEDS_FIX, isClearedByPreflight: true },
   rejected: NEEDS_FIX,
   'credentials-rejected': NEEDS_FIX,
-  'record-exists': { ...NEEDS_FIX, recommended: ['roll-forward', 'roll-back'] },
+  'record-exists': { ...NEEDS_FIX, recommended: ['roll-back', 'retry'] },
   'host-offline': NEEDS_FIX,
   'clock-skew': NEEDS_FIX,
   'host-check-failed': NEEDS_FIX,

@@ -127,12 +127,13 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'precheck-failed':
       return [`${ocp}'s takeover precheck failed.`, ...listPrecheckAdvice(cause)].join(' ');
     case 'stale-record': {
-      const status = cause.status === 'moved-out' ? 'Moved Out' : 'Taking Over';
+      const record = `Under Clusters in ${ocp}, the old record of ${cluster} has the status`;
+      if (cause.status === 'taking-over') return `${record} Taking Over.`;
       const advice =
         cause.proxies.length === 0
           ? 'Deleting only that record does not affect the database.'
           : `That record keeps applications connected through OBProxy ${list(cause.proxies)}, so delete the record only as a last resort.`;
-      return `Under Clusters in ${ocp}, the old record of ${cluster} has the status ${status}. ${advice}`;
+      return `${record} Moved Out. ${advice}`;
     }
     case 'ssh-credential-missing':
       return `${ocp} needs an SSH credential to add ${list(cause.hosts)}.`;

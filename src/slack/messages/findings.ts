@@ -15,7 +15,7 @@ import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts } from './links.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
-import { formatClockCheckAdvice, formatClockCheckRisk } from './problems.ts';
+import { formatClockCheckRisk } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
 /** The warning for a start time that may be outside the configured off-peak hours. */
@@ -36,9 +36,8 @@ export function formatWarnings({ spec, status }: RequestView, maxNames?: number)
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
     emptyTarget &&
       `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
-    emptyTarget &&
-      clusters.some(({ addsHosts }) => addsHosts) &&
-      `OCP ${emptyTarget} uses ping to check the clocks of new hosts. ${formatClockCheckAdvice(emptyTarget)}`,
+    clusters.some(({ addsHosts }) => addsHosts) &&
+      `Moveout cannot test whether OCP ${spec.target} can add the hosts (SSH credential, \`ocp.site.url\`, clock check). To test that first, add a spare host there.`,
     ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
   return compact([...lines, formatClockCheckRisk(status)]);

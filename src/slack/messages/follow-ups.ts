@@ -46,7 +46,7 @@ import {
   formatManualOwner,
   formatSteps,
   listReleaseSteps,
-  RECORD_DELETE_WARNING,
+  OLD_RECORD_WARNING,
 } from './next-step.ts';
 import { formatProblemEnd } from './problems.ts';
 import type { Reply } from './reply.ts';
@@ -281,7 +281,7 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
 
 /** Names the records that unfinished takeovers have left in an OCP. `clusters` are keys. */
 export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]): string {
-  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Deleting only that record does not affect the database.\n${RECORD_DELETE_WARNING}`;
+  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Ask OceanBase support how to clear it.\n${OLD_RECORD_WARNING}`;
 }
 
 /** Opens the next step for a request's follow-ups: who must act, and when. */

@@ -11,8 +11,8 @@ import type { RequestView, ViewContext } from './view-context.ts';
 /** Accompanies any advice near OCP's Delete button, on a line of its own. */
 export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the data.*';
 
-/** Replaces {@link DELETE_WARNING} where an old record may be deleted. */
-export const RECORD_DELETE_WARNING = '*Deleting anything other than the old record destroys the data.*';
+/** Replaces {@link DELETE_WARNING} for a record that an unfinished takeover may have left. */
+export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
 
 /** Opens a next step that cannot wait. */
 export function formatActNow({ spec }: RequestView): string {

@@ -35,7 +35,7 @@ import {
   formatSteps,
   formatWaitLimit,
   listReleaseSteps,
-  RECORD_DELETE_WARNING,
+  OLD_RECORD_WARNING,
 } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -168,7 +168,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'ocp-unreachable': {
     describe: describeUnreachableOcp,
-    allClear: ({ ocp }) => `OCP ${ocp} is responding again.`,
+    allClear: ({ ocp }) => `Moveout can read OCP ${ocp} again.`,
   },
   'ocp-inconclusive': {
     describe: describeInconclusiveOcp,
@@ -423,46 +423,43 @@ function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-
 }
 
 function describeOldRecord(
-  { ocp, failure }: ProblemWith<'record-exists'>,
+  { ocp, failure, isReturning }: ProblemWith<'record-exists'>,
   { names, detail, ocpLink, retry, alternative, alternativeButton }: Phrases,
 ): Explanation {
   const description = [
     `OCP ${ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
     detail,
   ];
-  // Deletion is advised only for a record whose status shows that it no longer controls the cluster.
+  // OCP documents a harmless deletion only for the status Moved Out ("Migrate a cluster").
   const [cleanup, warning] =
-    failure?.cause?.code === 'stale-record'
-      ? [`Delete that old record in ${ocpLink}.`, RECORD_DELETE_WARNING]
-      : [
-          `Ask OceanBase support how to clear the old record in ${ocpLink}.`,
-          "*Do not delete the old record: that can destroy the cluster's data.*",
-        ];
-  const steps = alternativeButton
-    ? [`Click ${alternativeButton}. ${NO_RESTART} Then watch the thread. The old record can wait.`]
-    : [cleanup, retry, alternative];
+    failure?.cause?.code === 'stale-record' && failure.cause.status === 'moved-out'
+      ? [
+          `Delete that old record in ${ocpLink}.`,
+          '*Deleting anything other than the old record destroys the data.*',
+        ]
+      : [`Ask OceanBase support how to clear the old record in ${ocpLink}.`, OLD_RECORD_WARNING];
+  // A cluster is returning because the other OCP has failed already.
+  const steps =
+    alternativeButton && !isReturning
+      ? [`Click ${alternativeButton}. ${NO_RESTART} Then watch the thread. The old record can wait.`]
+      : [cleanup, retry, alternative];
   return [description, steps, [warning]];
 }
 
-function describeUnreachableOcp(
-  { ocp, failure }: ProblemWith<'ocp-unreachable'>,
-  phrases: Phrases,
-): Explanation {
+function describeUnreachableOcp({ ocp }: ProblemWith<'ocp-unreachable'>, phrases: Phrases): Explanation {
   const { status, names, detail, ocpLink, hasEnded } = phrases;
   const dependentCount =
     ocp === status.target && !hasEnded ? listClustersInPhase(status, 'migrated').length : 0;
   return [
     [
-      // With a rejected login or a missing answer, for example, OCP may well have responded.
-      failure?.kind === undefined && failure?.cause === undefined
-        ? `OCP ${ocp} is unreachable, so the migration of ${names} is waiting.`
-        : `Moveout cannot read OCP ${ocp}, so the migration of ${names} is waiting.`,
+      // OCP may well have responded, for example by rejecting the login. The detail says what happened.
+      `Moveout cannot read OCP ${ocp}, so the migration of ${names} is waiting.`,
       detail,
       dependentCount > 0 &&
         `The ${formatCount(dependentCount, 'cluster')} already migrated ${selectPlural(dependentCount, 'depends', 'depend')} on OCP ${ocp} too.`,
     ],
     [
-      `Check whether ${ocpLink} is running. Moveout resumes as soon as it responds.`,
+      `Check ${ocpLink}, and fix that cause. Moveout then resumes by itself.`,
       formatOutageAdvice(ocp, phrases),
     ],
   ];
@@ -503,7 +500,7 @@ function describeIdleMigration(
       detail,
     ],
     [
-      `${isOcpAtFault ? `Check whether ${ocpLink} is running.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
+      `${isOcpAtFault ? `Check ${ocpLink}.` : CHECK_MOVEOUT} Moveout keeps trying, and continues as soon as it can.`,
       isOcpAtFault ? escalate : manualLimit,
     ],
   ];

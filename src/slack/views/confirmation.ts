@@ -100,7 +100,7 @@ function formatUnreachableWarning(ocp: string, { status }: RequestView): string 
     ocp === status.target && !status.recovery?.possibleManagers.includes(ocp)
       ? 'Moveout has no takeover open there. Continue unless someone has started one in its console.'
       : `Continue only if OCP ${ocp}'s administrator confirms that it does not, or will release the cluster there as soon as OCP ${ocp} is back.`;
-  return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, two OCPs will manage the same cluster. ${advice} Do not shut down OCP ${ocp}: it may manage other clusters.`;
+  return `⚠️ *OCP ${ocp} gives no clear answer*, so Moveout cannot check whether it manages ${names}. If it does, two OCPs will manage the same cluster. ${advice} Do not shut down OCP ${ocp}: it may manage other clusters.`;
 }
 
 function formatStaying(clusters: readonly ClusterStatus[], source: string): string {

@@ -42,10 +42,11 @@ const uncheckedState = { [FIELDS.proxies]: { box: { type: 'checkboxes', selected
 const unchecked = applyViewState(proxied, uncheckedState, DYNAMIC_FIELD_IDS);
 const emptyTarget = plain.takeoverRequirements && { ...plain.takeoverRequirements, isOcpEmpty: true };
 
+// Each of these forms also warns about its new hosts.
 it.each<[string, FormModel, number]>([
   ['a new target', { ...plain, takeoverRequirements: emptyTarget }, 2],
-  ['an OBProxy that stays connected by default', proxied, 0],
-  ['an OBProxy whose box was unchecked', unchecked, 1],
+  ['an OBProxy that stays connected by default', proxied, 1],
+  ['an OBProxy whose box was unchecked', unchecked, 2],
 ])('shows the requester and the approvers the same warnings about %s', (_, form, count) => {
   const view = toRequestPreview(form);
   const warnings = listWarnings(renderForm(form).view);
@@ -60,6 +61,12 @@ it.each([
 ])('%s in a repeated request', (_, earlier, expected) => {
   const values = { ...proxied.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
   expect(toRequestSpec({ ...proxied, values }).keepClusterInfo).toBe(expected);
+});
+
+it('shows the approvers how applications connect', () => {
+  const view = toRequestPreview({ ...plain, values: { ...plain.values, connectionMode: 'direct' } });
+  for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
+    expect(JSON.stringify(content)).toContain('Directly');
 });
 
 it('lists the clusters before the hosts, and counts the hidden standbys', () => {
