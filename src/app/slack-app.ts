@@ -54,6 +54,7 @@ export interface SlackApiOptions {
 export interface SlackApi {
   readonly access: SlackClientConfig;
   readonly clients: SlackClients;
+  readonly appClient: InterceptedWebClient;
   /** Resolves once the bot has signed in, and rejects if Slack refuses its token. */
   readonly identity: ReturnType<typeof fetchBotIdentity>;
   /** Aborted when Moveout stops, which also cancels a pending sign-in. */
@@ -69,8 +70,9 @@ export function createSlackApi(options: SlackApiOptions): SlackApi {
   const clients = {
     // This client works without the lease, so that a waiting user can be told why nothing was saved.
     interactive: new InterceptedWebClient(access, options.callTimed),
-    background: new InterceptedWebClient(access, options.callAsLeader, BACKGROUND_TIMEOUT_MS),
+    background: new InterceptedWebClient(access, options.callAsLeader, { timeoutMs: BACKGROUND_TIMEOUT_MS }),
   };
+  const appClient = new InterceptedWebClient(access, options.callTimed, { token: access.appToken });
   const shutdown = new AbortController();
   const identity = fetchBotIdentity(clients.interactive, log, shutdown.signal);
   // Errors are handled where `identity` is awaited. Until then, an unhandled rejection would end the process.
@@ -80,7 +82,7 @@ export function createSlackApi(options: SlackApiOptions): SlackApi {
     users: createUserDirectory(clients.interactive, { ...config, channel, identity, onError }),
     delivery: createCredentialDelivery(clients.background),
   };
-  return { access, clients, identity, shutdown, ports };
+  return { access, clients, appClient, identity, shutdown, ports };
 }
 
 export interface SlackAppOptions {
@@ -120,10 +122,10 @@ export interface SlackApp {
 /** Creates the Slack app. It receives no events until it is connected. */
 export function createSlackApp(options: SlackAppOptions): SlackApp {
   const { config, channel, engine, backend, log } = options;
-  const { access, clients, identity, shutdown } = options.api;
+  const { access, clients, appClient, identity, shutdown } = options.api;
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
-  const slackSetup = { client: clients.interactive, appToken: access.appToken, channel };
+  const slackSetup = { client: clients.interactive, appClient, channel };
   const context: SlackContext = {
     engine: createEngine(engine),
     users: engine.users,

@@ -14,7 +14,8 @@ import { fetchGroupMembers, fetchGroupWorkspace } from '../slack/users/user-dire
 export interface SlackCheckOptions {
   /** A client with the bot token. */
   readonly client: WebClient;
-  readonly appToken: string;
+  /** A client with the app token. The SDK sends a per-call token in the body too, which Slack may reject. */
+  readonly appClient: WebClient;
   readonly channel: string;
   readonly config: Pick<Config, 'admins' | 'approvers' | 'requesters'>;
 }
@@ -34,11 +35,11 @@ export function createSlackChecks(
   options: SlackCheckOptions,
   scope: 'doctor' | 'startup' = 'doctor',
 ): DiagnosticCheck[] {
-  const { client, appToken, config } = options;
+  const { client, appClient, config } = options;
   const botTokenCheck = createCheck('Slack bot token', () => client.auth.test().then(() => PASSED));
   const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: [botTokenCheck] });
   const appTokenCheck = requireBotToken(
-    createCheck('Slack app token', () => checkSocketMode(client, appToken), 'SLACK_APP_TOKEN'),
+    createCheck('Slack app token', () => checkSocketMode(appClient), 'SLACK_APP_TOKEN'),
   );
   const allowlists = [
     ['MOVEOUT_APPROVERS', config.approvers],
@@ -52,7 +53,10 @@ export function createSlackChecks(
     botTokenCheck,
     requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
     appTokenCheck,
-    { ...createCheck('Slack tokens match', () => checkSameApp(client, appToken)), requires: [appTokenCheck] },
+    {
+      ...createCheck('Slack tokens match', () => checkSameApp(client, appClient)),
+      requires: [appTokenCheck],
+    },
     requireBotToken(createCheck('Slack channel', () => checkChannel(options))),
     ...allowlists.flatMap(([setting, allowlist]) =>
       allowlist === undefined || allowlist.groups.length === 0
@@ -112,19 +116,19 @@ async function checkScopes(client: WebClient): Promise<CheckOutcome> {
  */
 const SOCKET_MODE_OFF = /Socket Mode is not turned on/i;
 
-async function checkSocketMode(client: WebClient, token: string): Promise<CheckOutcome> {
+async function checkSocketMode(appClient: WebClient): Promise<CheckOutcome> {
   // This only issues a URL. Nothing connects to it, so a running Moveout keeps receiving all events.
-  const { response_metadata } = await client.apiCall('apps.connections.open', { token });
+  const { response_metadata } = await appClient.apps.connections.open();
   if (!response_metadata?.messages?.some((message) => SOCKET_MODE_OFF.test(message))) return PASSED;
   throw new CheckFailedError(
     'Socket Mode is off, so Moveout receives no commands or clicks. Turn it on under "Socket Mode" in the app at api.slack.com/apps.',
   );
 }
 
-async function checkSameApp(client: WebClient, appToken: string): Promise<CheckOutcome> {
+async function checkSameApp(client: WebClient, appClient: WebClient): Promise<CheckOutcome> {
   const [{ bot_id: bot = '' }, { app_id: appTokenAppId }] = await Promise.all([
     client.auth.test(),
-    client.auth.test({ token: appToken }),
+    appClient.auth.test(),
   ]);
   const botAppId = (await client.bots.info({ bot })).bot?.app_id;
   if (botAppId === undefined || appTokenAppId === undefined)

@@ -22,7 +22,11 @@ import { createMasker } from '../lib/redaction.ts';
 import { createLogger } from '../observability/logger.ts';
 import { createOcpClient } from '../ocp/client.ts';
 import { describeError, OperationalError } from '../ports/errors.ts';
-import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-client.ts';
+import {
+  createBoltLogger,
+  InterceptedWebClient,
+  type SlackConnectionConfig,
+} from '../slack/client/web-client.ts';
 
 const CONFIGURATION = 'Configuration';
 const FILE_ACCESS_CHECK = createSkippedCheck(
@@ -93,21 +97,26 @@ function checkConfiguration(config: Config): CheckResult {
 
 async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
   const { slack, channel = '' } = config;
-  // The report says everything that the SDK would log.
-  const logger = createBoltLogger(createLogger('error', () => undefined));
-  const client = slack && new InterceptedWebClient({ ...slack, logger }, (_service, _method, call) => call());
   const isPersistent = slack !== undefined && !config.isPractice;
   const storage = isPersistent ? await connectStorage(config.data, config.key, slack.botToken) : undefined;
   // Practice mode is checked against the real OCPs, which its configuration makes read-only.
   const ocps = config.ocps.map((ocp) => createOcpClient(ocp, { monotonicClock: systemMonotonicClock }).ocp);
   const checks = createDiagnosticChecks({
     config,
-    slack: client && { client, appToken: slack.appToken, channel },
+    slack: slack && { ...createSlackClients(slack), channel },
     backend: storage?.backend,
     ocps,
     leader: undefined,
   });
   return [...checks, ...(ocps.length > 0 ? [] : [createSimulatorCheck(config)]), FILE_ACCESS_CHECK];
+}
+
+/** Creates a client for each token. They log nothing, because the report says everything that the SDK would. */
+export function createSlackClients(slack: SlackConnectionConfig) {
+  const logger = createBoltLogger(createLogger('error', () => undefined));
+  const createClient = (token: string) =>
+    new InterceptedWebClient({ ...slack, logger }, (_service, _method, call) => call(), { token });
+  return { client: createClient(slack.botToken), appClient: createClient(slack.appToken) };
 }
 
 /** The simulated OCPs can only fail on their inventory file. */

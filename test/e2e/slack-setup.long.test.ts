@@ -5,16 +5,12 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSlackChecks } from '../../src/app/slack-checks.ts';
+import { createSlackClients } from '../../src/cli/doctor.ts';
 import { loadConfig } from '../../src/config/config.ts';
 import { runChecks } from '../../src/lib/diagnostics.ts';
-import { createLogger } from '../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';
-import {
-  createBoltLogger,
-  InterceptedWebClient,
-  type SlackConnectionConfig,
-} from '../../src/slack/client/web-client.ts';
+import type { SlackConnectionConfig } from '../../src/slack/client/web-client.ts';
 import { RawSocketClient } from '../simulators/slack/harness.ts';
 import {
   type AppHarnessOptions,
@@ -43,10 +39,8 @@ describe('the Slack checks', () => {
 
   /** Returns the message of each failed check by its name. */
   async function findFailures(access: SlackConnectionConfig) {
-    const logger = createBoltLogger(createLogger('error', () => undefined));
-    const client = new InterceptedWebClient({ ...access, logger }, (_service, _method, call) => call());
     const config = loadConfig({ MOVEOUT_APPROVERS: 'S0DBA' });
-    const checks = createSlackChecks({ client, appToken: access.appToken, channel: CHANNEL, config });
+    const checks = createSlackChecks({ ...createSlackClients(access), channel: CHANNEL, config });
     const failures = (await runChecks(checks, String)).filter(({ kind }) => kind === 'failed');
     return Object.fromEntries(failures.map(({ name, message }) => [name, message]));
   }

@@ -38,8 +38,12 @@ export const ACK_DEADLINE_MS = 2_300;
 export class InterceptedWebClient extends WebClient {
   readonly #intercept: CallInterceptor;
 
-  constructor(config: SlackClientConfig, intercept: CallInterceptor, timeoutMs?: number) {
-    super(config.botToken, createClientOptions(config, timeoutMs));
+  constructor(
+    config: SlackClientConfig,
+    intercept: CallInterceptor,
+    { token = config.botToken, timeoutMs }: { readonly token?: string; readonly timeoutMs?: number } = {},
+  ) {
+    super(token, createClientOptions(config, timeoutMs));
     this.#intercept = intercept;
   }
 

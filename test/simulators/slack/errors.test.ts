@@ -72,3 +72,8 @@ it.each<readonly [method: string, args: JsonObject, needed: string]>([
   await unscoped.stop();
   expect(response).toMatchObject({ ok: false, error: 'missing_scope', needed });
 });
+
+it('rejects the app token in the body of apps.connections.open', async () => {
+  const token = harness.slack.appToken;
+  expect(await callApi(harness.slack, 'apps.connections.open', { token }, token)).toHaveProperty('ok', false);
+});

@@ -24,8 +24,12 @@ export async function serveApi(
     return sendJson(response, new SlackApiError('invalid_json').toBody());
   }
   const token = getBearerToken(request) ?? parsed.token;
+  // Slack's reference for this method says: "passing it as a POST parameter will result in an error".
+  const isTokenMisplaced = method === 'apps.connections.open' && parsed.token !== undefined;
   await runWithFaults({ workspace, response, method, args: parsed.args.values }, () => {
-    const result = callMethod(workspace, method, parsed.args, token);
+    const result = isTokenMisplaced
+      ? new SlackApiError('invalid_auth')
+      : callMethod(workspace, method, parsed.args, token);
     workspace.log.add(method, parsed.args.values, result);
     const body = result instanceof SlackApiError ? result.toBody() : { ok: true, ...result };
     const headers = { 'x-oauth-scopes': workspace.manifest.scopes.join(',') };
