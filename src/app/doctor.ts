@@ -21,7 +21,7 @@ export interface DiagnosticOptions {
 }
 
 const UNTRIED_SLACK_ACTIONS =
-  "Not tried: the slash command and its replies, posts, direct messages, uploads, forms, buttons, the Home tab, and the approvers' channel membership. To try most of them, request a migration and cancel it before its approval.";
+  "Not tried: the slash command and its replies, posts, direct messages, uploads, forms, buttons, the Home tab, and user groups' channel membership. To try most of them, request a migration and cancel it before its approval.";
 
 /** Creates a check for everything that Moveout needs. What cannot be tried safely is listed as skipped. */
 export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCheck[] {

@@ -9,7 +9,11 @@ import type { Logger } from '../ports/runtime.ts';
 import { getPlatformErrorCode, wrapSlackError } from '../slack/client/errors.ts';
 import { formatSetupAdvice, isChannelHidden, type TokenSetting } from '../slack/client/setup-advice.ts';
 import { toBotIdentity } from '../slack/client/web-client.ts';
-import { fetchGroupMembers, fetchGroupWorkspace } from '../slack/users/user-directory.ts';
+import {
+  fetchChannelMembers,
+  fetchGroupMembers,
+  fetchGroupWorkspace,
+} from '../slack/users/user-directory.ts';
 
 export interface SlackCheckOptions {
   /** A client with the bot token. */
@@ -41,6 +45,7 @@ export function createSlackChecks(
   const appTokenCheck = requireBotToken(
     createCheck('Slack app token', () => checkSocketMode(appClient), 'SLACK_APP_TOKEN'),
   );
+  const channelCheck = requireBotToken(createCheck('Slack channel', () => checkChannel(options)));
   const allowlists = [
     ['MOVEOUT_APPROVERS', config.approvers],
     ['MOVEOUT_REQUESTERS', config.requesters],
@@ -57,7 +62,7 @@ export function createSlackChecks(
       ...createCheck('Slack tokens match', () => checkSameApp(client, appClient)),
       requires: [appTokenCheck],
     },
-    requireBotToken(createCheck('Slack channel', () => checkChannel(options))),
+    channelCheck,
     ...allowlists.flatMap(([setting, allowlist]) =>
       allowlist === undefined || allowlist.groups.length === 0
         ? []
@@ -65,9 +70,10 @@ export function createSlackChecks(
             createCheck(`User groups in ${setting}`, () => checkGroups(options, setting, allowlist)),
           ),
     ),
-    ...userLists.map(({ setting, users }) =>
-      requireBotToken(createCheck(`Users in ${setting}`, () => checkUsers(client, setting, users))),
-    ),
+    ...userLists.map(({ setting, users }) => ({
+      ...createCheck(`Users in ${setting}`, () => checkUsers(options, setting, users)),
+      requires: [channelCheck],
+    })),
   ];
 }
 
@@ -178,7 +184,7 @@ async function checkGroups(
 }
 
 async function checkUsers(
-  client: WebClient,
+  { client, channel }: SlackCheckOptions,
   setting: string,
   users: readonly string[],
 ): Promise<CheckOutcome> {
@@ -198,8 +204,9 @@ async function checkUsers(
     throw new CheckFailedError(
       `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
     );
-  const deactivatedUsers = users.filter((_, index) => accounts[index]?.deleted);
-  if (deactivatedUsers.length === 0) return PASSED;
-  const message = `These users are deactivated: ${deactivatedUsers.join(', ')}. Replace them in ${setting}.`;
+  const members = await fetchChannelMembers(client, channel);
+  const absentUsers = users.filter((user, index) => accounts[index]?.deleted || !members.includes(user));
+  if (absentUsers.length === 0) return PASSED;
+  const message = `These users are not in the channel, or are deactivated: ${absentUsers.join(', ')}. Invite them, or replace them in ${setting}.`;
   return { kind: 'warning', message };
 }

@@ -110,7 +110,7 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Ins
   return memberships.includes(orgId ?? teamId);
 }
 
-async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
+export async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
   const members: string[] = [];
   for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 }))
     members.push(...z.object({ members: idsSchema }).parse(page).members);

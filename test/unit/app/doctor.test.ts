@@ -150,6 +150,7 @@ function createSlack(channel: object, user: object = {}) {
     conversations: {
       info: async () => ({ channel: { is_member: true, ...channel } }),
     },
+    paginate: () => [{ members: ['U0ADA'] }],
     users: { info: async () => ({ user }) },
   };
   return { client, channel: 'C1' };
@@ -163,10 +164,14 @@ it.each([
   expect(await runCheck('Slack channel', { slack: createSlack(channel) })).toHaveProperty('kind', kind);
 });
 
-it('warns about a deactivated approver', async () => {
-  const config = loadConfig({ MOVEOUT_APPROVERS: 'U0ADA,U0GONE' });
-  const slack = createSlack({}, { deleted: true });
-  expect(await runCheck('Users in MOVEOUT_APPROVERS', { config, slack })).toHaveProperty('kind', 'warning');
+it.each([
+  ['MOVEOUT_APPROVERS', 'U0ADA', { deleted: true }, 'warning'],
+  ['MOVEOUT_APPROVERS', 'U0OUTSIDE', {}, 'warning'],
+  ['MOVEOUT_ADMINS', 'U0ADA,U0OUTSIDE', {}, 'warning'],
+  ['MOVEOUT_ADMINS', 'U0ADA', {}, 'passed'],
+])('reports %s=%s with the account %o as %s', async (setting, users, account, kind) => {
+  const setup = { config: loadConfig({ [setting]: users }), slack: createSlack({}, account) };
+  expect(await runCheck(`Users in ${setting}`, setup)).toHaveProperty('kind', kind);
 });
 
 it.each([
