@@ -135,6 +135,8 @@ function runEverySecond(tick: () => void): () => unknown {
 export function runEveryHour(callback: () => unknown, timezone: string): () => unknown {
   const noop = () => undefined;
   const logger = { debug: noop, info: noop, warn: noop, error: noop };
-  const task = schedule('0 * * * *', callback, { name: 'hour', timezone, unref: true, logger });
+  // By default, node-cron skips a run that is more than a second late.
+  const options = { name: 'hour', timezone, unref: true, logger, missedExecutionTolerance: 3_600_000 };
+  const task = schedule('0 * * * *', callback, options);
   return () => task.destroy();
 }

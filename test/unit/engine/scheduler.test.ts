@@ -1,6 +1,11 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
-import { createScheduler, type QueueName, type Scheduler } from '../../../src/engine/scheduler.ts';
+import {
+  createScheduler,
+  type QueueName,
+  runEveryHour,
+  type Scheduler,
+} from '../../../src/engine/scheduler.ts';
 
 /** The reconciliations that have started, such as `active A`. */
 let started: string[];
@@ -166,3 +171,17 @@ it('waits for running reconciliations when it stops, and starts no new ones', as
   await stopping;
   expect(count('active C')).toBe(0);
 });
+
+it.each([4, 9_000])(
+  'runs the hourly job once, late, after the process was busy for %i s',
+  async (seconds) => {
+    vi.useFakeTimers({ now: new Date('2026-11-23T08:59:59Z') });
+    onTestFinished(() => void vi.useRealTimers());
+    const job = vi.fn();
+    const stop = runEveryHour(job, 'UTC');
+    vi.setSystemTime(Date.now() + seconds * 1_000);
+    await vi.advanceTimersByTimeAsync(2_000);
+    await stop();
+    expect(job).toHaveBeenCalledOnce();
+  },
+);
