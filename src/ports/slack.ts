@@ -12,8 +12,8 @@ export interface UserDirectory {
   checkRole(user: string, role: UserRole): Promise<RoleDenial | undefined>;
   /** Whether a user's account still exists. Never throws. */
   fetchAccountStatus(user: string): Promise<AccountStatus>;
-  /** Resolves user and user group IDs to user IDs. A group that cannot be read is omitted. */
-  expandGroups(ids: readonly string[]): Promise<readonly string[]>;
+  /** Resolves user and user group IDs to user IDs. The result is incomplete if a group cannot be read. */
+  expandGroups(ids: readonly string[]): Promise<{ userIds: readonly string[]; isComplete: boolean }>;
 }
 
 /** Sends exported credentials to the requester. */

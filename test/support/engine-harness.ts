@@ -191,7 +191,7 @@ export async function createEngineHarness({
       ],
       users: {
         checkRole: async (user: string, role: UserRole) => denials.get(`${user} as ${role}`),
-        expandGroups: async (ids) => ids,
+        expandGroups: async (userIds) => ({ userIds, isComplete: true }),
         fetchAccountStatus: async (user) => accounts.get(user) ?? 'active',
       },
       delivery: faults.wrap('delivery', {

@@ -20,6 +20,10 @@ export type RoleLookupFailure = 'channel-inaccessible' | 'slack-app-misconfigure
 
 export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | RoleLookupFailure;
 
+export function isLookupFailure(denial: string | undefined): denial is RoleLookupFailure {
+  return denial === 'channel-inaccessible' || denial === 'slack-app-misconfigured' || denial === 'unknown';
+}
+
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';
 
@@ -71,7 +75,8 @@ export function checkOperatorPermission(requester: string | undefined, actor: Ac
   const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
-  return isOwn || isAdmin ? undefined : approverDenial && requesterDenial;
+  if (isOwn || isAdmin || approverDenial === undefined || requesterDenial === undefined) return undefined;
+  return isLookupFailure(approverDenial) ? approverDenial : requesterDenial;
 }
 
 /** Separates the Slack IDs of users from those of user groups. */

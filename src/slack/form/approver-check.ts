@@ -1,10 +1,13 @@
-import { checkPermission } from '../../domain/actions/permissions.ts';
+import { checkPermission, isLookupFailure } from '../../domain/actions/permissions.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatCount } from '../messages/lists.ts';
 import { fetchUserName } from '../users/user-directory.ts';
 import type { FormModel } from './model.ts';
+
+export const APPROVERS_UNKNOWN_MESSAGE =
+  'Moveout could not check the approvers with Slack. Try again in a minute, or run /moveout doctor.';
 
 /**
  * Returns an error message unless every selected user may approve and there are enough approvers in total.
@@ -15,16 +18,13 @@ export async function validateApprovers(slack: SlackContext, form: FormModel): P
   const { users, clients } = slack;
   const { userId, values, requiredApprovals } = form;
   const { approvers = [] } = values;
-  const filterEligible = async (ids: readonly string[]) => {
-    const actors = await Promise.all(ids.map((id) => fetchActor(slack, id)));
-    return actors
-      .filter((actor) => checkPermission(userId, 'approve', actor) === undefined)
-      .map(({ id }) => id);
-  };
-  const candidates = await users.expandGroups(approvers);
+  const checkApprovers = (ids: readonly string[]) =>
+    Promise.all(ids.map(async (id) => checkPermission(userId, 'approve', await fetchActor(slack, id))));
+  const { userIds: candidates, isComplete } = await users.expandGroups(approvers);
   const selectedUsers = approvers.filter((id) => candidates.includes(id));
-  const eligible = await filterEligible(selectedUsers);
-  const ineligibleId = selectedUsers.find((id) => !eligible.includes(id));
+  const denials = await checkApprovers(selectedUsers);
+  if (denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
+  const ineligibleId = selectedUsers.find((_, index) => denials[index] !== undefined);
   if (ineligibleId !== undefined) {
     const name = await fetchUserName(clients.interactive, ineligibleId).catch((error: unknown) => {
       reportError(slack, 'user lookup', error);
@@ -36,9 +36,10 @@ export async function validateApprovers(slack: SlackContext, form: FormModel): P
   }
   // Each lookup counts toward Slack's rate limit, so a group is searched only until enough members qualify.
   const groupMembers = candidates.filter((id) => !selectedUsers.includes(id));
-  while (eligible.length < requiredApprovals && groupMembers.length > 0)
-    eligible.push(...(await filterEligible(groupMembers.splice(0, requiredApprovals - eligible.length))));
-  return eligible.length < requiredApprovals
-    ? `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${eligible.length === 0 ? 'none' : `only ${eligible.length}`} of its approvers can approve it. Select more approvers.`
-    : undefined;
+  const countEligible = () => denials.filter((denial) => denial === undefined).length;
+  while (countEligible() < requiredApprovals && groupMembers.length > 0)
+    denials.push(...(await checkApprovers(groupMembers.splice(0, requiredApprovals - countEligible()))));
+  if (countEligible() >= requiredApprovals) return undefined;
+  if (!isComplete || denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
+  return `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${countEligible() === 0 ? 'none' : `only ${countEligible()}`} of its approvers can approve it. Select more approvers.`;
 }

@@ -42,9 +42,9 @@ export async function notifyByDirectMessage(
   });
   const adminUsers = splitUsersAndGroups(slack.admins).users;
   const ids = [spec.requester, ...adminUsers, ...spec.approvers, ...approvals.map(({ user }) => user)];
-  const recipients = await slack.users.expandGroups(ids);
+  const { userIds } = await slack.users.expandGroups(ids);
   const results = await Promise.allSettled(
-    recipients.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
+    userIds.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
   );
   for (const result of results)
     if (result.status === 'rejected') reportError(slack, 'direct message', result.reason, { request: id });

@@ -61,10 +61,11 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
       return account.deleted ? 'deactivated' : 'active';
     },
     async expandGroups(ids) {
-      const userIds = await Promise.all(
-        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(reportAndReturn([])) : [id])),
+      const lists = await Promise.all(
+        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(reportAndReturn(undefined)) : [id])),
       );
-      return [...new Set(userIds.flat())];
+      const userIds = [...new Set(lists.flatMap((list) => list ?? []))];
+      return { userIds, isComplete: !lists.includes(undefined) };
     },
   };
 }

@@ -227,6 +227,11 @@ describe('permissions', () => {
   ])('allows %s only for authorized users', (kind, request, expected) => {
     expect(ACTORS.map((actor) => getDenial(request, buildAction(request, kind), actor))).toEqual(expected);
   });
+
+  it.each(['requesterDenial', 'approverDenial'])('reports a failed lookup in %s as unknown', (role) => {
+    const actor = { ...grace, ...withoutRoles('not-on-allowlist'), [role]: 'unknown' };
+    expect(getDenial(failedMoveOut, buildAction(failedMoveOut, 'retry'), actor)).toBe('unknown');
+  });
 });
 
 describe('decideAction', () => {

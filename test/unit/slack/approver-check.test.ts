@@ -1,18 +1,21 @@
 import { expect, it } from 'vitest';
 import type { SlackContext } from '../../../src/slack/context.ts';
-import { validateApprovers } from '../../../src/slack/form/approver-check.ts';
+import { APPROVERS_UNKNOWN_MESSAGE, validateApprovers } from '../../../src/slack/form/approver-check.ts';
 import { buildForm } from '../../fixtures/forms.ts';
 
 const GROUP = ['U0ADA', ...Array.from({ length: 59 }, (_, index) => `U${index}`)];
 
 /** Validates the approvers of Ada's request, which needs two approvals. */
-async function validate(approvers: string[], isGuest: (id: string) => boolean) {
+async function validate(approvers: string[], isDenied: (id: string) => boolean, denial = 'not-full-member') {
   const lookedUp = new Set<string>();
   const users = {
-    expandGroups: async (ids: string[]) => ids.flatMap((id) => (id === 'S0DBA' ? GROUP : [id])),
+    expandGroups: async (ids: string[]) => ({
+      userIds: ids.flatMap((id) => ({ S0DBA: GROUP, S0FAILS: [] })[id] ?? [id]),
+      isComplete: !ids.includes('S0FAILS'),
+    }),
     async checkRole(id: string) {
       lookedUp.add(id);
-      return isGuest(id) ? 'not-full-member' : undefined;
+      return isDenied(id) ? denial : undefined;
     },
   };
   const clients = { interactive: { users: { info: async () => ({}) } } };
@@ -54,3 +57,10 @@ it.each([
 it('counts a user once who is selected both by name and through a group', async () => {
   expect((await validate(['U0', 'S0DBA'], (id) => id !== 'U0')).error).toContain('only 1');
 });
+
+it.each([[['U0', 'U1', 'U2']], [['S0DBA']], [['U0', 'S0FAILS']]])(
+  'does not take a failed lookup among %j for a denial',
+  async (approvers) => {
+    expect((await validate(approvers, (id) => id !== 'U0', 'unknown')).error).toBe(APPROVERS_UNKNOWN_MESSAGE);
+  },
+);

@@ -119,3 +119,8 @@ it.each<[string, object]>([
 ])('reports an account as %s when Slack responds with %j', async (status, response) => {
   expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
 });
+
+it('does not take a group that cannot be read for an empty one', async () => {
+  const users = createTestDirectory({ 'usergroups.users.list': { ok: false, error: 'ratelimited' } });
+  expect(await users.expandGroups(['U0ADA', 'S0DBA'])).toEqual({ userIds: ['U0ADA'], isComplete: false });
+});
