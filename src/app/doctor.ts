@@ -5,6 +5,7 @@ import { createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts'
 import type { OcpClient } from '../ports/ocp-client.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
+import { SHARED_APP_MESSAGE } from '../slack/client/socket-monitor.ts';
 import { createOcpChecks } from './ocp-checks.ts';
 import { createSlackChecks, type SlackCheckOptions } from './slack-checks.ts';
 import { createStorageChecks } from './storage-checks.ts';
@@ -17,7 +18,7 @@ export interface DiagnosticOptions {
   readonly backend: StorageBackend | undefined;
   readonly ocps: readonly OcpClient[];
   /** Set in the process that holds the lease and the connection. Elsewhere, checks that need them are skipped. */
-  readonly leader: Pick<SocketMonitor, 'assertSoleInstance'> | undefined;
+  readonly leader: Pick<SocketMonitor, 'wasShared'> | undefined;
 }
 
 const UNTRIED_SLACK_ACTIONS =
@@ -68,7 +69,13 @@ function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticC
       name,
       'A second Socket Mode connection would take clicks from a running Moveout. Run /moveout doctor in Slack.',
     );
-  return { name, run: () => leader.assertSoleInstance().then(() => ({ kind: 'passed' })) };
+  return {
+    name,
+    run: async () =>
+      leader.wasShared()
+        ? { kind: 'warning', message: SHARED_APP_MESSAGE }
+        : { kind: 'passed', message: 'When Moveout connected, Slack counted no other connection.' },
+  };
 }
 
 const NO_TLS_HINT =

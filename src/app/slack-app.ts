@@ -7,6 +7,7 @@ import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
 import { cacheByKey } from '../lib/cache.ts';
 import type { Engine } from '../ports/engine.ts';
+import { SetupError } from '../ports/errors.ts';
 import type { CallInterceptor, Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
@@ -14,6 +15,7 @@ import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
 import { registerHomeListener } from '../slack/app-home.ts';
 import { registerCardListeners } from '../slack/card/listeners.ts';
 import { createMessageQueue } from '../slack/client/rate-limiter.ts';
+import { SHARED_APP_MESSAGE } from '../slack/client/socket-monitor.ts';
 import type { SlackClientConfig, SlackClients } from '../slack/client/web-client.ts';
 import {
   createBoltLogger,
@@ -35,8 +37,6 @@ import type { OcpClientPool } from './ocp-factory.ts';
 import { logSlackProblems } from './slack-checks.ts';
 
 const BACKGROUND_TIMEOUT_MS = 20_000;
-const SHARED_APP_ADVICE =
-  'It receives half of the clicks and commands. Stop it, or give it its own Slack app. Slack may also still count a process that just ended, so run /moveout doctor to confirm.';
 
 export interface SlackApiOptions {
   readonly config: Config;
@@ -169,10 +169,9 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
       const connection = identity
         .then(() => app.start())
         .then(() => {
-          if (config.isPractice) return socketMonitor.assertSoleInstance();
-          if (socketMonitor.isShared())
-            log.warn('another process is connected to this Slack app', { problem: SHARED_APP_ADVICE });
-          return undefined;
+          if (!socketMonitor.wasShared()) return;
+          if (config.isPractice) throw new SetupError(SHARED_APP_MESSAGE);
+          log.warn('another process may be connected to this Slack app', { problem: SHARED_APP_MESSAGE });
         });
       let isStarted = false;
       connection.catch((error: unknown) => {

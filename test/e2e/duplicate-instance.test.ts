@@ -8,15 +8,14 @@ import { waitUntil } from '../support/wait-until.ts';
 const app = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: '0' } });
 afterAll(() => app.stop());
 
-const DUPLICATE_WARNING = /Another Moveout process/;
+const DUPLICATE_WARNING = /another connection.*hours/;
 
-it('doctor detects a second instance', async () => {
-  const { grace, slack } = app;
-  const otherInstance = await RawSocketClient.connect(slack);
-  // Slack alternates between the connections, so each instance receives one command.
-  for (const _ of [1, 2]) await grace.runCommand('/moveout doctor');
-  await grace.waitForMessage(CHANNEL, DUPLICATE_WARNING);
+it('reports in doctor what Slack counted at the last connection, without reconnecting', async () => {
+  const otherInstance = await RawSocketClient.connect(app.slack);
+  await app.restart();
   await otherInstance.close();
+  await app.grace.runCommand('/moveout doctor');
+  await app.grace.waitForMessage(CHANNEL, DUPLICATE_WARNING);
 });
 
 it('fails the health check when the bot token is revoked', async () => {

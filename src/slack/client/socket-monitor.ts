@@ -1,8 +1,8 @@
 import type { SocketModeReceiver } from '@slack/bolt';
-import { CheckFailedError } from '../../ports/errors.ts';
 
-const DUPLICATE_INSTANCE_MESSAGE =
-  'Another Moveout process is connected to this Slack app, and receives half of the clicks and commands. Stop the other process, or give this one its own Slack app.';
+/** Slack does not document how long it counts a dead connection. See slackapi/python-slack-sdk#1940. */
+export const SHARED_APP_MESSAGE =
+  'When Moveout connected, Slack counted another connection to this app, which may take some clicks and commands. Stop the other process, or use a separate Slack app. If there is none, wait a minute and restart Moveout. After a network failure, Slack may count a dead connection for about five hours.';
 
 /**
  * Tracks this process's Socket Mode connections, and detects other processes that use the same Slack app.
@@ -11,34 +11,19 @@ const DUPLICATE_INSTANCE_MESSAGE =
  */
 export function createSocketMonitor(client: SocketModeReceiver['client']) {
   const ownSockets = new Set<object>();
-  /** The app's total number of connections, as reported in the `hello` message of our newest socket. */
-  let connectionCount = 0;
+  let wasShared = false;
   client.on('close', (socket: object) => ownSockets.delete(socket));
   client.on('ws_message', (message: unknown, _: boolean, socket: object) => {
     if (ownSockets.has(socket)) return;
     ownSockets.add(socket);
-    connectionCount = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
+    const connectionCount = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
+    wasShared = connectionCount > ownSockets.size;
   });
-  /** Whether Slack counted another process's connection. This is current only right after connecting. */
-  const isShared = () => connectionCount > ownSockets.size;
   return {
-    isShared,
+    /** Whether Slack counted another connection when the newest socket opened. It reports no later changes. */
+    wasShared: () => wasShared,
     isConnected: () => ownSockets.size > 0,
     /** Calls `listener` once, when the next socket opens. */
     onNextConnection: (listener: () => void): void => void client.once('connected', listener),
-
-    /**
-     * Reconnects to get a current count, because Slack reports it only to a new connection.
-     *
-     * @throws {CheckFailedError} If another process is connected.
-     */
-    async assertSoleInstance(): Promise<undefined> {
-      const previousSocket = client.websocket;
-      if (previousSocket?.isActive() !== true) return;
-      await client.start();
-      const wasShared = isShared();
-      previousSocket.disconnect();
-      if (wasShared) throw new CheckFailedError(DUPLICATE_INSTANCE_MESSAGE);
-    },
   };
 }
