@@ -1,4 +1,4 @@
-import type { MessageContent } from '../blocks/builders.ts';
+import { buildSection, type MessageContent } from '../blocks/builders.ts';
 import { isContentError } from '../client/errors.ts';
 import type { MessageQueue } from '../client/rate-limiter.ts';
 import { formatRejectedMessage } from '../messages/errors.ts';
@@ -9,14 +9,15 @@ export function addContentFallback(queue: MessageQueue, onRejection: (error: unk
     render: () => MessageContent,
     call: (render: () => MessageContent) => Promise<T>,
   ): Promise<T> {
-    return call(render).catch((error: unknown) => {
+    const retryWith = (fallback: () => MessageContent) => (error: unknown) => {
       if (!isContentError(error)) throw error;
       onRejection(error);
-      return call(() => {
-        const message = render();
-        return { ...message, text: formatRejectedMessage(message.text), blocks: [] };
-      });
-    });
+      return call(fallback);
+    };
+    // The last attempt has no blocks, because Slack may have rejected the buttons themselves.
+    return call(render)
+      .catch(retryWith(() => shorten(render())))
+      .catch(retryWith(() => ({ ...shorten(render()), blocks: [] })));
   }
   return {
     ...queue,
@@ -24,4 +25,10 @@ export function addContentFallback(queue: MessageQueue, onRejection: (error: unk
       send(render, (content) => queue.post(channel, content, ...options)),
     edit: (target, render) => send(render, (content) => queue.edit(target, content)),
   };
+}
+
+function shorten(message: MessageContent): MessageContent {
+  const text = formatRejectedMessage(message.text);
+  const controls = message.blocks.filter((block) => block.type === 'actions' || 'accessory' in block);
+  return { ...message, text, blocks: [buildSection(text), ...controls] };
 }
