@@ -58,6 +58,7 @@ it.each([
   ['history LOYALTY', /loyalty:1007/],
   ['list pay', /payments:1001/],
   ['list paymets', /payments:1001/],
+  ['status *`hz`*', /shut/],
   ['status search', /search:1006/],
   // The history command also finds a cluster whose request is still open.
   ['history payments', /payments:1001/],
@@ -96,7 +97,8 @@ it('lists the other requests when one is corrupt, and doctor names the corrupt f
 });
 
 it('finds a request by its ID, ignoring case', async () => {
-  for (const args of [`status ${id.toLowerCase()}`, id]) expect(await runSubcommand(args)).toContain(id);
+  for (const args of [`status ${id.toLowerCase()}`, id, `\`${id}\``])
+    expect(await runSubcommand(args)).toContain(id);
   expect(await runSubcommand('status MO-000000')).not.toContain('payments');
 });
 
@@ -131,7 +133,7 @@ it('offers both clusters when the command has two names', async () => {
 });
 
 it('reads a long list of clusters to its end', async () => {
-  const modal = await openForm(grace, `${'billing:1010 '.repeat(49)}analytics:1009`);
+  const modal = await openForm(grace, `${'`billing:1010` '.repeat(49)}analytics:1009`);
   expect(modal.hasField(FIELDS.phrase)).toBe(true);
   expect(modal.text()).toMatch(/analytics/);
   await modal.close();

@@ -38,8 +38,10 @@ export function registerCommands(app: App, slack: SlackContext): void {
   app.command(/^\//, async ({ command, ack, respond }) => {
     await ack();
     const userId = command.user_id;
+    // A name that is copied from a message keeps its code or bold markup.
+    const text = command.text.replaceAll(/[`*]/g, '');
     // The input is truncated to bound the search for similar names. The keys of a full request still fit.
-    const words = command.text.trim().slice(0, 4_000).split(/\s+/);
+    const words = text.trim().slice(0, 4_000).split(/\s+/);
     const { subcommand, argument } = parseCommand(words);
     if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
     const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
