@@ -27,6 +27,7 @@ import {
   InterceptedWebClient,
   type SlackConnectionConfig,
 } from '../slack/client/web-client.ts';
+import { UNLOADED_ENV_HINT } from './help.ts';
 
 const CONFIGURATION = 'Configuration';
 const FILE_ACCESS_CHECK = createSkippedCheck(
@@ -49,10 +50,7 @@ export async function runDoctor(assignments: readonly Assignment[] | undefined):
 function checkSettingsFile(assignments: readonly Assignment[] | undefined): CheckOutcome {
   if (assignments === undefined)
     return existsSync('.env')
-      ? {
-          kind: 'warning',
-          message: 'The .env file in this directory was not loaded or checked. Add --env .env.',
-        }
+      ? { kind: 'warning', message: UNLOADED_ENV_HINT }
       : { kind: 'skipped', message: 'Repeated or ignored lines can be found only with --env.' };
   const quoted = assignments
     .filter(({ hasQuotes }) => hasQuotes)

@@ -1,8 +1,10 @@
-/** The text that `--help` prints after the usage of a command. */
+/** The text that `--help` prints after the usage of a command, and other usage hints. */
 
 export const PROGRAM_HELP = `
 Settings are environment variables, which .env.example and docs/configuration.md
 describe. A .env file is loaded only if you pass --env .env.`;
+
+export const UNLOADED_ENV_HINT = 'The .env file in this directory was not loaded. To use it, add --env .env.';
 
 export const START_HELP = `
 With SLACK_BOT_TOKEN and SLACK_APP_TOKEN, Moveout connects to your Slack

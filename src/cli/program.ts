@@ -1,11 +1,12 @@
 /** Defines the `moveout` command. Each subcommand is loaded only when it runs, which keeps the others out of memory. */
+import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { Command, InvalidArgumentError } from 'commander';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Assignment } from '../config/env-file.ts';
 import { formatError } from '../lib/errors.ts';
 import { MASK } from '../lib/redaction.ts';
-import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, VERIFY_HELP } from './help.ts';
+import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, UNLOADED_ENV_HINT, VERIFY_HELP } from './help.ts';
 
 /** Differs from 1, which means that a command ran and found a problem. */
 const USAGE_EXIT_CODE = 2;
@@ -37,7 +38,10 @@ export function createProgram(args: readonly string[]): Command {
     .command('start')
     .description('run the bot (the default)')
     .addHelpText('after', START_HELP)
-    .action(async () => (await import('./start.ts')).runStart());
+    .action(async () => {
+      if (assignments === undefined && existsSync('.env')) process.stdout.write(`${UNLOADED_ENV_HINT}\n`);
+      await (await import('./start.ts')).runStart();
+    });
 
   program
     .command('doctor')

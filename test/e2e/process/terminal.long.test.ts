@@ -34,6 +34,16 @@ it.each([{}, { NODE_ENV: 'production' }])('warns that doctor has not loaded .env
   expect(doctor.stdout()).toMatch(/^warning +Settings file\n.*--env \.env/);
 });
 
+it.each([
+  ['start', { '.env': '' }, true],
+  ['start --env .env', { '.env': 'TZ=UTC' }, false],
+  ['start', {}, false],
+])('points to --env in "%s" next to %j: %s', async (line, files, hasHint) => {
+  const demo = await startCommand(line, files);
+  await demo.waitForOutput(/Open http:/);
+  expect(demo.stdout().includes('--env .env')).toBe(hasHint);
+});
+
 it('lists the settings file as skipped without --env and without a .env', async () => {
   const doctor = await startCommand('doctor', {});
   await doctor.exited;
