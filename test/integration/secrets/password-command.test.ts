@@ -59,7 +59,7 @@ it('kills a command and its children on timeout, even if they ignore signals', a
 
 it.each([
   ['prints nothing', 'exit 0', 'first line is empty'],
-  ['prints an error and fails', 'echo secret; exit 3', 'code 3'],
+  ['prints an error and fails', 'echo secret; echo secret >&2; exit 3', 'code 3'],
   ['prints without end', 'yes secret', 'it exited'],
 ])('keeps the output out of the error when the command %s', async (_, script, expected) => {
   const { result } = await runScript(script);
