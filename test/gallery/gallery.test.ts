@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseMessageBlocks, parseView } from '../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../src/simulators/slack/errors.ts';
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
+import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
 import { GALLERY } from './index.ts';
 import { formatSample, type Sample, toPayload } from './sample.ts';
 
@@ -37,6 +38,11 @@ describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
       .map(toPayload)
       .flatMap(({ blocks, text }) => (blocks && text ? String(text) : []));
     expect(notifications.filter((text) => /<!date|<https:..\w+.example/.test(text))).toEqual([]);
+  });
+
+  it('has no section whose text Slack may fold', () => {
+    const blocks = samples.flatMap((sample) => filterObjects(toPayload(sample).blocks));
+    expect(blocks.filter(({ type, text, expand }) => type === 'section' && text && !expand)).toEqual([]);
   });
 
   it('gives each sample its own name', () => {

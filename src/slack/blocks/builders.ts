@@ -14,7 +14,8 @@ function buildPlainText(text: string, limit: number): slack.PlainTextElement {
 
 /** Builds a section from mrkdwn that fits Slack's limit. Use {@link buildSections} for text of any length. */
 export function buildSection(text: string): slack.SectionBlock {
-  return { type: 'section', text: buildMrkdwn(text) };
+  // Without `expand`, Slack may fold the text, and hide a warning while its buttons stay visible.
+  return { type: 'section', text: buildMrkdwn(text), expand: true };
 }
 
 /** Builds a line of small gray text from mrkdwn. */

@@ -46,6 +46,19 @@ test('escapes HTML in messages and collapses three of eight buttons', async () =
   expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({ actions: [{ action_id: '5' }] });
 });
 
+test('folds a long section unless it sets `expand`', async () => {
+  const text = plain(many(8, (index) => `Step ${index}`).join('\n'));
+  const blocks = [false, true].map((expand) => ({ type: 'section', text, expand }));
+  await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
+  const listFolded = () =>
+    page
+      .getByText('Step 7')
+      .evaluateAll((nodes) => nodes.map((node) => node.scrollHeight > node.clientHeight));
+  await expect.poll(listFolded).toEqual([true, false]);
+  await page.getByRole('button', { name: 'See more' }).click();
+  expect(await listFolded()).toEqual([false, false]);
+});
+
 test('shows section fields in two columns on a desktop, and in one on a phone', async () => {
   const labels = ['Database', 'Managed by', 'Impact'];
   const fields = labels.map((label) => ({ type: 'mrkdwn', text: `*${label}*\nA value` }));

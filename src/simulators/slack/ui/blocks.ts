@@ -8,6 +8,8 @@ type BlockRenderer = (block: JsonObject, surface: BlockSurface) => HTMLElement;
 
 /** Slack shows up to this many elements in a row. If there are more, the last becomes a "+ N more" button. */
 const MAX_VISIBLE_ACTIONS = 6;
+/** Slack does not document where it folds a section, so this is an estimate. */
+const MAX_UNFOLDED_LINES = 5;
 
 const BLOCK_RENDERERS: Readonly<Record<string, BlockRenderer>> = {
   section: renderSection,
@@ -48,13 +50,25 @@ function renderSection(
     createElement(
       'div',
       { class: 'text' },
-      ...(isObject(text) ? [renderTextLine(text, surface)] : []),
+      ...(isObject(text) ? renderSectionText(text, block.expand === true, surface) : []),
       ...(fieldLines.length > 0 ? [createElement('div', { class: 'fields' }, ...fieldLines)] : []),
     ),
     ...(isObject(accessory)
       ? [renderElement(createElementContext({ ...block, accessory }, accessory, surface))]
       : []),
   );
+}
+
+function renderSectionText(text: JsonObject, isExpanded: boolean, surface: BlockSurface): HTMLElement[] {
+  const content = renderTextLine(text, surface);
+  if (isExpanded || String(text.text).split('\n').length <= MAX_UNFOLDED_LINES) return [content];
+  content.style.cssText = `max-height: ${MAX_UNFOLDED_LINES}lh; overflow: hidden`;
+  const unfold = () => {
+    content.style.cssText = '';
+    button.remove();
+  };
+  const button = createElement('button', { class: 'link', onClick: unfold }, 'See more');
+  return [content, button];
 }
 
 function renderTextLine(text: Json, { workspace }: BlockSurface): HTMLElement {
