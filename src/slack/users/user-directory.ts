@@ -57,7 +57,7 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
       checkRole(userId, role).catch((error: unknown) => reportAndReturn(classifyLookupError(error))(error)),
     async fetchAccountStatus(user) {
       const account = await getUser(user).catch(reportAndReturn(undefined));
-      if (account?.deleted === undefined) return 'unknown';
+      if (account === undefined) return 'unknown';
       return account.deleted ? 'deactivated' : 'active';
     },
     async expandGroups(ids) {
@@ -88,7 +88,6 @@ const idsSchema = z.array(z.string());
 
 /** The fields that distinguish a full member from a guest. If a required one is missing, access is denied. */
 const userSchema = z.object({
-  deleted: z.boolean(),
   team_id: z.string().nullish(),
   is_bot: z.boolean(),
   is_restricted: z.boolean(),
@@ -99,9 +98,9 @@ const userSchema = z.object({
 
 /** @throws {SlackError} If Slack does not say where the user belongs. */
 function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Installation): boolean {
-  if (account?.deleted) return false;
+  if (account?.deleted || account?.is_bot) return false;
   const user = userSchema.parse(account);
-  if (user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger) return false;
+  if (user.is_restricted || user.is_ultra_restricted || user.is_stranger) return false;
   // In Enterprise Grid, a user can belong to several workspaces, and `team_id` may be missing or name the
   // organization. Belonging to the organization is enough only if the app is installed org-wide.
   const { enterprise_id, teams = [] } = user.enterprise_user ?? {};
@@ -119,7 +118,7 @@ export async function fetchChannelMembers(client: WebClient, channel: string): P
 }
 
 /**
- * Fetches the ID of the workspace in which to look up user groups, which Slack requires for an org-wide install
+ * Fetches the ID of the workspace in which to look up groups and bots, which Slack requires for an org-wide install
  * only. It is assumed to be the channel's workspace; this was not confirmed in a real Enterprise Grid.
  */
 export async function fetchGroupWorkspace(

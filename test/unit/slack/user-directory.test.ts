@@ -1,5 +1,5 @@
 /**
- * Role checks against Slack's responses. A missing field makes the result unknown, which never grants
+ * Role checks against Slack's responses. A missing required field makes the result unknown, which never grants
  * access.
  */
 import { WebClient } from '@slack/web-api';
@@ -53,7 +53,8 @@ it.each<[string, SlackResponses, string | undefined]>([
     'not-full-member',
   ],
   ['a response without a user', { 'users.info': {} }, 'unknown'],
-  ['a user without `deleted`', { 'users.info': omitUserField('deleted') }, 'unknown'],
+  ['a user without `deleted`', { 'users.info': omitUserField('deleted') }, undefined],
+  ['a bot without the guest flags', { 'users.info': { user: { is_bot: true } } }, 'not-full-member'],
   ['a user without `is_restricted`', { 'users.info': omitUserField('is_restricted') }, 'unknown'],
   ['a user without `team_id`', { 'users.info': omitUserField('team_id') }, 'unknown'],
   ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
@@ -114,7 +115,7 @@ it('denies approval to a user who left the channel a second ago', async () => {
 it.each<[string, object]>([
   ['active', { user: MEMBER }],
   ['deactivated', { user: { deleted: true } }],
-  ['unknown', omitUserField('deleted')],
+  ['active', omitUserField('deleted')],
   ['unknown', { ok: false, error: 'internal_error' }],
 ])('reports an account as %s when Slack responds with %j', async (status, response) => {
   expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
