@@ -41,11 +41,17 @@ const TRANSIENT_ERROR_CODES = [
   'service_unavailable',
   'request_timeout',
   'ratelimited',
+  'rate_limited',
+  'update_failed',
+  'file_update_failed',
+  'external_channel_migrating',
+  'team_added_to_org',
+  'org_login_required',
 ];
 
 /** Matches the error codes that concern the token rather than the individual call. */
 const TOKEN_ERROR_PATTERN =
-  /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|team_access_)/;
+  /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|accesslimited|team_access_)/;
 
 /** Whether Slack rejected the token itself, for example because it was revoked. */
 export function isTokenError(error: unknown): boolean {
