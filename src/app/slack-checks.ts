@@ -59,7 +59,7 @@ export function createSlackChecks(
     requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
     appTokenCheck,
     {
-      ...createCheck('Slack tokens match', () => checkSameApp(client, appClient)),
+      ...createCheck('Slack tokens match', () => checkSameApp(options)),
       requires: [appTokenCheck],
     },
     channelCheck,
@@ -131,12 +131,11 @@ async function checkSocketMode(appClient: WebClient): Promise<CheckOutcome> {
   );
 }
 
-async function checkSameApp(client: WebClient, appClient: WebClient): Promise<CheckOutcome> {
-  const [{ bot_id: bot = '' }, { app_id: appTokenAppId }] = await Promise.all([
-    client.auth.test(),
-    appClient.auth.test(),
-  ]);
-  const botAppId = (await client.bots.info({ bot })).bot?.app_id;
+async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): Promise<CheckOutcome> {
+  const [auth, { app_id: appTokenAppId }] = await Promise.all([client.auth.test(), appClient.auth.test()]);
+  const workspace = await fetchGroupWorkspace(client, toBotIdentity(auth), channel);
+  const scope = workspace === undefined ? {} : { team_id: workspace };
+  const botAppId = (await client.bots.info({ bot: auth.bot_id ?? '', ...scope })).bot?.app_id;
   if (botAppId === undefined || appTokenAppId === undefined)
     return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };
   if (botAppId === appTokenAppId) return PASSED;

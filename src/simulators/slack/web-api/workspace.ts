@@ -20,6 +20,8 @@ function testAuth({ workspace, tokenType }: WebApiCall): WebApiResult {
 
 function getBotInfo({ workspace, args }: WebApiCall): WebApiResult {
   const { id, botId, appId, name } = workspace.seed.bot;
+  if (workspace.seed.orgId !== undefined && !args.has('team_id'))
+    return new SlackApiError('missing_argument');
   if (args.getString('bot') !== botId) return new SlackApiError('bot_not_found');
   return { bot: { id: botId, deleted: false, name, app_id: appId, user_id: id } };
 }
