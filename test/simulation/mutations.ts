@@ -883,7 +883,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'posts alerts without buttons',
     seed: 33,
     file: 'slack/views/reply.ts',
-    search: '[...blocks, ...buttons]',
+    search: '[...blocks, ...buttons, ...note]',
     replacement: 'blocks',
   },
   {

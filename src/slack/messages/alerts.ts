@@ -43,7 +43,7 @@ export function formatSharedAlert(view: RequestView, problem: Problem): Reply {
 /** Formats an alert in the channel whose problem has a newer alert in the thread. */
 export function formatReplacedAlert(view: RequestView, problem: Problem, mentions: string): Reply {
   return formatProblemReply(view, problem, mentions, [
-    'This is *still open*. The newest alert in the thread has the next step.',
+    'This is *still open*. The newest alert in the thread has the next step and the buttons.',
   ]);
 }
 

@@ -44,7 +44,8 @@ export async function syncAlerts(thread: Thread, view: RequestView): Promise<voi
 function formatCurrentAlert(alert: OpenAlert, view: RequestView, isNewest: boolean): Reply | undefined {
   if (alert.problem === undefined) return formatPauseNotice(view, alert.mentions);
   const problem = view.status.problems.find((candidate) => isAbout(alert, candidate));
-  return problem && (isNewest ? formatAlert : formatReplacedAlert)(view, problem, alert.mentions);
+  const format = isNewest ? formatAlert : formatReplacedAlert;
+  return problem && { ...format(view, problem, alert.mentions), isBroadcast: alert.isBroadcast };
 }
 
 function isAbout({ problem }: OpenAlert, other: OpenAlert['problem']): boolean {

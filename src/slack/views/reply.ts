@@ -1,12 +1,15 @@
-import { buildSections, type MessageContent } from '../blocks/builders.ts';
+import { buildContextBlock, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { truncateFallback } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/reply.ts';
 import { renderAlertButtons } from './card-buttons.ts';
 
-export function renderReply({ text, notification = text, topic, alert }: Reply): MessageContent {
+export function renderReply({ text, notification = text, topic, alert, isBroadcast }: Reply): MessageContent {
   const blocks = buildSections(text.split('\n'), { maxBlocks: 40 }).map((block, index) =>
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);
-  return { text: truncateFallback(notification), blocks: [...blocks, ...buttons] };
+  // Slack may leave the buttons out of the channel's copy.
+  const note =
+    isBroadcast && buttons.length > 0 ? [buildContextBlock('If you see no buttons, open the thread.')] : [];
+  return { text: truncateFallback(notification), blocks: [...blocks, ...buttons, ...note] };
 }

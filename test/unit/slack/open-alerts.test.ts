@@ -61,6 +61,12 @@ it('gives an alert new buttons when its problem recurs without another mention',
   expect(listAlerts()[0]?.buttons).not.toEqual(before?.buttons);
 });
 
+it('keeps a note below the buttons of an alert in the channel', async () => {
+  const { thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  const blocks = thread.replies.filter(findButtons).flatMap((reply) => renderReply(reply).blocks);
+  expect(blocks.at(-1)?.type).toBe('context');
+});
+
 it('keeps an alert out of the channel while the cluster is managed', async () => {
   const { listAlerts } = await startThread((story) =>
     story.start().run('move-out').stall({ reason: 'task-failed' }),
