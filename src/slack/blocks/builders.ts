@@ -183,7 +183,7 @@ const WORD_PATTERN = /(?:`[^`]*`|<[^>]*>|\S)+\s*/g;
 /** Packs lines of mrkdwn into as few sections as possible. Lines beyond `maxBlocks` are only counted. */
 export function buildSections(
   lines: readonly string[],
-  { maxBlocks }: { readonly maxBlocks: number },
+  { maxBlocks, overflowHint = '' }: { readonly maxBlocks: number; readonly overflowHint?: string },
 ): SectionBlock[] {
   const texts = lines.flatMap((line) =>
     getTextLength(line) <= MAX_SECTION_LENGTH ? [line] : packIntoChunks(line.match(WORD_PATTERN) ?? [], ''),
@@ -191,7 +191,7 @@ export function buildSections(
   const chunks = packIntoChunks(texts, '\n');
   const visible = chunks.slice(0, maxBlocks);
   const hiddenCount = chunks.slice(maxBlocks).join('\n').split('\n').length;
-  if (chunks.length > maxBlocks) visible.push(`${visible.pop()}\n… and ${hiddenCount} more`);
+  if (chunks.length > maxBlocks) visible.push(`${visible.pop()}\n… and ${hiddenCount} more${overflowHint}`);
   return visible.map(buildSection);
 }
 

@@ -3,8 +3,11 @@ import { truncateFallback } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/reply.ts';
 import { renderAlertButtons } from './card-buttons.ts';
 
+/** Slack rejects a message of more than about 11,000 characters. */
+const TEXT_LIMIT = { maxBlocks: 3, overflowHint: '. Click *Summary* once the request ends.' };
+
 export function renderReply({ text, notification = text, topic, alert, isBroadcast }: Reply): MessageContent {
-  const blocks = buildSections(text.split('\n'), { maxBlocks: 40 }).map((block, index) =>
+  const blocks = buildSections(text.split('\n'), TEXT_LIMIT).map((block, index) =>
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);

@@ -7,6 +7,12 @@ import { buildFixture } from '../../gallery/requests.ts';
 
 const { view } = buildFixture('problem-host-offline');
 
+it('cuts a reply before Slack would reject it, and says where the rest is', () => {
+  const { blocks } = renderReply({ text: 'A follow-up\n'.repeat(2_000) });
+  expect(blocks).toHaveLength(3);
+  expect(JSON.stringify(blocks.at(-1))).toContain('*Summary*');
+});
+
 it.each([
   ['card', renderCard(view)],
   ['alert', renderReply({ text: 'Stalled', alert: { view, mentions: '' } })],
