@@ -21,7 +21,7 @@ export function formatTime(date: Date | string, { now, timezone, hasFullDates }:
   return formatInZone(time, daysAway > 6 ? 'cccc, MMMM d, HH:mm' : 'cccc HH:mm');
 }
 
-/** Formats a time in an open problem as mrkdwn, such as `21:14 UTC (5 minutes ago)`. Slack keeps the age up to date. */
+/** Formats a time in an open problem as mrkdwn, such as `21:14 UTC (5 minutes ago)`. */
 export function formatTimeAgo(date: Date | string, context: ViewContext): string {
   const time = formatTime(date, context);
   const seconds = Math.floor(new Date(date).getTime() / 1_000);
