@@ -140,7 +140,7 @@ async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
     );
   if (types.length === 0)
     warnings.push(
-      'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts.',
+      'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts > Add Host.',
     );
   return warnings;
 }

@@ -138,9 +138,9 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'ssh-credential-missing':
       return `${ocp} needs an SSH credential to add ${list(cause.hosts)}.`;
     case 'host-type-missing':
-      return `${ocp} needs a host type to add ${list(cause.hosts)}. Create one in ${ocp} under Hosts.`;
+      return `${ocp} needs a host type to add ${list(cause.hosts)}. Create one in ${ocp} under Hosts > Add Host.`;
     case 'ssh-ports-differ':
-      return `The hosts use different SSH ports, so a takeover cannot add them. Add ${list(cause.hosts)} to ${ocp} manually first.`;
+      return `The hosts use different SSH ports, so a takeover cannot add them. Give ${list(cause.hosts)} the same SSH port.`;
     case 'identity-unconfirmed':
       return cause.found === undefined
         ? `${ocp} did not confirm that the cluster it connected to is ${cluster}.`

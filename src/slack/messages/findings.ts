@@ -84,7 +84,7 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
     case 'deleted-if-online':
       return `Any of these hosts that is back online before the takeover will be deleted from OCP ${warning.ocp}'s inventory: ${formatNames(warning.hosts)}. The servers keep running.`;
     case 'arbitration-service':
-      return "The cluster uses an arbitration service. Add that service to the new OCP under Arbitration Service before the cluster's takeover.";
+      return 'The cluster uses an arbitration service. Under Arbitration Service, first move that service out and take it over in the new OCP.';
     case 'standby-tenant':
       return `Tenant ${formatCode(warning.tenant)} is the standby of a tenant in another cluster. OCP's record of that relationship is not migrated, so set it up again in the new OCP.`;
     case 'backups-unread':

@@ -83,7 +83,7 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
       count === 1 && leftAt !== undefined
         ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
         : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(context.spec?.target, context)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take Over.\n${DELETE_WARNING}`;
+    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(context.spec?.target, context)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take over Cluster.\n${DELETE_WARNING}`;
   },
   'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
     handoff?.task === undefined
@@ -326,8 +326,8 @@ export const TAKEN_OVER_WARNING = `${SEVERITY_ICONS.warning} *The red button doe
 /** Says who has what a takeover in the console needs; empty if no cluster awaits one. */
 export function formatTakeoverNeeds({ status, spec }: RequestView): string[] {
   if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
-  const ocp = status.target === undefined ? ' and for the new OCP. Do not guess the OCP' : '';
-  return [`Ask ${formatMention(spec.requester)} for the \`root@sys\` password${ocp}.`];
+  const ocp = status.target === undefined ? ', and for the new OCP. Do not guess the OCP' : '';
+  return [`Ask ${formatMention(spec.requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${ocp}.`];
 }
 
 /** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */

@@ -58,7 +58,7 @@ export function listReleaseSteps(
   const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
   const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
   const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
-  const release = 'open the cluster and click Migrate Cluster. That only releases it from there';
+  const release = 'open the cluster, click Migrate Cluster and select no hosts. That releases it';
   if (target !== undefined)
     return [`In ${links.join(' and ')}, ${release}, and OCP ${target} keeps it, as approved.`];
   return [`Decide which OCP must give the cluster up: ${links.join(' or ')}.`, `In that OCP, ${release}.`];

@@ -38,7 +38,7 @@ export function formatProxyStep(
     ...commands,
     `• In ${formatOcpLink(ocp, context)}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} until the last item of this step is done.`,
     hasClusters && `• Run the saved ${commandNoun} right away, and wait until every cluster is migrated.`,
-    `• In the new OCP, open OBProxy, and click Take Over for ${names}.`,
+    `• In the new OCP, open or create an OBProxy cluster, and click Take over OBProxy for ${names}.`,
   ]).join('\n');
 }
 

@@ -320,7 +320,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
     inSource.length > 0 &&
       `If ${formatOcpLink(source, view)} still lists ${formatClusters(inSource)}, use Migrate Cluster there.`,
     awaitingTakeover.length > 0 &&
-      `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take Over.`,
+      `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take over Cluster.`,
     backupStep,
   ]);
 }

@@ -173,7 +173,7 @@ function formatFinalAdvice({ ocp, isArbitrationUnknown }: DecommissionReport): s
     '*Check what Moveout cannot see*',
     isArbitrationUnknown &&
       `• Arbitration services. OCP ${ocp} did not report them, so open Arbitration Service in its console.`,
-    '• OBProxies that were moved out but not taken over. In their new OCP, open OBProxy and click Take Over.',
+    '• OBProxies that were moved out but not taken over. In their new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
     `• Scripts and data pipelines that call OCP ${ocp}.`,
     `• Encrypted tenants that reach an external key service through OCP ${ocp}.`,
     `When everything is done, stop OCP ${ocp} for at least a day before you uninstall it.`,
