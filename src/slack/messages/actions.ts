@@ -11,7 +11,14 @@ import {
   listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { escapeText, formatPlainName, getTextLength, SLACK_LIMITS, toSingleLine } from '../blocks/mrkdwn.ts';
+import {
+  escapeText,
+  formatPlainName,
+  getTextLength,
+  SLACK_LIMITS,
+  toSingleLine,
+  truncate,
+} from '../blocks/mrkdwn.ts';
 import type { CardAction } from '../wire-ids.ts';
 import { FOLLOW_UP_ACTION_TEXTS } from './follow-up-actions.ts';
 import { formatSubtaskName, joinItems, selectPlural } from './lists.ts';
@@ -154,12 +161,9 @@ export function formatCardActionLabel(action: CardAction, status: RequestStatus)
 /** Formats the label of an action's button, in plain text. */
 export function formatActionLabel(kind: ActionKind, status: RequestStatus): string {
   const { namedLabel } = ACTION_TEXTS[kind];
-  const label = formatBaseLabel(kind, status);
-  if (namedLabel === undefined || !hasSeveralMigrations(status)) return label;
-  // Even a shortened name would push words such as "Manually" out of view, so it goes last.
-  return formatMigrationLabel(status, (name) =>
-    name.includes('…') ? `${label}: ${name}` : namedLabel(name, status),
-  );
+  return namedLabel !== undefined && hasSeveralMigrations(status)
+    ? formatMigrationLabel(status, (name) => namedLabel(name, status))
+    : formatBaseLabel(kind, status);
 }
 
 function formatBaseLabel(kind: ActionKind, status: RequestStatus): string {
@@ -207,15 +211,15 @@ function formatMigrationLabel(status: RequestStatus, format: (name: string) => s
   return formatScopedLabel(clusters.slice(0, 1), (name) => format(`${name}${standbys}`));
 }
 
-/** Formats a label that names one cluster or counts several. */
+/** Formats a label that names one cluster or counts several. If it is too long, only the name is truncated. */
 function formatScopedLabel(
   clusters: readonly Pick<ClusterStatus, 'label'>[],
   format: (name: string) => string,
 ): string {
   const [first] = clusters;
   if (first === undefined || clusters.length > 1) return format(`${clusters.length} Clusters`);
-  // Slack may cut a label at about 30 characters. A long name loses its middle, because many share a prefix.
-  return format(toSingleLine(first.label).replace(/^(.{4}).{2,}(.{8})$/u, '$1…$2'));
+  const nameLimit = Math.max(8, SLACK_LIMITS.buttonText - getTextLength(format('')));
+  return format(truncate(toSingleLine(first.label), nameLimit));
 }
 
 /** Refers to an action's button within a sentence, in bold. */
