@@ -15,7 +15,6 @@ import { createTaskApi } from './api/tasks.ts';
 import type { OcpConnection } from './http/connection.ts';
 import { createOcpHttpClient, type OcpHttpClient, type OcpHttpOptions } from './http/http-client.ts';
 import { INFO_PATH } from './http/response.ts';
-import { parseResponse } from './schemas.ts';
 
 const LIST_CACHE_MS = 2_000;
 /** The version is cached only briefly, because an OCP may be upgraded while Moveout runs. */
@@ -73,7 +72,7 @@ const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) 
  * @throws {@link OcpError} if the version cannot be parsed, because it determines the move-out request.
  */
 async function fetchVersion(api: OcpHttpClient): Promise<string> {
-  const { buildVersion } = parseResponse(api, INFO_PATH, apiInfoSchema, await api.get(INFO_PATH));
+  const { buildVersion } = await api.get(INFO_PATH, apiInfoSchema);
   return buildVersion.replace(/^v|[^\d.].*$/gi, '');
 }
 

@@ -2,10 +2,7 @@
  * Schemas for the records of all supported OCP versions. Only fields that Moveout depends on are required.
  */
 import * as z from 'zod';
-import { toDotPath } from 'zod/v4/core';
 import { UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';
-import { OcpError } from '../ports/ocp-client.ts';
-import type { OcpHttpClient } from './http/http-client.ts';
 
 const nonEmptyStringSchema = z.string().min(1);
 const idSchema = z.int();
@@ -113,6 +110,7 @@ export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.str
 
 /** An OBProxy cluster. `obLinks` lists the OceanBase clusters it serves, if OCP reports them. */
 export const apiProxyClusterSchema = z.object({
+  id: idSchema.optional().catch(undefined),
   name: nonEmptyStringSchema,
   obLinks: z
     .array(z.object({ clusterName: nonEmptyStringSchema, obClusterId: z.coerce.number() }))
@@ -209,22 +207,3 @@ export const normalizedTaskSchema = withNormalizer(apiTaskSchema, (fields) => ({
   subtasks: fields.tasks,
   ...fields,
 }));
-
-/**
- * Validates the data of an OCP response against a schema.
- *
- * @throws {@link OcpError} if it does not match. The message names the path and the field but never a
- * value, because users paste it into bug reports.
- */
-export function parseResponse<T>(
-  { connection }: OcpHttpClient,
-  path: string,
-  schema: z.ZodType<T>,
-  data: unknown,
-): T {
-  const parsed = schema.safeParse(data);
-  if (parsed.success) return parsed.data;
-  const field = toDotPath(parsed.error.issues[0]?.path ?? []);
-  const message = `Moveout does not understand a response from OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
-  throw new OcpError({ message, ocp: connection.name }, { outcome: 'unknown' });
-}

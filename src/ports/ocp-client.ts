@@ -56,6 +56,16 @@ export class RequestNotBuiltError extends OcpError {
   }
 }
 
+/** OCP reported success, but its data lacks something that Moveout needs. It names fields, and never a value. */
+export class UnexpectedResponseError extends OcpError {
+  readonly fields: string;
+  constructor(ocp: string, path: string, fields: readonly string[]) {
+    const message = `Moveout does not understand a response from OCP ${ocp}: ${path}, ${fields[0]}.`;
+    super({ message, ocp }, { outcome: 'unknown' });
+    this.fields = fields.join(', ');
+  }
+}
+
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpError}. */
 export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: number): Promise<T> {
   const fallback = () => {

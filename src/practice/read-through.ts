@@ -1,10 +1,11 @@
 /** Loads data into a sandbox from the real OCP on first use. */
 
+import * as z from 'zod';
 import { isMovedOut } from '../domain/cluster/cluster.ts';
 import type { OcpHttpRequest } from '../ocp/http/connection.ts';
 import type { OcpHttpClient } from '../ocp/http/http-client.ts';
 import { INFO_PATH } from '../ocp/http/response.ts';
-import { fetchAllPages, parseList } from '../ocp/pagination.ts';
+import { createListSchema, fetchAllPages } from '../ocp/pagination.ts';
 import type { OcpBackend } from '../simulators/ocp/backend.ts';
 import { type SerializedResponse, serializeResult } from '../simulators/ocp/server/reply.ts';
 import {
@@ -36,11 +37,11 @@ export function createReadThrough(
 
   async function fetchFromRealOcp({ path, query }: OcpHttpRequest, cluster: SimulatedCluster | undefined) {
     if (path === INFO_PATH)
-      return { status: 200, headers: {}, body: JSON.stringify(await realOcp.get(path)) };
+      return { status: 200, headers: {}, body: JSON.stringify(await realOcp.get(path, z.unknown())) };
     if (cluster === undefined || path.endsWith('/dataBackupTasks'))
-      return wrapInEnvelope(await realOcp.get(path, query));
+      return wrapInEnvelope(await realOcp.get(path, z.unknown(), query));
     if (path.endsWith('/backupStrategy'))
-      return wrapInEnvelope(redactSecrets(await realOcp.get(path), 'practice'));
+      return wrapInEnvelope(redactSecrets(await realOcp.get(path, z.unknown()), 'practice'));
     const details = path.endsWith('/tenants')
       ? { tenants: [...(await fetchAllPages(realOcp, path, simulatedTenantSchema))] }
       : { zones: await fetchZones(realOcp, path, cluster) };
@@ -73,7 +74,7 @@ async function fetchZones(
   path: string,
   { zones }: SimulatedCluster,
 ): Promise<typeof zones> {
-  const servers = parseList(realOcp, path, zonedServerSchema, await realOcp.get(path));
+  const servers = await realOcp.get(path, createListSchema(zonedServerSchema));
   return [...new Set(servers.map(({ zoneName }) => zoneName))].map((name) => ({
     ...zones.find((zone) => zone.name === name),
     name,

@@ -145,8 +145,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess',
-    file: 'ocp/schemas.ts',
-    search: 'const parsed = schema.safeParse(data);',
+    file: 'ocp/http/response.ts',
+    search: 'const parsed = schema.safeParse(data, { reportInput: true });',
     replacement: 'const parsed = { success: true, data };',
     failure: /expected 'Request Approval' to be undefined/,
   },

@@ -144,7 +144,9 @@ const RUNNING_BACKUP_STATUSES = ['BEGINNING', 'INITIALIZING', 'DOING', 'CANCELIN
 async function fetchBackupActivity(api: OcpHttpClient, backupPath: string) {
   const path = `${backupPath}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
-  const parsed = backupTaskListSchema.safeParse(await ignoreReportedFailure(api.get(path, query)));
+  const parsed = backupTaskListSchema.safeParse(
+    await ignoreReportedFailure(api.get(path, z.unknown(), query)),
+  );
   if (!parsed.success) return 'unreadable' as const;
   const tasks = sortBy(parsed.data.contents, ({ finishTime }) => finishTime?.getTime() ?? 0);
   const ended = tasks.filter(({ status }) => !RUNNING_BACKUP_STATUSES.includes(status));
@@ -159,7 +161,7 @@ const STRATEGY_PATH = 'config/backupStrategy';
 
 async function fetchStrategy(api: OcpHttpClient, path: string, scope: string): Promise<BackupReport> {
   try {
-    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), scope);
+    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`, z.unknown()), scope);
     return report.parseError === undefined
       ? report
       : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
@@ -193,7 +195,7 @@ async function postBackupOperation(
   body: object,
   malformedAs: 'rejected' | 'unknown' = 'unknown',
 ) {
-  const response = operationResponseSchema.safeParse(await api.post(path, body));
+  const response = operationResponseSchema.safeParse(await api.post(path, z.unknown(), body));
   const result = response.data?.backupObjectOpsResultList[0];
   if (result?.beSuccessful === true) return { taskId: result.taskIdList[0] };
   const reasons = result === undefined ? [] : [result.hint, result.errorCode];

@@ -4,7 +4,7 @@ import { getClusterKey, hasStableStatus, isMovedOut } from '../../domain/cluster
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { createIncompleteListError, fetchAllPages, parseList } from '../pagination.ts';
+import { createIncompleteListError, createListSchema, fetchAllPages } from '../pagination.ts';
 import type { ApiCluster, ApiHost } from '../schemas.ts';
 import {
   apiProxyClusterSchema,
@@ -51,13 +51,12 @@ export function createClusterApi(
       const record = clusters.find((cluster) => cluster.id === id);
       if (record === undefined) return undefined;
       if (isMovedOut(record)) return toCluster(ocp, record, { clusters, hosts: [] });
-      const [serverList, hosts, proxyClusters] = await Promise.all([
-        api.find(`${CLUSTERS_PATH}/${id}/servers`),
+      const [servers, hosts, proxyClusters] = await Promise.all([
+        api.find(`${CLUSTERS_PATH}/${id}/servers`, createListSchema(apiZonedServerSchema)),
         lists.hosts(),
         fetchLinkedProxyNames(lists, record),
       ]);
-      if (serverList === undefined) return undefined;
-      const servers = parseList(api, `${CLUSTERS_PATH}/{id}/servers`, apiZonedServerSchema, serverList);
+      if (servers === undefined) return undefined;
       // Only a running task removes hosts, so otherwise a missing host means that the list is incomplete.
       // Accepting it would suggest that there are no hosts to delete.
       const isHostMissing = servers.some(

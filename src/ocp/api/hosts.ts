@@ -20,7 +20,7 @@ export function createHostApi(api: OcpHttpClient, lists: OcpListFetchers) {
       return { proxies, hosts, arbitration };
     },
     async deleteHosts(hostIdList: readonly number[]) {
-      await api.post(`${HOSTS_PATH}/batchDelete`, { hostIdList });
+      await api.post(`${HOSTS_PATH}/batchDelete`, z.unknown(), { hostIdList });
     },
   };
 }

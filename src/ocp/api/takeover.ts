@@ -10,8 +10,8 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets } from '../http/response.ts';
-import { fetchAllPages, parseList } from '../pagination.ts';
-import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, parseResponse } from '../schemas.ts';
+import { createListSchema, fetchAllPages } from '../pagination.ts';
+import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { CLUSTERS_PATH } from './clusters.ts';
 import { toTask } from './tasks.ts';
@@ -50,12 +50,7 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
     async precheckTakeover(params: TakeoverParams): Promise<PrecheckResult> {
       const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
-      const precheck = parseResponse(
-        api,
-        path,
-        precheckResponseSchema,
-        await api.post(path, buildTakeoverBody(params)),
-      );
+      const precheck = await api.post(path, precheckResponseSchema, buildTakeoverBody(params));
       const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = precheck;
       const messages = [...result.messages, ...servers.flatMap(listServerMessages)];
       const unknownAddresses = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
@@ -75,8 +70,7 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
       const { typeId: hostTypeId, ...sshAccess } = params.newHosts ?? {};
       const hostInfo = params.newHosts && { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...sshAccess };
       const body = { ...buildTakeoverBody(params), switchConfigUrl: true, hostInfo };
-      const data = await api.post(`${CLUSTERS_PATH}/takeOver`, body);
-      return toTask(parseResponse(api, `${CLUSTERS_PATH}/takeOver`, normalizedTaskSchema, data));
+      return toTask(await api.post(`${CLUSTERS_PATH}/takeOver`, normalizedTaskSchema, body));
     },
     async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
@@ -99,9 +93,9 @@ const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
  */
 async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
   const query = { targetType: 'HOST', page: 1, size: api.limits.pageSize };
-  const fetchCredentials = async () =>
-    parseList(api, CREDENTIALS_PATH, apiCredentialSchema, await api.get(CREDENTIALS_PATH, query));
-  const credentials = await fetchCredentials().catch(ignoreOperationalError);
+  const credentials = await api
+    .get(CREDENTIALS_PATH, createListSchema(apiCredentialSchema), query)
+    .catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.
   return credentials?.flatMap(({ targetType, ...credential }) => (targetType === 'HOST' ? [credential] : []));
 }

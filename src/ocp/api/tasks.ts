@@ -5,8 +5,8 @@ import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluste
 import { createMasker } from '../../lib/redaction.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { parseList } from '../pagination.ts';
-import { type ApiSubtask, type ApiTask, normalizedTaskSchema, parseResponse } from '../schemas.ts';
+import { createListSchema } from '../pagination.ts';
+import { type ApiSubtask, type ApiTask, normalizedTaskSchema } from '../schemas.ts';
 
 const TASKS_PATH = '/api/v2/tasks/instances';
 
@@ -19,10 +19,8 @@ const subtaskLogSchema = z.object({ log: z.string() }).catch({ log: '' });
  * @param hasMoveOutOptions Whether this OCP version accepts per-host options for a move-out.
  */
 export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promise<boolean>) {
-  const parseTask = (data: unknown): Task =>
-    toTask(parseResponse(api, TASKS_PATH, normalizedTaskSchema, data));
   // The response is ignored, because the next observation of the task shows the effect.
-  const postTaskAction = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`));
+  const postTaskAction = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`, z.unknown()));
   return {
     async moveOut(clusterId: number, params: MoveOutParams) {
       const options = {
@@ -33,24 +31,27 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
       // Older versions only have `deleteHost`. Its default is undocumented, and true would delete every
       // host.
       const body = (await hasMoveOutOptions()) ? options : { deleteHost: false };
-      return parseTask(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, body));
+      return toTask(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, normalizedTaskSchema, body));
     },
     async listTasks(clusterId: number) {
       // Only the newest page is fetched, because a cluster may have thousands of tasks.
-      const newestPage = await api.get(TASKS_PATH, { clusterId, sort: 'id,desc', page: 1, size: 50 });
-      return parseList(api, TASKS_PATH, normalizedTaskSchema, newestPage)
+      const newestPage = await api.get(TASKS_PATH, createListSchema(normalizedTaskSchema), {
+        clusterId,
+        sort: 'id,desc',
+        page: 1,
+        size: 50,
+      });
+      return newestPage
         .map(toTask)
         .filter((task) => mayBelongToCluster(task, clusterId))
         .toSorted((a, b) => b.id - a.id);
     },
     async fetchTask(taskId: number) {
-      const data = await api.find(`${TASKS_PATH}/${taskId}`);
-      return data === undefined ? undefined : parseTask(data);
+      const data = await api.find(`${TASKS_PATH}/${taskId}`, normalizedTaskSchema);
+      return data && toTask(data);
     },
     async fetchSubtaskFailure(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
-      const { log } = subtaskLogSchema.parse(
-        await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`),
-      );
+      const { log } = await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`, subtaskLogSchema);
       const detail = extractFailureReason(log, createMasker(secrets));
       return detail === undefined ? undefined : { detail, ...guessFromText(detail) };
     },

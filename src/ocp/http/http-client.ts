@@ -1,9 +1,10 @@
 /** Sends requests to one OCP, and backs off after a rejected login or a rate limit response. */
+import type * as z from 'zod';
 import { OcpError, requireRejection } from '../../ports/ocp-client.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { wrapTransportError } from '../errors.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
-import { createResponseParser, isOcpResponse } from './response.ts';
+import { createResponseParser, isOcpResponse, parseData } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';
 
 export const DEFAULT_HTTP_LIMITS = {
@@ -49,14 +50,14 @@ export interface OcpHttpOptions {
 /**
  * Creates the HTTP client for one OCP.
  *
- * `get`, `find` and `post` return the data inside OCP's response envelope, and `send` returns the raw
+ * `get`, `find` and `post` parse the data inside OCP's response envelope, and `send` returns the raw
  * response. All four throw {@link OcpError}.
  */
 export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpOptions) {
   const { monotonicClock, limits = DEFAULT_HTTP_LIMITS, onCall } = options;
   const { name: ocp, login } = connection;
   const transport = options.transport ?? createTransport(connection, limits);
-  const parseData = createResponseParser(connection);
+  const unwrap = createResponseParser(connection);
   const nowMs = () => monotonicClock.now().getTime();
   /** While a backoff lasts, every request fails with its error and nothing is sent. */
   let backoff: { readonly error: OcpError; readonly untilMs: number } | undefined;
@@ -85,10 +86,10 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
     }
   }
 
-  async function fetchData(request: OcpHttpRequest): Promise<unknown> {
+  async function fetchData<T>(request: OcpHttpRequest, schema: z.ZodType<T>): Promise<T> {
     const response = await send(request);
     try {
-      return parseData(request, response);
+      return parseData(ocp, request.path, schema, unwrap(request, response));
     } catch (error) {
       if (login.kind === 'user' && error instanceof OcpError && error.failure.kind === 'login-rejected')
         backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
@@ -96,17 +97,19 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
     }
   }
 
-  const get = (path: string, query?: OcpHttpRequest['query']) => fetchData({ method: 'GET', path, query });
+  const get = <T>(path: string, schema: z.ZodType<T>, query?: OcpHttpRequest['query']) =>
+    fetchData({ method: 'GET', path, query }, schema);
   return {
     connection,
     limits,
     get,
     /** Like `get`, but resolves to undefined if the resource does not exist. */
-    find: (path: string) =>
-      get(path).catch((error: unknown) => {
+    find: <T>(path: string, schema: z.ZodType<T>) =>
+      get(path, schema).catch((error: unknown): undefined => {
         if (requireRejection(error).kind !== 'not-found') throw error;
       }),
-    post: (path: string, body?: unknown) => fetchData({ method: 'POST', path, body }),
+    post: <T>(path: string, schema: z.ZodType<T>, body?: unknown) =>
+      fetchData({ method: 'POST', path, body }, schema),
     send,
     close: transport.close,
   };

@@ -1,7 +1,7 @@
 /** Unwraps OCP's response envelope: returns its data, or throws the error it contains. */
 import * as z from 'zod';
 import { createMasker } from '../../lib/redaction.ts';
-import { OcpError } from '../../ports/ocp-client.ts';
+import { OcpError, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
 import { describeRejection } from '../errors.ts';
 import { encodeBasicAuth } from './auth.ts';
@@ -77,6 +77,20 @@ export function createResponseParser(connection: OcpConnection) {
     const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}${pathAdvice}.`;
     throw new OcpError({ message, ocp }, { outcome: 'unknown' });
   };
+}
+
+/** Parses the data of a response. Throws {@link UnexpectedResponseError} if it does not match the schema. */
+export function parseData<T>(ocp: string, path: string, schema: z.ZodType<T>, data: unknown): T {
+  const parsed = schema.safeParse(data, { reportInput: true });
+  if (parsed.success) return parsed.data;
+  throw new UnexpectedResponseError(ocp, path, [...new Set(parsed.error.issues.map(describeField))]);
+}
+
+/** Names a field and its received type, such as `data.contents[].id (string)`. */
+function describeField({ path, input }: z.core.$ZodIssue): string {
+  const steps = path.map((key) => (typeof key === 'number' ? '[]' : `.${String(key)}`));
+  const type = Array.isArray(input) ? 'array' : typeof input;
+  return `data${steps.join('')} (${input === undefined ? 'missing' : type})`;
 }
 
 /**
