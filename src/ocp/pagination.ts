@@ -1,6 +1,7 @@
 /** Reads the paginated and unpaginated lists of the OCP API. */
 import * as z from 'zod';
 import { OcpError } from '../ports/ocp-client.ts';
+import type { OcpHttpRequest } from './http/connection.ts';
 import type { OcpHttpClient } from './http/http-client.ts';
 
 const pageSchema = z.object({ totalElements: z.int() });
@@ -8,6 +9,16 @@ const pageSchema = z.object({ totalElements: z.int() });
 /** Creates the schema of an unpaginated list, or of a single page, which yields its records. */
 export function createListSchema<T>(recordSchema: z.ZodType<T>) {
   return z.object({ contents: z.array(recordSchema) }).transform(({ contents }) => contents);
+}
+
+/** Fetches a list that fits on one page, whether or not OCP paginates it. */
+export function fetchShortList<T>(
+  api: OcpHttpClient,
+  path: string,
+  schema: z.ZodType<T>,
+  query: OcpHttpRequest['query'] = {},
+): Promise<readonly T[]> {
+  return api.get(path, createListSchema(schema), { page: 1, size: api.limits.pageSize, ...query });
 }
 
 /**

@@ -1,8 +1,9 @@
 /**
- * Schemas for the records of all supported OCP versions. Only fields that Moveout depends on are required.
+ * Schemas for the records of all supported OCP versions. One odd record must not make a list unreadable, so a field
+ * that cannot be read gets a value that means "unknown". `fetchCluster` requires more of the cluster that it returns.
  */
 import * as z from 'zod';
-import { UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';
+import { UNREPORTED_ADDRESS, UNREPORTED_CLUSTER_ID, UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';
 
 const nonEmptyStringSchema = z.string().min(1);
 const idSchema = z.int();
@@ -10,62 +11,50 @@ const idSchema = z.int();
  * A single word, such as a status. Anything else becomes UNKNOWN, because it is shown to users and could
  * contain markup.
  */
-const wordSchema = nonEmptyStringSchema.transform((value) => (/^\w+$/.test(value) ? value : 'UNKNOWN'));
+const wordSchema = z.string().regex(/^\w+$/).catch('UNKNOWN');
+const displayNameSchema = nonEmptyStringSchema.catch('unnamed');
 
-/** Creates the schema of a nonessential list, which is treated as absent if it cannot be parsed. */
-function createOptionalListSchema<T>(schema: z.ZodType<T>) {
-  return z.array(schema).optional().catch(undefined);
+/** Makes a field or a record undefined if it is missing or cannot be parsed. */
+export function tolerate<T>(schema: z.ZodType<T>) {
+  return schema.optional().catch(undefined);
 }
 
 /** An OBServer process, as listed under a zone of its cluster. */
 export const apiServerSchema = z.object({
   ip: nonEmptyStringSchema,
   hostId: idSchema.optional(),
-  sqlPort: idSchema.optional(),
+  sqlPort: tolerate(idSchema),
 });
 
 /** An OBServer process, as returned by a cluster's `/servers` endpoint. */
-export const apiZonedServerSchema = apiServerSchema.extend({ zoneName: nonEmptyStringSchema });
+export const apiZonedServerSchema = apiServerSchema.extend({ zoneName: displayNameSchema });
 
-/**
- * A standby as listed by its primary, identified by `id` or by `name` and `obClusterId`. A record with
- * neither is an error rather than being skipped.
- */
+/** A standby as listed by its primary, identified by `id` or by `name` and `obClusterId`. */
 const apiStandbySchema = z
-  .object({
-    id: idSchema.optional(),
-    name: nonEmptyStringSchema.optional(),
-    obClusterId: idSchema.optional(),
-  })
-  .refine((standby) => (standby.id ?? (standby.name && standby.obClusterId)) !== undefined);
+  .object({ id: idSchema, name: nonEmptyStringSchema, obClusterId: idSchema })
+  .partial();
 
 /** An entry of OCP's cluster list. */
 export const apiClusterSchema = z.object({
   id: idSchema,
   name: nonEmptyStringSchema,
-  /**
-   * OceanBase's own ID, which together with the name identifies the cluster across OCPs. It is 0 for a
-   * moved-out cluster whose ID OCP has discarded.
-   */
-  obClusterId: idSchema,
+  /** OceanBase's own ID, which together with the name identifies the cluster across OCPs. */
+  obClusterId: idSchema.catch(UNREPORTED_CLUSTER_ID),
   type: wordSchema,
   status: wordSchema,
   /** Without servers the cluster has no addresses, which makes its identity unknown. */
   zones: z
-    .array(z.object({ name: nonEmptyStringSchema, servers: z.array(apiServerSchema).default([]) }))
-    .default([]),
-  rootServers: createOptionalListSchema(z.object({ address: nonEmptyStringSchema })),
-  obVersion: z.string().optional(),
+    .array(z.object({ name: displayNameSchema, servers: z.array(apiServerSchema).catch([]) }))
+    .catch([]),
+  rootServers: tolerate(z.array(z.object({ address: nonEmptyStringSchema }))),
+  obVersion: tolerate(z.string()),
   arbitrationServiceInfo: z.unknown().optional(),
   /** Its shape is not documented; see `api/assumed-fields.ts`. */
   startupParameters: z.unknown().optional(),
   /** The OBProxy clusters that link to it; absent before V4.3. */
-  obproxyClusters: createOptionalListSchema(z.object({ name: nonEmptyStringSchema })),
-  standbyClusters: z.array(apiStandbySchema).optional(),
-  tenants: z
-    .array(z.object({ name: nonEmptyStringSchema }))
-    .nullish()
-    .catch(undefined),
+  obproxyClusters: tolerate(z.array(z.object({ name: nonEmptyStringSchema }))),
+  standbyClusters: z.array(apiStandbySchema).optional().catch([{}]),
+  tenants: tolerate(z.array(z.object({ name: nonEmptyStringSchema })).nullable()),
 });
 export type ApiCluster = z.infer<typeof apiClusterSchema>;
 
@@ -74,90 +63,88 @@ export const apiTenantSchema = z.object({
   id: idSchema,
   name: nonEmptyStringSchema,
   status: wordSchema.optional(),
-  obVersion: z.string().optional(),
+  obVersion: tolerate(z.string()),
   /** `PRIMARY`, or `STANDBY` if it replicates a tenant of another cluster. */
-  role: z.string().optional(),
+  role: tolerate(z.string()),
 });
 export type ApiTenant = z.infer<typeof apiTenantSchema>;
 
 /** A service that runs on a host, such as an OceanBase cluster, an OBProxy or the OCP agent. */
-export const apiServiceSchema = z.object({
-  type: nonEmptyStringSchema,
+const apiServiceSchema = z.object({
+  type: nonEmptyStringSchema.catch(UNREPORTED_SERVICES.type),
   /** A service without a name is never the cluster itself, so its host is retained. */
-  name: z.string().default(''),
+  name: z.string().catch(''),
 });
 
 /** An entry of OCP's host list. */
 export const apiHostSchema = z.object({
   id: idSchema,
-  name: nonEmptyStringSchema,
-  innerIpAddress: nonEmptyStringSchema,
-  sshPort: idSchema.optional(),
+  name: displayNameSchema,
+  innerIpAddress: z.string().catch(UNREPORTED_ADDRESS),
+  sshPort: tolerate(idSchema),
   /** Only OFFLINE exempts a host from deletion, so an unknown status makes the takeover wait. */
   status: wordSchema,
-  services: z.array(apiServiceSchema),
+  services: z.array(apiServiceSchema).catch([UNREPORTED_SERVICES]),
 });
 export type ApiHost = z.infer<typeof apiHostSchema>;
 
 /** A record of which only the ID and name are used, such as a host type. */
-export const apiNamedItemSchema = z.object({ id: idSchema, name: z.string() });
+export const apiNamedItemSchema = z.object({ id: idSchema, name: displayNameSchema });
 
 /**
  * An entry of OCP's credential list. A record without a type is assumed to match the query's filter, which
  * is safe because it only becomes an option in the form.
  */
-export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.string().default('HOST') });
+export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.string().catch('HOST') });
 
 /** An OBProxy cluster. `obLinks` lists the OceanBase clusters it serves, if OCP reports them. */
 export const apiProxyClusterSchema = z.object({
-  id: idSchema.optional().catch(undefined),
-  name: nonEmptyStringSchema,
-  obLinks: z
-    .array(z.object({ clusterName: nonEmptyStringSchema, obClusterId: z.coerce.number() }))
-    .optional(),
+  id: tolerate(idSchema),
+  name: displayNameSchema,
+  obLinks: tolerate(z.array(z.object({ clusterName: nonEmptyStringSchema, obClusterId: z.coerce.number() }))),
 });
 
 /**
  * The direction of a task or subtask. Task lists report it in lower case or omit it. If the default makes a
  * rollback appear successful, the cluster list reveals the mistake.
  */
-const taskOperationSchema = z.string().toUpperCase().default('EXECUTE');
+const taskOperationSchema = z.string().toUpperCase().catch('EXECUTE');
 
 /** A subtask of an OCP task. `upstreams` holds the IDs of the subtasks it depends on. */
 export const apiSubtaskSchema = z.object({
   id: idSchema,
-  name: z.string(),
+  name: displayNameSchema,
   status: wordSchema,
   operation: taskOperationSchema,
-  runTime: z.int().default(0),
+  runTime: z.int().catch(0),
   /** In seconds. */
-  timeout: z.int().positive().optional().catch(undefined),
+  timeout: tolerate(z.int().positive()),
   /** Position among parallel subtasks, or -1 if it runs alone. */
-  parallelIdx: z.int().default(-1),
-  upstreams: z.array(idSchema).default([]),
+  parallelIdx: z.int().catch(-1),
+  upstreams: z.array(idSchema).catch([]),
   /** Older versions omit it. OCP rejects a skip that it prohibits (TSK10010). */
-  prohibitSkip: z.boolean().default(false),
-  tags: createOptionalListSchema(z.object({ svrIp: z.string().optional() })),
-  startTime: z.string().optional(),
-  finishTime: z.string().optional(),
+  prohibitSkip: z.boolean().catch(false),
+  tags: tolerate(z.array(z.object({ svrIp: tolerate(z.string()) }))),
+  startTime: tolerate(z.string()),
+  finishTime: tolerate(z.string()),
 });
 export type ApiSubtask = z.infer<typeof apiSubtaskSchema>;
 
 /** An OCP task, such as a move-out or a takeover. */
 export const apiTaskSchema = z.object({
   id: idSchema,
-  name: z.string(),
-  clusterId: idSchema.optional(),
+  name: displayNameSchema,
+  clusterId: tolerate(idSchema),
   /** Fallback for `clusterId`. If both are missing, the first entry of `tags` has the ID. */
-  cluster: z.object({ id: idSchema }).optional().catch(undefined),
-  tags: createOptionalListSchema(z.object({ clusterId: idSchema.optional() })),
-  status: wordSchema.catch('UNKNOWN'),
+  cluster: tolerate(z.object({ id: idSchema })),
+  tags: tolerate(z.array(z.object({ clusterId: idSchema.optional() }))),
+  status: wordSchema,
   operation: taskOperationSchema,
   /** Lists omit it. The default never aborts a task, and OCP rejects a rollback that it prohibits (TSK10009). */
-  prohibitRollback: z.boolean().default(false),
-  subtasks: z.array(apiSubtaskSchema).default([]),
-  startTime: z.string().optional(),
-  finishTime: z.string().optional(),
+  prohibitRollback: z.boolean().catch(false),
+  subtasks: z.array(apiSubtaskSchema).catch([]),
+  startTime: tolerate(z.string()),
+  finishTime: tolerate(z.string()),
 });
 export type ApiTask = z.infer<typeof apiTaskSchema>;
 
@@ -178,8 +165,7 @@ export function withClusterNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
   return withNormalizer(schema, (fields) => {
     const { id, name, status, obVersion, obClusterId, type } = fields;
     // OCP keeps only a few fields of a moved-out cluster. The others may be null, empty or missing.
-    if (status === 'MOVED_OUT')
-      return { id, name, status, obVersion, obClusterId: obClusterId || 0, type: type || 'UNKNOWN' };
+    if (status === 'MOVED_OUT') return { id, name, status, obVersion, obClusterId, type };
     const hasArbitration = fields.arbitrationServiceGroup ?? fields.obArbitrationStatus === 'ENABLED';
     return { arbitrationServiceInfo: hasArbitration || undefined, ...fields };
   });
@@ -194,9 +180,9 @@ export const normalizedClusterSchema = withClusterNormalizer(apiClusterSchema);
  */
 export function withHostNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
   return withNormalizer(schema, (fields) => ({
-    name: fields.innerIpAddress,
     services: fields.status === 'AVAILABLE' ? [] : [UNREPORTED_SERVICES],
     ...fields,
+    name: fields.name || fields.innerIpAddress || `host-${fields.id}`,
   }));
 }
 /** Parses a host from any supported OCP version. */

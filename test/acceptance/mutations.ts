@@ -145,9 +145,9 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess',
-    file: 'ocp/http/response.ts',
-    search: 'const parsed = schema.safeParse(data, { reportInput: true });',
-    replacement: 'const parsed = { success: true, data };',
+    file: 'ocp/api/clusters.ts',
+    search: 'if (missingField !== undefined)',
+    replacement: 'if (false)',
     failure: /expected 'Request Approval' to be undefined/,
   },
   {

@@ -47,6 +47,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'identity-unconfirmed': { ...inTarget, found: 'orders:1002' },
   'password-missing': { cluster, account: 'root@sys' },
   'not-listed': inSource,
+  'id-unreported': inSource,
   'hosts-unreported': inSource,
   'empty-host-list': { ocp },
   'empty-cluster-list': { ocp },

@@ -35,6 +35,11 @@ export interface Service {
 /** Stands for the services of a host for which OCP reports none, although it is not idle. */
 export const UNREPORTED_SERVICES: Service = { type: 'UNKNOWN', name: '' };
 
+/** Stands for an `obClusterId` that OCP does not report, as after a move-out. OceanBase's IDs start at 1. */
+export const UNREPORTED_CLUSTER_ID = 0;
+/** Stands for a host's address that OCP does not report. */
+export const UNREPORTED_ADDRESS = '';
+
 /** A host as an OCP's inventory lists it. */
 export interface InventoryHost extends Pick<HostRef, 'id' | 'name' | 'address'> {
   readonly status: string;
@@ -71,6 +76,12 @@ export function isMovedOut({ status }: Pick<ClusterSummary, 'status'>): boolean 
 /** Returns `name:obClusterId`, which identifies a cluster across OCPs. */
 export function getClusterKey(cluster: { readonly name: string; readonly obClusterId: number }): string {
   return `${cluster.name}:${cluster.obClusterId}`;
+}
+
+/** Whether a record has this key, or has its name and an unreported ID. */
+export function mayHaveKey(record: Pick<ClusterSummary, 'name' | 'obClusterId'>, key: string): boolean {
+  const { name, obClusterId } = parseClusterKey(key);
+  return record.name === name && [obClusterId, UNREPORTED_CLUSTER_ID].includes(record.obClusterId);
 }
 
 /** Reverses {@link getClusterKey}. */

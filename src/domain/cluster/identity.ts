@@ -1,7 +1,7 @@
 /** Decides whether two records describe the same cluster, by its key and its server addresses. */
 
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
-import { getClusterKey } from './cluster.ts';
+import { getClusterKey, mayHaveKey } from './cluster.ts';
 import { listSpecHosts } from './cluster-plan.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 
@@ -16,14 +16,14 @@ export function listServerAddresses(clusterSpec: ClusterSpec): readonly string[]
  * Whether two records have the same key and share a server. The key alone is not enough, because two OCPs
  * often each have an `obcluster:1`.
  *
- * @returns `undefined` if the keys match but `other` lists no addresses.
+ * @returns `undefined` if the keys may match, but `other` lacks its ID or its addresses.
  */
 export function isSameCluster(
   cluster: ClusterSpec | AddressedCluster,
   other: AddressedCluster,
 ): boolean | undefined {
-  if (getClusterKey(cluster) !== getClusterKey(other)) return false;
-  if (other.addresses.length === 0) return undefined;
+  if (!mayHaveKey(other, getClusterKey(cluster))) return false;
+  if (other.obClusterId !== cluster.obClusterId || other.addresses.length === 0) return undefined;
   const addresses = 'addresses' in cluster ? cluster.addresses : listServerAddresses(cluster);
   return addresses.some((address) => other.addresses.includes(address));
 }

@@ -19,6 +19,7 @@ import {
   isOffline,
   listManagedClusters,
   listOtherServices,
+  mayHaveKey,
   type OcpListing,
 } from './cluster.ts';
 import { assessMetadataSuspicion } from './metadata.ts';
@@ -132,7 +133,7 @@ function checkStandbys({ cluster, listings }: ClusterFacts, { together }: Migrat
   if (cluster.type === 'STANDBY' || standbys.length === 0) return [];
   const managedStandbys = listManagedClusters(listings).filter(
     // After a failover, two primaries may list each other as standbys.
-    (listed) => standbys.includes(getClusterKey(listed)) && listed.type !== 'PRIMARY',
+    (listed) => standbys.some((key) => mayHaveKey(listed, key)) && listed.type !== 'PRIMARY',
   );
   const unreadableListings = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
   return [

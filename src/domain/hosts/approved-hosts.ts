@@ -1,5 +1,5 @@
 /** Applies the host classification to the hosts whose deletion a request's approval covers. */
-import { getClusterKey, type InventoryHost, isOffline } from '../cluster/cluster.ts';
+import { getClusterKey, type InventoryHost, isOffline, UNREPORTED_ADDRESS } from '../cluster/cluster.ts';
 import { getUniqueHostName } from '../cluster/cluster-plan.ts';
 import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -26,11 +26,11 @@ export function listRemainingHosts(
   return listApprovedHosts(clusterSpec).flatMap((approved): RemainingHost[] => {
     const identity = { cluster: getClusterKey(clusterSpec), name: getUniqueHostName(migration, approved) };
     if (migration.hostDeletion.retained.includes(identity.name)) return [];
-    if (inventory === undefined) {
+    const host = inventory?.find((listed) => mayBeSameHost(listed, approved));
+    if (inventory === undefined || host?.address === UNREPORTED_ADDRESS) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
       return [{ ...identity, id: approved.id, status: 'unknown', disposition }];
     }
-    const host = inventory.find((listed) => isSameHost(listed, approved));
     if (host === undefined) return [];
     const disposition = classifyHost({ ...host, deleteIfOnline: approved.deleteIfOnline }, facts);
     return [{ ...identity, id: host.id, status: toRemainingStatus(host), disposition }];
@@ -43,8 +43,11 @@ function toRemainingStatus(host: InventoryHost): RemainingHost['status'] {
 }
 
 /** With VPCs two hosts may share an address. A renamed host keeps its ID, and a re-added one its name. */
-function isSameHost(listed: InventoryHost, approved: HostRef): boolean {
-  return listed.address === approved.address && (listed.id === approved.id || listed.name === approved.name);
+function mayBeSameHost(listed: InventoryHost, approved: HostRef): boolean {
+  return (
+    [approved.address, UNREPORTED_ADDRESS].includes(listed.address) &&
+    (listed.id === approved.id || listed.name === approved.name)
+  );
 }
 
 /** Builds the event that retains the hosts that now run another service; `undefined` if there are none. */

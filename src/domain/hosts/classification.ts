@@ -8,6 +8,7 @@ import {
   listOtherServices,
   type OcpListing,
   type Service,
+  UNREPORTED_ADDRESS,
   UNREPORTED_SERVICES,
 } from '../cluster/cluster.ts';
 
@@ -94,7 +95,9 @@ function listClustersOnHost(address: string, listing: OcpListing): string[] {
 }
 
 function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings }: HostFacts): string[] {
-  const others = listings.filter((listing) => 'unreadable' in listing && listing.ocp !== cluster.ocp);
+  const isInconclusive = (listing: OcpListing) =>
+    'unreadable' in listing || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
+  const others = listings.filter((listing) => isInconclusive(listing) && listing.ocp !== cluster.ocp);
   const hasUnreportedServices = services.some(({ type }) => type === UNREPORTED_SERVICES.type);
   return [...(hasUnreportedServices ? [cluster.ocp] : []), ...others.map(({ ocp }) => ocp)];
 }

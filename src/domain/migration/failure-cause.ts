@@ -84,6 +84,7 @@ const precheckCauseSchemas = [
 
 const observationCauseSchemas = [
   defineCode('not-listed', { ocp, cluster: cluster.optional() }),
+  defineCode('id-unreported', { ocp, cluster }),
   defineCode('hosts-unreported', { ocp, cluster }),
   defineCode('empty-host-list', { ocp }),
   /** The OCP's hosts still run the cluster. */

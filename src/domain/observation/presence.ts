@@ -6,6 +6,7 @@ import {
   isMovedOut,
   isOffline,
   listManagedClusters,
+  mayHaveKey,
   runsCluster,
   STABLE_STATUSES,
 } from '../cluster/cluster.ts';
@@ -171,7 +172,7 @@ function classifyStatus(snapshot: Snapshot, source: ReadSource, record: ClusterS
  * Finds a cluster in an OCP's list by its key and server addresses, ignoring records of moved-out clusters.
  *
  * @param knownId See {@link Expectation.id}.
- * @throws {UnknownFactError} If a read has failed, or a record with the same key has no hosts to identify it by.
+ * @throws {UnknownFactError} If a read has failed, or a record that may be the cluster's has no ID or no hosts.
  */
 export function findRecord(
   snapshot: Snapshot,
@@ -180,9 +181,13 @@ export function findRecord(
   knownId?: number,
 ): ClusterSummary | undefined {
   const key = getClusterKey(cluster);
-  return read(snapshot, { kind: 'clusters', ...source }).find((record) => {
-    if (getClusterKey(record) !== key || isMovedOut(record)) return false;
+  const { obClusterId } = cluster;
+  const candidates = read(snapshot, { kind: 'clusters', ...source }).filter(
+    (record) => mayHaveKey(record, key) && !isMovedOut(record),
+  );
+  const match = candidates.find((record) => {
     if (record.id === knownId) return true;
+    if (record.obClusterId !== obClusterId) return false;
     // If the list omits the server addresses, those of the hosts are used.
     const addresses =
       record.addresses.length > 0
@@ -190,6 +195,9 @@ export function findRecord(
         : readHosts(snapshot, source, record).map(({ address }) => address);
     return isSameCluster(cluster, { ...record, addresses });
   });
+  if (match !== undefined) return { ...match, obClusterId };
+  if (candidates.every((record) => record.obClusterId === obClusterId)) return undefined;
+  throw new UnknownFactError({ cause: { code: 'id-unreported', ocp: source.ocp, cluster: key } });
 }
 
 function readHosts(snapshot: Snapshot, source: ReadSource, record: ClusterSummary): readonly Host[] {

@@ -1,8 +1,14 @@
 /** Reads the clusters of an OCP, together with their hosts and OBProxy clusters. */
 import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
-import { getClusterKey, hasStableStatus, isMovedOut } from '../../domain/cluster/cluster.ts';
+import {
+  getClusterKey,
+  hasStableStatus,
+  isMovedOut,
+  UNREPORTED_ADDRESS,
+  UNREPORTED_CLUSTER_ID,
+} from '../../domain/cluster/cluster.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
+import { type OcpClient, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { createIncompleteListError, createListSchema, fetchAllPages } from '../pagination.ts';
 import type { ApiCluster, ApiHost } from '../schemas.ts';
@@ -51,6 +57,8 @@ export function createClusterApi(
       const record = clusters.find((cluster) => cluster.id === id);
       if (record === undefined) return undefined;
       if (isMovedOut(record)) return toCluster(ocp, record, { clusters, hosts: [] });
+      const missingField = hasStableStatus(record) ? findMissingField(record) : undefined;
+      if (missingField !== undefined) throw new UnexpectedResponseError(ocp, CLUSTERS_PATH, [missingField]);
       const [servers, hosts, proxyClusters] = await Promise.all([
         api.find(`${CLUSTERS_PATH}/${id}/servers`, createListSchema(apiZonedServerSchema)),
         lists.hosts(),
@@ -68,9 +76,20 @@ export function createClusterApi(
         name,
         servers: servers.filter((server) => server.zoneName === name),
       }));
-      return { ...toCluster(ocp, { ...record, zones }, { clusters, hosts }), proxyClusters };
+      const cluster = toCluster(ocp, { ...record, zones }, { clusters, hosts });
+      if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS))
+        throw new UnexpectedResponseError(ocp, HOSTS_PATH, ['innerIpAddress']);
+      return { ...cluster, proxyClusters };
     },
   };
+}
+
+/** Names a field without which the cluster must not move out. */
+function findMissingField({ obClusterId, type, standbyClusters = [] }: ApiCluster): string | undefined {
+  if (obClusterId === UNREPORTED_CLUSTER_ID) return 'obClusterId';
+  if (type === 'UNKNOWN') return 'type';
+  const standbyIds = standbyClusters.map((standby) => standby.id ?? (standby.name && standby.obClusterId));
+  return standbyIds.includes(undefined) ? 'standbyClusters' : undefined;
 }
 
 async function fetchProxies(api: OcpHttpClient) {

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { OcpResources } from '../../domain/cluster/ocp-resources.ts';
 import { ignoreReportedFailure } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { fetchAllPages } from '../pagination.ts';
+import { fetchShortList } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { HOSTS_PATH } from './clusters.ts';
 
@@ -25,12 +25,12 @@ export function createHostApi(api: OcpHttpClient, lists: OcpListFetchers) {
   };
 }
 
-const arbitrationServiceSchema = z.object({ svrIp: z.string(), svrPort: z.int() });
+const arbitrationServiceSchema = z
+  .object({ svrIp: z.string(), svrPort: z.int() })
+  .transform(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`)
+  .catch('unknown');
 
 /** Fetches the `ip:port` of each arbitration service. Returns undefined if OCP reports a failure. */
-async function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
-  const services = await ignoreReportedFailure(
-    fetchAllPages(api, '/api/v2/arbitration/services', arbitrationServiceSchema),
-  );
-  return services?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);
+function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
+  return ignoreReportedFailure(fetchShortList(api, '/api/v2/arbitration/services', arbitrationServiceSchema));
 }

@@ -10,8 +10,8 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets } from '../http/response.ts';
-import { createListSchema, fetchAllPages } from '../pagination.ts';
-import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema } from '../schemas.ts';
+import { fetchShortList } from '../pagination.ts';
+import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, tolerate } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { CLUSTERS_PATH } from './clusters.ts';
 import { toTask } from './tasks.ts';
@@ -75,10 +75,14 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
     async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
         lists.hosts(),
-        fetchAllPages(api, '/api/v2/compute/hostTypes', apiNamedItemSchema),
+        fetchShortList(api, '/api/v2/compute/hostTypes', tolerate(apiNamedItemSchema)),
         fetchSshCredentials(api),
       ]);
-      return { known: hosts.map(({ innerIpAddress }) => innerIpAddress), types, credentials };
+      return {
+        known: hosts.map(({ innerIpAddress }) => innerIpAddress),
+        types: types.flatMap((type) => type ?? []),
+        credentials,
+      };
     },
   };
 }
@@ -92,12 +96,13 @@ const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
  * @returns undefined if the request fails.
  */
 async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
-  const query = { targetType: 'HOST', page: 1, size: api.limits.pageSize };
-  const credentials = await api
-    .get(CREDENTIALS_PATH, createListSchema(apiCredentialSchema), query)
-    .catch(ignoreOperationalError);
+  const credentials = await fetchShortList(api, CREDENTIALS_PATH, tolerate(apiCredentialSchema), {
+    targetType: 'HOST',
+  }).catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.
-  return credentials?.flatMap(({ targetType, ...credential }) => (targetType === 'HOST' ? [credential] : []));
+  return credentials?.flatMap((item) =>
+    item?.targetType === 'HOST' ? { id: item.id, name: item.name } : [],
+  );
 }
 
 function buildTakeoverBody({ address, port, rootSysPassword, proxyroPassword }: TakeoverParams): object {

@@ -149,6 +149,8 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
       return `Moveout does not have the ${name(cause.account)} password of ${cluster}.`;
     case 'not-listed':
       return `${ocp} no longer lists ${cluster}.`;
+    case 'id-unreported':
+      return `${ocp} lists a cluster that may be ${cluster}, but reports no ID for it.`;
     case 'hosts-unreported':
       return `${ocp} lists ${cluster}, but reports no hosts for it.`;
     case 'empty-host-list':

@@ -73,8 +73,6 @@ describe('listClusters', () => {
     ['with an empty total', replyWithPage([], { totalElements: null })],
     ['that is missing', replyWithJson(200, { successful: true })],
     ['of clusters without a name', replyWithPage([{ ...SHOP, name: null }])],
-    ['of clusters without an obClusterId', replyWithPage([{ ...SHOP, obClusterId: null }])],
-    ['with malformed standbys', replyWithPage([{ ...SHOP, standbyClusters: ['shop:2'] }])],
   ])('throws for a list %s', async (_name, handler) => {
     const ocp = await createStubClient({ [CLUSTERS]: handler });
     expect((await captureOcpError(ocp.listClusters())).outcome).toBe('unknown');
@@ -84,6 +82,30 @@ describe('listClusters', () => {
 it('replaces an unrecognized cluster status with UNKNOWN, because it could contain markup', async () => {
   const ocp = await createStubClient({ [CLUSTERS]: replyWithPage([{ ...SHOP, status: '<!channel>' }, CRM]) });
   expect((await ocp.listClusters()).map(({ status }) => status)).toEqual(['UNKNOWN', 'RUNNING']);
+});
+
+it.each<[string, object, object]>([
+  ['obClusterId', { obClusterId: null }, {}],
+  ['type', { type: '' }, {}],
+  ['standbyClusters', { standbyClusters: ['shop:2'] }, {}],
+  ['innerIpAddress', {}, { innerIpAddress: null }],
+])('requires %s only of the cluster that is fetched', async (field, clusterFields, hostFields) => {
+  const ocp = await createStubClient({
+    [CLUSTERS]: replyWithPage([{ ...SHOP, ...clusterFields }, CRM]),
+    [HOSTS]: replyWithPage([{ ...host(1, 'a'), ...hostFields }]),
+    [`${CLUSTERS}/6/servers`]: replyWithServers(),
+  });
+  expect(await ocp.fetchCluster(6)).toMatchObject({ name: 'crm' });
+  expect((await captureOcpError(ocp.fetchCluster(5))).message).toContain(field);
+});
+
+it('lists incomplete clusters and hosts, with unknown values', async () => {
+  const ocp = await createStubClient({
+    [CLUSTERS]: replyWithPage([{ id: 5, name: 'shop', obVersion: 4, zones: [{ servers: [{}] }] }]),
+    [HOSTS]: replyWithPage([{ id: 1, name: '', sshPort: '', services: 'none' }]),
+  });
+  expect(await ocp.listClusters()).toMatchObject([{ status: 'UNKNOWN', addresses: [] }]);
+  expect(await ocp.listHosts()).toMatchObject([{ name: 'host-1', services: [{ type: 'UNKNOWN' }] }]);
 });
 
 describe('a cluster that was moved out', () => {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import {
   captureOcpError,
+  replyWithData,
   replyWithError,
   replyWithPage,
   type StubHandler,
@@ -22,6 +23,7 @@ async function createStubClient(handlers: Readonly<Record<string, StubHandler>>)
 
 it.each<[string, StubHandler, readonly string[] | undefined]>([
   ['lists them', replyWithPage([{ id: 21, svrIp: '10.0.0.1', svrPort: 2882 }]), ['10.0.0.1:2882']],
+  ['sends no page and no address', replyWithData({ contents: [{ id: 21 }] }), ['unknown']],
   ['denies access', replyWithError(403, 'IAM11000', 'no'), undefined],
   ['fails with a reason', replyWithError(500, 'COM10000', 'no'), undefined],
   ['lacks the endpoint', replyWithError(404, 0, 'no'), undefined],
@@ -33,9 +35,12 @@ it.each<[string, StubHandler, readonly string[] | undefined]>([
 it.each([PROXIES, ARBITRATION])(
   'throws instead of reporting no resources when %s is unreadable',
   async (path) => {
-    for (const handler of [replyWithError(500, 0, ''), replyWithPage([{ id: 1 }])]) {
-      const ocp = await createStubClient({ [path]: handler });
-      expect((await captureOcpError(ocp.fetchResources())).outcome).toBe('unknown');
-    }
+    const ocp = await createStubClient({ [path]: replyWithError(500, 0, '') });
+    expect((await captureOcpError(ocp.fetchResources())).outcome).toBe('unknown');
   },
 );
+
+it('counts an OBProxy cluster whose name and links are unreadable', async () => {
+  const ocp = await createStubClient({ [PROXIES]: replyWithPage([{ obLinks: [{}] }]) });
+  expect((await ocp.fetchResources()).proxies).toMatchObject([{ areLinksUnknown: true }]);
+});

@@ -134,7 +134,7 @@ it('offers only host credentials for SSH, even if OCP lists others', async () =>
   server = await startStubOcpServer((response, request) =>
     replyWithPage(
       request.url?.startsWith('/api/v2/profiles/me/credentials')
-        ? [...credentials, { id: 9, name: 'sys', targetType: 'OB' }]
+        ? [...credentials, { name: 'no ID' }, { id: 9, name: 'sys', targetType: 'OB' }]
         : [],
     )(response, request),
   );

@@ -40,6 +40,14 @@ describe('a task', () => {
       [subtask(1, [9], { parallelIdx: 1 }), subtask(2, [9], { parallelIdx: 0 }), subtask(9, [])],
       [9, 2, 1],
     ],
+    [
+      'position if nothing else is readable',
+      [
+        { id: 2, runTime: 0.5, startTime: 7 },
+        { id: 1, upstreams: '' },
+      ],
+      [2, 1],
+    ],
     ['the upstreams that are listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
   ])('orders its subtasks by %s', async (_name, subtasks, ids) => {
     const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
@@ -105,6 +113,7 @@ describe('a task', () => {
       [TASKS]: replyWithPage([
         listedTask(1, { cluster: { id: 5 }, operation: 'rollback' }),
         listedTask(3, { clusterId: 5 }),
+        { id: 0, clusterId: 6, subtasks: [{}] },
         listedTask(2, { cluster: { id: 6 } }),
         listedTask(4, { tags: [{ clusterId: 6 }, {}] }),
       ]),

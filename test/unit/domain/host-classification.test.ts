@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { type OcpListing, UNREPORTED_SERVICES } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import { runPreflight } from '../../../src/domain/cluster/preflight.ts';
+import { listRemainingHosts } from '../../../src/domain/hosts/approved-hosts.ts';
 import { classifyHost } from '../../../src/domain/hosts/classification.ts';
+import { NO_HOST_DELETION } from '../../../src/domain/hosts/deletion.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const DELETE = { kind: 'delete' };
@@ -34,6 +36,11 @@ describe('classifyHost', () => {
       [{ ocp: 'sh', clusters: [], hosts: [guest] }],
       inUse('sh', 'guest:7'),
     ],
+    [
+      'is unknown if another OCP runs a cluster at an unknown address',
+      [{ ocp: 'sh', clusters: [], hosts: [{ ...guest, address: '' }] }],
+      { kind: 'unknown' },
+    ],
     ['ignores a cluster on another host', [withServer('10.0.0.9', 7)], DELETE],
     ['ignores a record of the same cluster in another OCP', [withServer('10.0.0.1', 1002)], DELETE],
     [
@@ -58,6 +65,14 @@ describe('classifyHost', () => {
       classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildClusterFacts()),
     ).toEqual(expected);
   });
+});
+
+it('does not take an approved host for deleted when the source omits its address', () => {
+  const facts = buildClusterFacts({ hosts: [buildExampleHost(1)] });
+  const spec = createClusterSpec(facts, [1], { together: [] });
+  const migration = { clusterSpecs: [spec], hostDeletion: NO_HOST_DELETION };
+  const inventory = [{ ...buildExampleHost(1), address: '' }];
+  expect(listRemainingHosts(migration, spec, inventory, facts)).toMatchObject([{ status: 'unknown' }]);
 });
 
 describe('the request form', () => {

@@ -40,6 +40,7 @@ const listAs = (status: string, state?: Task['state']): Responses => ({
   cluster: { hosts: [HOST] },
   tasks: state === undefined ? [] : [{ id: 1, state }],
 });
+const WITHOUT_ID = { ...listAs('RUNNING'), clusters: [{ ...RECORD, obClusterId: 0 }] };
 const OFFLINE = { ...listAs('RUNNING'), cluster: { hosts: [{ ...HOST, status: 'OFFLINE' }] } };
 
 it.each<[string, Responses, Expectation, expected: string, mayHave: boolean]>([
@@ -52,6 +53,15 @@ it.each<[string, Responses, Expectation, expected: string, mayHave: boolean]>([
   ['an aborted move-out', listAs('MOVINGOUT', 'aborted'), HERE, 'managed', true],
   ['a move-out without a task', listAs('MOVINGOUT'), HERE, 'unconfirmed', true],
   ['an undocumented status', listAs('DREAMING'), HERE, 'unconfirmed', true],
+  ['a namesake without an ID', WITHOUT_ID, RELEASED, 'unconfirmed', true],
+  ["the takeover's own record without an ID", WITHOUT_ID, { ...ELSEWHERE, id: RECORD.id }, 'managed', true],
+  [
+    'another cluster without an ID',
+    { clusters: [{ ...NEIGHBOR, obClusterId: 0 }] },
+    RELEASED,
+    'absent',
+    false,
+  ],
   ['a moved-out record', listAs('MOVED_OUT'), RELEASED, 'absent', false],
   [
     'a namesake on other servers',

@@ -9,7 +9,7 @@ const nonEmptyString = z.string().min(1);
 const id = z.int();
 
 const simulatedServerSchema = z.looseObject(api.apiServerSchema.shape);
-export const zonedServerSchema = simulatedServerSchema.extend({ zoneName: nonEmptyString });
+export const zonedServerSchema = z.looseObject(api.apiZonedServerSchema.shape);
 
 export const simulatedTenantSchema = z.looseObject(api.apiTenantSchema.shape);
 
@@ -17,8 +17,8 @@ export const simulatedClusterSchema = z.looseObject({
   ...api.apiClusterSchema.shape,
   zones: z
     .array(z.looseObject({ name: nonEmptyString, servers: z.array(simulatedServerSchema).default([]) }))
-    .default([]),
-  tenants: z.array(simulatedTenantSchema).nullish(),
+    .catch([]),
+  tenants: api.tolerate(z.array(simulatedTenantSchema).nullable()),
   /** Simulator-only field that marks OCP's metadata cluster. */
   metaDb: z.boolean().nullish(),
 });
@@ -26,7 +26,6 @@ export type SimulatedCluster = z.infer<typeof simulatedClusterSchema>;
 
 export const simulatedHostSchema = z.looseObject({
   ...api.apiHostSchema.shape,
-  services: z.array(z.looseObject(api.apiServiceSchema.shape)),
   /** Simulator-only field: the host goes OFFLINE when a task first works on it. */
   goesDown: z.boolean().nullish(),
 });
