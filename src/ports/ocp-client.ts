@@ -74,31 +74,32 @@ export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: numb
   return pTimeout(read, { milliseconds: timeoutMs, fallback });
 }
 
-/** Whether an error means that OCP received the call and rejected it without doing anything. */
-function isRejection(error: unknown): error is OcpError {
-  return error instanceof OcpError && error.outcome === 'rejected';
-}
-
 /**
  * Returns the failure with which OCP rejected a call.
  *
  * @throws The error itself if it is not a rejection.
  */
 export function requireRejection(error: unknown): Failure {
-  if (isRejection(error)) return error.failure;
+  if (error instanceof OcpError && error.outcome === 'rejected') return error.failure;
   throw error;
 }
 
 /**
- * Resolves to `undefined` if OCP rejects a read, for example for lack of permission or because it has no such
- * API.
+ * Returns the failure of a call that OCP rejected, or whose response does not parse. Repeating it would not help.
+ *
+ * @throws Any other error.
  */
-export function ignoreRejection<T>(read: Promise<T>): Promise<T | undefined> {
-  return read.catch((error: unknown) => void requireRejection(error));
+export function requireLastingFailure(error: unknown): Failure {
+  return error instanceof UnexpectedResponseError ? error.failure : requireRejection(error);
+}
+
+/** Resolves to `undefined` after a lasting failure; see {@link requireLastingFailure}. */
+export function ignoreLastingFailure<T>(read: Promise<T>): Promise<T | undefined> {
+  return read.catch((error: unknown) => void requireLastingFailure(error));
 }
 
 /**
- * Like {@link requireRejection}, but also accepts a 5xx response in which OCP gives a reason. Use it only for a read
+ * Like {@link requireLastingFailure}, but also accepts a 5xx response in which OCP gives a reason. Use it only for a read
  * whose caller treats the result as unknown, and can continue without it.
  *
  * @throws The error itself if OCP did not respond, or gave no reason.
@@ -106,7 +107,7 @@ export function ignoreRejection<T>(read: Promise<T>): Promise<T | undefined> {
 export function requireReportedFailure(error: unknown): Failure {
   return error instanceof OcpError && error.failure.detail !== undefined
     ? error.failure
-    : requireRejection(error);
+    : requireLastingFailure(error);
 }
 
 /** Resolves to `undefined` if OCP reports a failure; see {@link requireReportedFailure}. */

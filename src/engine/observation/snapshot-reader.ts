@@ -15,7 +15,12 @@ import {
 } from '../../domain/observation/snapshot.ts';
 import { isStorageError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
-import { ignoreRejection, ignoreReportedFailure, OcpError, withOcpTimeout } from '../../ports/ocp-client.ts';
+import {
+  ignoreLastingFailure,
+  ignoreReportedFailure,
+  OcpError,
+  withOcpTimeout,
+} from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
@@ -35,7 +40,7 @@ function createReaders(engine: EngineContext, { scope }: Snapshot): Readers {
     hosts: ({ ocp }) => getOcp(ocp).listHosts(scope),
     'move-out-options': ({ ocp }) => getOcp(ocp).hasMoveOutOptions(),
     cluster: ({ ocp, id }) => getOcp(ocp).fetchCluster(id, scope),
-    tasks: async ({ ocp, id }) => (await ignoreRejection(getOcp(ocp).listTasks(id))) ?? [],
+    tasks: async ({ ocp, id }) => (await ignoreLastingFailure(getOcp(ocp).listTasks(id))) ?? [],
     backups: ({ ocp, id }) => getOcp(ocp).fetchBackups(id),
     'first-backups': ({ ocp, id }) => getOcp(ocp).fetchBackups(id, true),
     task: ({ ocp, id }) => ignoreReportedFailure(getOcp(ocp).fetchTask(id)),

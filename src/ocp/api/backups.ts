@@ -16,7 +16,7 @@ import { toErrorMessage } from '../../ports/errors.ts';
 import {
   ignoreReportedFailure,
   OcpError,
-  requireRejection,
+  requireLastingFailure,
   requireReportedFailure,
 } from '../../ports/ocp-client.ts';
 import { describeRejection } from '../errors.ts';
@@ -109,7 +109,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
     },
     createBackupStrategy: (clusterId: number, strategy: BackupStrategy) =>
       createStrategy(clusterId, strategy).catch((error: unknown) => ({
-        rejected: toErrorMessage(requireRejection(error)),
+        rejected: toErrorMessage(requireLastingFailure(error)),
       })),
     async startBackup(clusterId: number, tenantId: number, { settings, storageId }: BackupStrategy) {
       const { backupMode, obBackupServiceStorageConfig: storage } = backupSettingsSchema.parse(settings);

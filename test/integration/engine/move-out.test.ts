@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../src/domain/cluster/cluster.ts';
 import { loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
+import { UnexpectedResponseError } from '../../../src/ports/ocp-client.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import {
   alterResponse,
@@ -40,6 +41,13 @@ it.each(['fetchCluster', 'listClusters', 'exportCredentials', 'listTasks', 'move
     expect(harness.countCalls('ocp.moveOut')).toBe(1);
   },
 );
+
+it.each(['listTasks', 'fetchTask'])('lets the cluster list decide if %s cannot be parsed', async (call) => {
+  const id = await submitApprovedMoveOut();
+  const error = new UnexpectedResponseError('hz', '/tasks', ['id']);
+  harness.faults.inject(`ocp.${call}`, { kind: 'throws', error }, 9_999);
+  expect(summarizeState(await harness.run(id))).toBe('moved-out');
+});
 
 describe('the preflight immediately before a move-out', () => {
   const withStatus = (status: string) => alterResponse<Cluster>((cluster) => ({ ...cluster, status }));
