@@ -2,8 +2,8 @@
 
 import type { Config } from '../config/config.ts';
 import { createOcpClient } from '../ocp/client.ts';
+import type { OcpCallLogEntry } from '../ocp/http/call-log.ts';
 import type { OcpConnection } from '../ocp/http/connection.ts';
-import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
 import type { Transport } from '../ocp/http/transport.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import type { CallInterceptor, Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
@@ -43,8 +43,7 @@ export async function openOcps(
     const { startOcpSimulators } = await import('../simulators/ocp/factory.ts');
     return startOcpSimulators({ ...config, folder: directory, clock, log });
   }
-  const logCall = (call: OcpCallLogEntry) =>
-    log[call.method === 'POST' ? 'info' : 'debug']('OCP call', { ...call });
+  const logCall = ({ level, ...call }: OcpCallLogEntry) => log[level]('OCP call', call);
   const options = { monotonicClock: systemMonotonicClock, onCall: logCall };
   if (config.isPractice) {
     const { openSandboxes } = await import('../practice/sandbox.ts');

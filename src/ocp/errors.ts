@@ -80,10 +80,10 @@ export function describeRejection(
 
 const MAX_REASON_LENGTH = 400;
 /** A period, exclamation mark or question mark, in English or Chinese. */
-const SENTENCE_END_PATTERN = /[.!?\u3002\uff01\uff1f]$/;
+const SENTENCE_END_PATTERN = /[.!?\u3002\uff01\uff1f]"?$/;
 
 /** Joins the distinct reasons into one line of sentences, truncated without splitting a surrogate pair. */
-function joinReasons(reasons: readonly string[]): string {
+export function joinReasons(reasons: readonly string[]): string {
   const lines = reasons.map((reason) => reason.replaceAll(/\s+/g, ' ').trim()).filter((line) => line !== '');
   const text = [...new Set(lines.map((line) => (SENTENCE_END_PATTERN.test(line) ? line : `${line}.`)))].join(
     ' ',

@@ -3,12 +3,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import { onTestFinished } from 'vitest';
 import { createOcpClient, type OcpClientHandle } from '../../src/ocp/client.ts';
+import type { OcpCallLogEntry } from '../../src/ocp/http/call-log.ts';
 import type { OcpConnection } from '../../src/ocp/http/connection.ts';
-import {
-  DEFAULT_HTTP_LIMITS,
-  type OcpCallLogEntry,
-  type OcpHttpLimits,
-} from '../../src/ocp/http/http-client.ts';
+import { DEFAULT_HTTP_LIMITS, type OcpHttpLimits } from '../../src/ocp/http/http-client.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 
 /** Responds to one request to the stub server. */

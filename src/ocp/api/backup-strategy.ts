@@ -1,9 +1,9 @@
 /** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
-import { toDotPath } from 'zod/v4/core';
 import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
+import { tolerate } from '../schemas.ts';
 import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
 
 const backupScheduleSchema = z.looseObject({
@@ -38,12 +38,14 @@ export const backupSettingsSchema = z.object({
   }),
 });
 
-const apiStrategySchema = backupSettingsSchema.extend({
+/** Keeps unknown fields, which may reveal a separate log storage. */
+const apiStrategySchema = backupSettingsSchema.loose().extend({
   backupDimension: z.string().optional(),
   secondaryBackupEnabled: z.boolean().optional(),
+  obBackupServiceStorageConfig: backupSettingsSchema.shape.obBackupServiceStorageConfig
+    .loose()
+    .extend({ storageId: tolerate(z.int()) }),
 });
-
-const storageIdSchema = z.object({ obBackupServiceStorageConfig: z.object({ storageId: z.int() }) });
 
 /**
  * Matches a response that means "no strategy": either no record, or a disabled one without an ID (seen in
@@ -51,24 +53,27 @@ const storageIdSchema = z.object({ obBackupServiceStorageConfig: z.object({ stor
  */
 const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }).optional();
 
-/**
- * Parses OCP's response to a backup strategy request. An invalid response is reported as unreadable, not
- * thrown.
- *
- * @param scope The key of the scope whose strategy was requested.
- */
-export function parseBackupStrategy(data: unknown, scope = CLUSTER_SCOPE): BackupReport {
-  if (noStrategySchema.safeParse(data).success) return mergeBackups([]);
-  const parsed = apiStrategySchema.safeParse(data);
-  if (!parsed.success) return createUnreadableBackups(scope, toDotPath(parsed.error.issues[0]?.path ?? []));
-  const { backupDimension, secondaryBackupEnabled, ...settings } = parsed.data;
+/** OCP's response to a backup strategy request; undefined if there is no strategy. */
+export const strategyResponseSchema = z.preprocess(
+  (data) => (noStrategySchema.safeParse(data).success ? undefined : data),
+  apiStrategySchema.optional(),
+);
+
+/** Converts the strategy that OCP returned for a scope. */
+export function toBackupReport(
+  data: z.infer<typeof strategyResponseSchema>,
+  scope = CLUSTER_SCOPE,
+): BackupReport {
+  if (data === undefined) return mergeBackups([]);
+  const { backupDimension, secondaryBackupEnabled } = data;
+  const settings = backupSettingsSchema.parse(data);
   // A tenant that only inherits the cluster's strategy has none of its own.
   if (!isClusterScope(scope) && backupDimension === 'CLUSTER') return mergeBackups([]);
   const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   const isKeyMissing = !hasStorageKey(storage);
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
   const summary = formatStrategySummary(settings, logStorage);
-  const storageId = storageIdSchema.safeParse(data).data?.obBackupServiceStorageConfig.storageId;
+  const { storageId } = data.obBackupServiceStorageConfig;
   // OCP does not expose the settings of a secondary backup.
   const unreadable = secondaryBackupEnabled === true ? [getSecondCopyScope(scope)] : [];
   return {

@@ -22,14 +22,15 @@ import {
 import { describeRejection } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
-import { fetchAllPages } from '../pagination.ts';
+import { fetchAllPages, fetchShortList } from '../pagination.ts';
 import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
   backupSettingsSchema,
   createUnreadableBackups,
   isSameStrategy,
   mergeBackups,
-  parseBackupStrategy,
+  strategyResponseSchema,
+  toBackupReport,
 } from './backup-strategy.ts';
 
 /** V4.3.2, the first OCP version whose API exposes the backup strategies of tenants. */
@@ -137,18 +138,14 @@ function getBackupPath(clusterId: number, tenantId?: number): string {
 }
 
 const backupTaskSchema = z.object({ status: z.string(), finishTime: z.coerce.date().optional() });
-const backupTaskListSchema = z.object({ contents: z.array(backupTaskSchema) });
 
 const RUNNING_BACKUP_STATUSES = ['BEGINNING', 'INITIALIZING', 'DOING', 'CANCELING'];
 
 async function fetchBackupActivity(api: OcpHttpClient, backupPath: string) {
   const path = `${backupPath}/task/dataBackupTasks`;
-  const query = { page: 1, size: api.limits.pageSize };
-  const parsed = backupTaskListSchema.safeParse(
-    await ignoreReportedFailure(api.get(path, z.unknown(), query)),
-  );
-  if (!parsed.success) return 'unreadable' as const;
-  const tasks = sortBy(parsed.data.contents, ({ finishTime }) => finishTime?.getTime() ?? 0);
+  const listed = await ignoreReportedFailure(fetchShortList(api, path, backupTaskSchema));
+  if (listed === undefined) return 'unreadable' as const;
+  const tasks = sortBy(listed, ({ finishTime }) => finishTime?.getTime() ?? 0);
   const ended = tasks.filter(({ status }) => !RUNNING_BACKUP_STATUSES.includes(status));
   return {
     succeededAt: ended.findLast(({ status }) => status === 'DONE')?.finishTime,
@@ -161,10 +158,7 @@ const STRATEGY_PATH = 'config/backupStrategy';
 
 async function fetchStrategy(api: OcpHttpClient, path: string, scope: string): Promise<BackupReport> {
   try {
-    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`, z.unknown()), scope);
-    return report.parseError === undefined
-      ? report
-      : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
+    return toBackupReport(await api.get(`${path}/${STRATEGY_PATH}`, strategyResponseSchema), scope);
   } catch (error) {
     const failure = requireReportedFailure(error);
     return failure.kind === 'no-backup-strategy'
@@ -180,29 +174,21 @@ const operationResultSchema = z.object({
   errorCode: lenientStringSchema,
   hint: lenientStringSchema,
 });
-const operationResponseSchema = z.object({
-  backupObjectOpsResultList: z.array(operationResultSchema).min(1),
-});
+const operationResponseSchema = z
+  .object({ backupObjectOpsResultList: z.tuple([operationResultSchema], z.unknown()) })
+  .transform(({ backupObjectOpsResultList: [result] }) => result);
 
-/**
- * Sends a backup operation, which OCP can also reject with HTTP 200.
- *
- * @param malformedAs What a response without a result counts as.
- */
-async function postBackupOperation(
-  api: OcpHttpClient,
-  path: string,
-  body: object,
-  malformedAs: 'rejected' | 'unknown' = 'unknown',
-) {
-  const response = operationResponseSchema.safeParse(await api.post(path, z.unknown(), body));
-  const result = response.data?.backupObjectOpsResultList[0];
-  if (result?.beSuccessful === true) return { taskId: result.taskIdList[0] };
-  const reasons = result === undefined ? [] : [result.hint, result.errorCode];
-  const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(body))) };
+/** Sends a backup operation, which OCP can also reject with HTTP 200. */
+async function postBackupOperation(api: OcpHttpClient, path: string, body: object) {
+  const result = await api.post(path, operationResponseSchema, body, ({ beSuccessful, errorCode, hint }) =>
+    beSuccessful ? undefined : { code: errorCode, reasons: [hint] },
+  );
+  if (result.beSuccessful) return { taskId: result.taskIdList[0] };
+  const reasons = [result.hint, result.errorCode].map(createMasker(extractSecrets(body)));
+  const rejection = { status: 200, reasons };
   throw new OcpError(
     { ...describeRejection(api.connection, { method: 'POST', path }, rejection), ocp: api.connection.name },
-    { outcome: result === undefined ? malformedAs : 'rejected' },
+    { outcome: 'rejected' },
   );
 }
 
@@ -213,7 +199,7 @@ async function postBackupOperation(
 async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
   try {
-    return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, settings, 'rejected') };
+    return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, settings) };
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
     const { strategies } = await fetchStrategy(api, path, scope);

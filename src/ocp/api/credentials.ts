@@ -31,15 +31,16 @@ export function createCredentialApi(api: OcpHttpClient) {
         ...resolveExportEndpoint(credentialExport.path, cluster),
         body: { secret: key },
       } as const;
-      const { body: bytes, status } = await api.send(request);
       const name = `${cluster.name.replaceAll(/[^A-Za-z0-9_-]/g, '_')}-${cluster.obClusterId}-credentials.osf`;
-      if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
-      // OCP's response is not quoted, because it may echo the key.
-      const message = `OCP ${ocp} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
-      throw new OcpError(
-        { message, ocp },
-        { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },
-      );
+      return api.send(request, ({ body: bytes, status }) => {
+        if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
+        // OCP's response is not quoted, because it may echo the key.
+        const message = `OCP ${ocp} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
+        throw new OcpError(
+          { message, ocp },
+          { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },
+        );
+      });
     },
   };
 }

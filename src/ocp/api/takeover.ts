@@ -39,6 +39,10 @@ const precheckResponseSchema = precheckFieldsSchema.refine(
   },
 );
 
+function listMessages({ result, servers }: z.infer<typeof precheckResponseSchema>): readonly string[] {
+  return [...result.messages, ...servers.flatMap(listServerMessages)];
+}
+
 /** A server that fails without a message still needs an objection, or waiving the others would hide it. */
 function listServerMessages({ ip, result }: z.infer<typeof precheckServerSchema>): readonly string[] {
   if (result === undefined) return [];
@@ -50,14 +54,15 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
     async precheckTakeover(params: TakeoverParams): Promise<PrecheckResult> {
       const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
-      const precheck = await api.post(path, precheckResponseSchema, buildTakeoverBody(params));
+      const precheck = await api.post(path, precheckResponseSchema, buildTakeoverBody(params), (data) =>
+        data.result.valid ? undefined : { reasons: listMessages(data) },
+      );
       const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = precheck;
-      const messages = [...result.messages, ...servers.flatMap(listServerMessages)];
       const unknownAddresses = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
       const mask = createMasker(extractSecrets(params));
       return {
         valid: result.valid,
-        objections: [...new Set(messages)].map((text) => ({
+        objections: [...new Set(listMessages(precheck))].map((text) => ({
           detail: mask(text),
           ...guessFromText(text),
         })),

@@ -1,8 +1,9 @@
 /** Sends requests to one OCP, and backs off after a rejected login or a rate limit response. */
 import type * as z from 'zod';
-import { OcpError, requireRejection } from '../../ports/ocp-client.ts';
+import { OcpError, requireRejection, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { wrapTransportError } from '../errors.ts';
+import { type CallProblem, createCallDescriber, type OcpCallLogEntry } from './call-log.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 import { createResponseParser, isOcpResponse, parseData } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';
@@ -23,16 +24,8 @@ const LOGIN_BACKOFF_MS = 5 * 60_000;
 /** The backoff after HTTP 429. OCP counts requests in windows of 10 seconds or longer. */
 const RATE_LIMIT_BACKOFF_MS = 10_000;
 
-/** A log record of one request. It never includes the query or the request or response body. */
-export interface OcpCallLogEntry {
-  readonly ocp: string;
-  readonly method: OcpHttpRequest['method'];
-  readonly path: string;
-  /** The HTTP status, or undefined if there was no response. */
-  readonly status?: number | undefined;
-  /** The duration of the request in milliseconds. */
-  readonly ms: number;
-}
+/** Recognizes a rejection that OCP reports inside a successful response, so that it is logged as one. */
+type RejectionFinder<T> = (data: T) => CallProblem | undefined;
 
 /** The low-level client that the modules in `ocp/api` send their requests through. */
 export type OcpHttpClient = ReturnType<typeof createOcpHttpClient>;
@@ -50,51 +43,62 @@ export interface OcpHttpOptions {
 /**
  * Creates the HTTP client for one OCP.
  *
- * `get`, `find` and `post` parse the data inside OCP's response envelope, and `send` returns the raw
- * response. All four throw {@link OcpError}.
+ * `get`, `find` and `post` parse the data inside OCP's response envelope, and `send` passes the raw
+ * response to `read`. All four throw {@link OcpError}.
  */
 export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpOptions) {
   const { monotonicClock, limits = DEFAULT_HTTP_LIMITS, onCall } = options;
   const { name: ocp, login } = connection;
   const transport = options.transport ?? createTransport(connection, limits);
   const unwrap = createResponseParser(connection);
+  const describeCall = createCallDescriber(connection);
   const nowMs = () => monotonicClock.now().getTime();
   /** While a backoff lasts, every request fails with its error and nothing is sent. */
   let backoff: { readonly error: OcpError; readonly untilMs: number } | undefined;
 
-  async function send(request: OcpHttpRequest): Promise<RawResponse> {
+  async function send<T>(
+    request: OcpHttpRequest,
+    read: (response: RawResponse) => T,
+    findRejection?: RejectionFinder<T>,
+  ): Promise<T> {
     if (backoff !== undefined && nowMs() < backoff.untilMs) throw backoff.error;
-    const { method, path } = request;
     const startMs = nowMs();
-    let status: number | undefined;
+    let response: RawResponse | undefined;
+    let problem: CallProblem | undefined;
     try {
-      const timeoutMs = method === 'GET' ? limits.readTimeoutMs : limits.writeTimeoutMs;
-      const response = await transport.send(request, timeoutMs);
-      status = response.status;
-      if (status !== 429 || !isOcpResponse(response.body)) return response;
-      const message = `OCP ${ocp} is rate-limiting requests. Moveout will retry in ${RATE_LIMIT_BACKOFF_MS / 1_000} seconds.`;
-      const rateLimitError = new OcpError(
-        { message, ocp },
-        { outcome: 'not-sent', retryAfterMs: RATE_LIMIT_BACKOFF_MS },
-      );
-      backoff = { error: rateLimitError, untilMs: nowMs() + RATE_LIMIT_BACKOFF_MS };
-      throw rateLimitError;
+      const timeoutMs = request.method === 'GET' ? limits.readTimeoutMs : limits.writeTimeoutMs;
+      response = await transport.send(request, timeoutMs).catch((error: unknown) => {
+        throw error instanceof OcpError ? error : wrapTransportError(connection, error);
+      });
+      if (response.status === 429 && isOcpResponse(response.body)) throw startRateLimitBackoff();
+      const result = read(response);
+      problem = findRejection?.(result);
+      return result;
     } catch (error) {
-      throw error instanceof OcpError ? error : wrapTransportError(connection, error);
+      if (!(error instanceof OcpError)) throw error;
+      if (login.kind === 'user' && error.failure.kind === 'login-rejected')
+        backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
+      const fields = error instanceof UnexpectedResponseError ? error.fields : undefined;
+      problem = { reasons: [error.message], fields };
+      throw error;
     } finally {
-      onCall?.({ ocp, method, path, status, ms: nowMs() - startMs });
+      onCall?.(describeCall({ request, response, problem, ms: nowMs() - startMs }));
     }
   }
 
-  async function fetchData<T>(request: OcpHttpRequest, schema: z.ZodType<T>): Promise<T> {
-    const response = await send(request);
-    try {
-      return parseData(ocp, request.path, schema, unwrap(request, response));
-    } catch (error) {
-      if (login.kind === 'user' && error instanceof OcpError && error.failure.kind === 'login-rejected')
-        backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
-      throw error;
-    }
+  function startRateLimitBackoff(): OcpError {
+    const message = `OCP ${ocp} is rate-limiting requests. Moveout will retry in ${RATE_LIMIT_BACKOFF_MS / 1_000} seconds.`;
+    const error = new OcpError(
+      { message, ocp },
+      { outcome: 'not-sent', retryAfterMs: RATE_LIMIT_BACKOFF_MS },
+    );
+    backoff = { error, untilMs: nowMs() + RATE_LIMIT_BACKOFF_MS };
+    return error;
+  }
+
+  function fetchData<T>(request: OcpHttpRequest, schema: z.ZodType<T>, findRejection?: RejectionFinder<T>) {
+    const read = (response: RawResponse) => parseData(ocp, request.path, schema, unwrap(request, response));
+    return send(request, read, findRejection);
   }
 
   const get = <T>(path: string, schema: z.ZodType<T>, query?: OcpHttpRequest['query']) =>
@@ -108,8 +112,8 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
       get(path, schema).catch((error: unknown): undefined => {
         if (requireRejection(error).kind !== 'not-found') throw error;
       }),
-    post: <T>(path: string, schema: z.ZodType<T>, body?: unknown) =>
-      fetchData({ method: 'POST', path, body }, schema),
+    post: <T>(path: string, schema: z.ZodType<T>, body?: unknown, findRejection?: RejectionFinder<T>) =>
+      fetchData({ method: 'POST', path, body }, schema, findRejection),
     send,
     close: transport.close,
   };

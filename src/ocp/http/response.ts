@@ -41,9 +41,7 @@ export const INFO_PATH = '/api/v2/info';
  * Secrets from the login and the request are masked in the error.
  */
 export function createResponseParser(connection: OcpConnection) {
-  const { name: ocp, login } = connection;
-  const loginSecrets =
-    login.kind === 'user' ? [login.password, encodeBasicAuth(login)] : [login.id, login.secret];
+  const { name: ocp } = connection;
   // Endpoints that have returned an envelope, with IDs replaced by `*`.
   const knownEndpoints = new Set<string>();
   return (request: OcpHttpRequest, { status, body }: RawResponse): unknown => {
@@ -55,12 +53,10 @@ export function createResponseParser(connection: OcpConnection) {
       knownEndpoints.add(endpoint);
       const worstStatus = Math.max(status, envelope.status);
       if (worstStatus < 300 && envelope.successful) return envelope.data;
-      const mask = createMasker([...loginSecrets, ...extractSecrets(request.body)]);
       throw toOcpError(
         { status: worstStatus, error: apiErrorSchema.parse(envelope.error) },
         connection,
         request,
-        mask,
       );
     }
     const isPage = isHtml(body);
@@ -93,6 +89,13 @@ function describeField({ path, input }: z.core.$ZodIssue): string {
   return `data${steps.join('')} (${input === undefined ? 'missing' : type})`;
 }
 
+/** Creates a function that masks the secrets of the login and of a request. */
+export function createRequestMasker({ login }: OcpConnection, { body }: OcpHttpRequest) {
+  const loginSecrets =
+    login.kind === 'user' ? [login.password, encodeBasicAuth(login)] : [login.id, login.secret];
+  return createMasker([...loginSecrets, ...extractSecrets(body)]);
+}
+
 /**
  * Collects the passwords and storage keys in a request body, so that they can be masked.
  *
@@ -102,7 +105,7 @@ export function extractSecrets(requestBody: unknown): readonly string[] {
   const secrets: string[] = [];
   // The replacer is used only to visit every nested value.
   JSON.stringify(requestBody, (name, value: unknown) => {
-    if (typeof value === 'string' && /password|key/i.test(name)) secrets.push(value);
+    if (typeof value === 'string' && /password|key|secret/i.test(name)) secrets.push(value);
     if (typeof value === 'string' && /url/i.test(name) && /[?@]/.test(value))
       secrets.push(...value.split(/[?@:&=]|\/\//));
     return value;
@@ -114,8 +117,8 @@ function toOcpError(
   { error, status }: { readonly error: z.infer<typeof apiErrorSchema>; readonly status: number },
   connection: OcpConnection,
   request: OcpHttpRequest,
-  mask: (text: string) => string,
 ): OcpError {
+  const mask = createRequestMasker(connection, request);
   const messages = [...error.subErrors, error].map(({ message }) => message);
   const classification = classifyError({ status, code: error.code, messages });
   const code = mask(error.code);

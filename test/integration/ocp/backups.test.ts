@@ -1,7 +1,7 @@
 /** Reading and creating backup strategies in OCPs that are old, respond unexpectedly or reject the call. */
 import { describe, expect, it } from 'vitest';
 import type { BackupStrategy } from '../../../src/domain/follow-up/backup-strategy.ts';
-import { parseBackupStrategy } from '../../../src/ocp/api/backup-strategy.ts';
+import { toBackupReport } from '../../../src/ocp/api/backup-strategy.ts';
 import {
   captureOcpError,
   replyWithData,
@@ -85,6 +85,7 @@ describe('fetchBackups', () => {
       { [CLUSTER_STRATEGY]: WEB_PAGE },
       ['the cluster'],
     ],
+    ['reports a malformed strategy as unreadable', { [TENANT_STRATEGY]: replyWithData({ id: 7 }) }, ['pay']],
     [
       'treats a database too old for tenant backups as having no strategy',
       { [TENANT_STRATEGY]: replyWithError(400, 20_300, 'too old') },
@@ -150,9 +151,9 @@ describe('fetchBackups', () => {
 });
 
 describe('createBackupStrategy', () => {
-  const [tenantStrategy] = parseBackupStrategy(RECORD, 'pay').strategies;
+  const [tenantStrategy] = toBackupReport(RECORD, 'pay').strategies;
   if (tenantStrategy === undefined) throw new Error('The strategy cannot be read.');
-  const [parsed] = parseBackupStrategy(RECORD).strategies;
+  const [parsed] = toBackupReport(RECORD).strategies;
   const clusterStrategy: BackupStrategy = {
     ...tenantStrategy,
     scope: 'the cluster',
@@ -182,8 +183,9 @@ describe('createBackupStrategy', () => {
   ])('reports %s as rejected without revealing keys', async (_name, handler) => {
     const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: handler });
     const outcome = await ocp.createBackupStrategy(5, clusterStrategy);
-    expect(outcome).toEqual({ rejected: expect.stringMatching(/^OCP hz .*\."?$/) });
-    expect(JSON.stringify(outcome)).not.toMatch(SECRETS);
+    expect(outcome).toEqual({ rejected: expect.stringMatching(/OCP hz.*\."?$/) });
+    expect(server.loggedCalls.find(({ method }) => method === 'POST')?.traceId).toBeDefined();
+    expect(JSON.stringify([outcome, server.loggedCalls])).not.toMatch(SECRETS);
     expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
   });
 
@@ -243,10 +245,7 @@ describe('createBackupStrategy', () => {
 
 describe('startBackup', () => {
   const storage = { ...RECORD.obBackupServiceStorageConfig, storageId: 26 };
-  const [strategy] = parseBackupStrategy(
-    { ...RECORD, obBackupServiceStorageConfig: storage },
-    'pay',
-  ).strategies;
+  const [strategy] = toBackupReport({ ...RECORD, obBackupServiceStorageConfig: storage }, 'pay').strategies;
   if (strategy === undefined) throw new Error('The strategy cannot be read.');
   const CALL = `POST ${CLUSTER}/tenants/9/backup/backupNow`;
 

@@ -181,7 +181,7 @@ describe('a response', () => {
     const server = await startStubOcpServer(replyWithPage([]));
     await server.createClient().ocp.listClusters();
     const call = { ocp: 'hz', method: 'GET', path: '/api/v2/ob/clusters', status: 200 };
-    expect(server.loggedCalls).toEqual([{ ...call, ms: expect.any(Number) }]);
+    expect(server.loggedCalls).toEqual([{ ...call, level: 'debug', ms: expect.any(Number) }]);
   });
 });
 

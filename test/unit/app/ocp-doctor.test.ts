@@ -31,7 +31,7 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
     {
       [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: replyWithData({ id: 1, backupMode: SECRET }),
     },
-    /tenants\/9\/.*backupStrategy, obBackupScheduleConfig/,
+    /tenants\/9\/.*backupStrategy, data.obBackupScheduleConfig/,
   ],
   ['a denied OBProxy list', { '/api/v2/obproxy/clusters': replyWithError(403, 'IAM11000', 'No.') }, /No\./],
   [

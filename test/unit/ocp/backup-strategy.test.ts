@@ -1,7 +1,10 @@
 /** How an OCP backup strategy is summarized, and which of its settings are copied to another OCP. */
 import { describe, expect, it } from 'vitest';
-import { parseBackupStrategy } from '../../../src/ocp/api/backup-strategy.ts';
+import { strategyResponseSchema, toBackupReport } from '../../../src/ocp/api/backup-strategy.ts';
 import { extractSecrets } from '../../../src/ocp/http/response.ts';
+
+const parseBackupStrategy = (data: unknown, scope?: string) =>
+  toBackupReport(strategyResponseSchema.parse(data), scope);
 
 const SCHEDULE = {
   backupScheduleMode: 'WEEK',
@@ -140,17 +143,22 @@ it.each<[string, boolean, object]>([
   expect(parseBackupStrategy(buildStrategy({ storage })).strategies).toMatchObject([{ isKeyMissing }]);
 });
 
-it.each<[string, unknown, readonly string[]]>([
-  ['no data', undefined, []],
-  ['a record without an id', { backupEnabled: false, tenantBackupStrategyList: [] }, []],
-  ['enabled backups in an unknown format', { backupEnabled: true, retainMode: 'RESERVE_ALL' }, ['pay']],
-  ['the strategy of its cluster', buildStrategy({ fields: { backupDimension: 'CLUSTER' } }), []],
-  ['a missing block', buildStrategy({ fields: { obBackupThresholdConfig: undefined } }), ['pay']],
-  ['a partial record', { obBackupScheduleConfig: SCHEDULE }, ['pay']],
-  ['a partial, disabled record', { id: 7, backupEnabled: false }, ['pay']],
-  ['a malformed time', buildStrategy({ plan: { backupScheduleTime: 215 } }), ['pay']],
-  ['a list', { contents: [] }, ['pay']],
-  ['a string', 'none', ['pay']],
-])('returns no tenant strategy for %s', (_name, data, unreadable) => {
-  expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unreadable });
+it.each<[string, unknown]>([
+  ['no data', undefined],
+  ['a record without an id', { backupEnabled: false, tenantBackupStrategyList: [] }],
+  ['the strategy of its cluster', buildStrategy({ fields: { backupDimension: 'CLUSTER' } })],
+])('returns no tenant strategy for %s', (_name, data) => {
+  expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unreadable: [] });
+});
+
+it.each<[string, unknown]>([
+  ['enabled backups in an unknown format', { backupEnabled: true, retainMode: 'RESERVE_ALL' }],
+  ['a missing block', buildStrategy({ fields: { obBackupThresholdConfig: undefined } })],
+  ['a partial record', { obBackupScheduleConfig: SCHEDULE }],
+  ['a partial, disabled record', { id: 7, backupEnabled: false }],
+  ['a malformed time', buildStrategy({ plan: { backupScheduleTime: 215 } })],
+  ['a list', { contents: [] }],
+  ['a string', 'none'],
+])('cannot parse %s', (_name, data) => {
+  expect(strategyResponseSchema.safeParse(data).success).toBe(false);
 });

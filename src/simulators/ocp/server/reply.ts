@@ -26,11 +26,14 @@ export function serializeOcpError(error: OcpError): SerializedResponse {
   return wrapInEnvelope(getHttpStatus(error), { error: { code, message } });
 }
 
+/** A real OCP sends a new one with each response. A constant keeps simulations reproducible. */
+const TRACE_ID = '0123456789abcdef';
+
 function wrapInEnvelope(status: number, content: object): SerializedResponse {
   return {
     status,
     headers: { 'content-type': 'application/json;charset=UTF-8' },
-    body: JSON.stringify({ ...content, successful: status < 400, status }),
+    body: JSON.stringify({ ...content, successful: status < 400, status, traceId: TRACE_ID }),
   };
 }
 
