@@ -59,7 +59,7 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createHostApi(api, lists),
     ...createTaskApi(api, hasMoveOutOptions),
     ...createTakeoverApi(api, lists),
-    ...createBackupApi(api, fetchCachedVersion),
+    ...createBackupApi(api, lists, fetchCachedVersion),
   };
   return { ocp, close: api.close };
 }

@@ -39,7 +39,7 @@ export const backupSettingsSchema = z.object({
 });
 
 /** Keeps unknown fields, which may reveal a separate log storage. */
-const apiStrategySchema = backupSettingsSchema.loose().extend({
+export const apiStrategySchema = backupSettingsSchema.loose().extend({
   backupDimension: z.string().optional(),
   secondaryBackupEnabled: z.boolean().optional(),
   obBackupServiceStorageConfig: backupSettingsSchema.shape.obBackupServiceStorageConfig
@@ -118,6 +118,32 @@ function getStrategyIdentity({ settings }: BackupStrategy) {
     isPaused: schedule.backupScheduleEnabled === false,
     storage: [backupStorageType, stripStorageKeys(storageUrl)],
   };
+}
+
+/** Returns a strategy's settings with the ID and name of a listed storage at the same location, if there is one. */
+export function withListedStorage(strategy: BackupStrategy, listed: readonly BackupStrategy[]) {
+  const match = listed.find(
+    (other) => other.storageId !== undefined && getStorageLocation(other) === getStorageLocation(strategy),
+  );
+  if (match === undefined) return undefined;
+  const storage = {
+    ...getStorage(strategy),
+    storageId: match.storageId,
+    configName: getStorage(match).configName,
+  };
+  return { ...strategy.settings, obBackupServiceStorageConfig: storage };
+}
+
+function getStorage({ settings }: BackupStrategy) {
+  return backupSettingsSchema.parse(settings).obBackupServiceStorageConfig;
+}
+
+/** Buckets of the same name are different storages if their endpoints differ. */
+const LOCATION_FIELDS = ['backupStorageType', 'storageUrl', 'endpoint', 'appId'];
+const ACCESS_FIELDS = ['ossAccessKey', 'cosAccessKey', 's3AccessKey'];
+
+function getStorageLocation(strategy: BackupStrategy): string {
+  return JSON.stringify(getStorage(strategy).obBackupStorageBaseInfo, [...LOCATION_FIELDS, ...ACCESS_FIELDS]);
 }
 
 function stripSeconds(time: string): string {

@@ -12,11 +12,12 @@ import type {
 } from '../../domain/follow-up/backup-strategy.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { sortBy } from '../../lib/sorting.ts';
-import { toErrorMessage } from '../../ports/errors.ts';
+import { ignoreOperationalError, toErrorMessage } from '../../ports/errors.ts';
 import {
   ignoreReportedFailure,
   OcpError,
   requireLastingFailure,
+  requireRejection,
   requireReportedFailure,
 } from '../../ports/ocp-client.ts';
 import { describeRejection } from '../errors.ts';
@@ -31,20 +32,35 @@ import {
   mergeBackups,
   strategyResponseSchema,
   toBackupReport,
+  withListedStorage,
 } from './backup-strategy.ts';
+import type { OcpListFetchers } from './clusters.ts';
 
 /** V4.3.2, the first OCP version whose API exposes the backup strategies of tenants. */
 const MIN_TENANT_STRATEGY_VERSION = 4_003_002;
 /** V4.3.5 runs a tenant's new strategy only after a first manual backup, according to its release notes. */
 const MANUAL_FIRST_BACKUP_VERSION = 4_003_005;
 const READ_CONCURRENCY = 5;
+/** How many of an OCP's newest clusters are searched for a storage. Each costs one call per tenant. */
+const STORAGE_SEARCH_LIMIT = 20;
+
+/** The cluster or tenant that a strategy backs up, in OCP's shape. */
+interface BackupObject {
+  readonly clusterId: number;
+  readonly tenantId?: number;
+  readonly backupDimension: 'CLUSTER' | 'TENANT';
+}
 
 /**
  * Creates the `OcpClient` methods that list tenants, read and create backup strategies, and start backups.
  *
  * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
  */
-export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<number>) {
+export function createBackupApi(
+  api: OcpHttpClient,
+  lists: OcpListFetchers,
+  fetchVersion: () => Promise<number>,
+) {
   async function fetchBackupSupport(): Promise<BackupSupport> {
     const version = await fetchVersion();
     return {
@@ -84,30 +100,59 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
     };
   }
 
+  async function fetchBackups(clusterId: number, includeLatestBackup = false) {
+    const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
+      createUnreadableBackups(ALL_TENANTS_SCOPE, toErrorMessage(requireReportedFailure(error))),
+    );
+    const [clusterReport, tenantReport] = await Promise.all([
+      fetchStrategy(api, getBackupPath(clusterId), CLUSTER_SCOPE),
+      pendingTenantReport,
+    ]);
+    return { ...tenantReport, ...mergeBackups([clusterReport, tenantReport]) };
+  }
+
+  /** No documented call lists an OCP's storages, so they are found through the strategies that use them. */
+  async function fetchSharedStorageSettings(clusterId: number, strategy: BackupStrategy) {
+    const newest = sortBy(await lists.clusters(), ({ id }) => -id).slice(0, STORAGE_SEARCH_LIMIT);
+    for (const id of new Set([clusterId, ...newest.map((cluster) => cluster.id)])) {
+      const settings = withListedStorage(strategy, (await fetchBackups(id)).strategies);
+      if (settings !== undefined) return settings;
+    }
+    return undefined;
+  }
+
+  /**
+   * OCP refuses to register a storage twice (BAK29023, BAK29024). With HTTP 200 that code's format is undocumented,
+   * so any rejected strategy is sent once more if OCP already has its storage.
+   */
+  async function sendStrategy(owner: BackupObject, strategy: BackupStrategy) {
+    try {
+      return await postStrategy(api, owner, strategy);
+    } catch (error) {
+      requireRejection(error);
+      const settings = await fetchSharedStorageSettings(owner.clusterId, strategy).catch(
+        ignoreOperationalError,
+      );
+      if (settings === undefined) throw error;
+      return postStrategy(api, owner, { ...strategy, settings });
+    }
+  }
+
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { scope } = strategy;
     const obstacle = findPermanentObstacle(strategy, (await fetchBackupSupport()).hasTenantStrategyApi);
     if (obstacle !== undefined) return { obstacle };
-    if (isClusterScope(scope)) return postStrategy(api, getBackupPath(clusterId), strategy);
+    if (isClusterScope(scope)) return sendStrategy({ clusterId, backupDimension: 'CLUSTER' }, strategy);
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === scope);
     if (targetTenant?.status !== 'NORMAL') return { obstacle: 'not-ready' };
-    return postStrategy(api, getBackupPath(clusterId, targetTenant.id), strategy);
+    return sendStrategy({ clusterId, tenantId: targetTenant.id, backupDimension: 'TENANT' }, strategy);
   }
 
   return {
     listTenantNames: async (clusterId: number) =>
       (await fetchTenants(api, clusterId)).map(({ name }) => name),
     fetchBackupSupport,
-    async fetchBackups(clusterId: number, includeLatestBackup = false) {
-      const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
-        createUnreadableBackups(ALL_TENANTS_SCOPE, toErrorMessage(requireReportedFailure(error))),
-      );
-      const [clusterReport, tenantReport] = await Promise.all([
-        fetchStrategy(api, getBackupPath(clusterId), CLUSTER_SCOPE),
-        pendingTenantReport,
-      ]);
-      return { ...tenantReport, ...mergeBackups([clusterReport, tenantReport]) };
-    },
+    fetchBackups,
     createBackupStrategy: (clusterId: number, strategy: BackupStrategy) =>
       createStrategy(clusterId, strategy).catch((error: unknown) => ({
         rejected: toErrorMessage(requireLastingFailure(error)),
@@ -196,10 +241,12 @@ async function postBackupOperation(api: OcpHttpClient, path: string, body: objec
  * Sends a strategy once. After a rejection or a lost response, it still counts as created if OCP now lists
  * it.
  */
-async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupStrategy) {
+async function postStrategy(api: OcpHttpClient, owner: BackupObject, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
+  const path = getBackupPath(owner.clusterId, owner.tenantId);
+  const body = { ...settings, obBackupObjectList: [owner] };
   try {
-    return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, settings) };
+    return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, body) };
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
     const { strategies } = await fetchStrategy(api, path, scope);

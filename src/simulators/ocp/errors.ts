@@ -23,6 +23,7 @@ const OCP_ERRORS = {
   metaDb: { code: 'OBE12101', status: 403 },
   hasBackup: { code: 'BAK21001', status: 400 },
   noBackup: { code: 'BAK21006', status: 404 },
+  storageExists: { code: 'BAK29023', status: 400 },
   storageUnreachable: { code: 'BAK30008', status: 400 },
 } as const;
 export type OcpErrorName = keyof typeof OCP_ERRORS;

@@ -166,7 +166,8 @@ describe('createBackupStrategy', () => {
     });
     expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual({ set: { taskId: 41 } });
     const { id: _id, ...settings } = RECORD;
-    expect(server.requestBodies).toEqual([settings]);
+    const obBackupObjectList = [{ clusterId: 5, tenantId: 9, backupDimension: 'TENANT' }];
+    expect(server.requestBodies).toEqual([{ ...settings, obBackupObjectList }]);
     expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
   });
 

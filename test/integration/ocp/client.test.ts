@@ -157,6 +157,22 @@ it('completes a failed move-out by skipping the failed subtask', async () => {
   expect(await waitForTask(hz, id)).toMatchObject({ state: 'succeeded', isRollback: false });
 });
 
+it.each([
+  ['shares the storage of a tenant', 'billing:1010', 'ledger', '/obbackup/invoices', 'set'],
+  ['shares the storage of another cluster', 'payments:1001', 'the cluster', '/obbackup/invoices', 'set'],
+  ['never uses a storage of the same name at another path', 'billing:1010', 'ledger', '/other', 'rejected'],
+])('%s for a new backup strategy', async (_name, key, scope, path, outcome) => {
+  const { hz, simulators } = ocps;
+  await simulators.hz.updateState((state) => ({
+    ...state,
+    backups: state.backups.filter(({ tenantName }) => tenantName === 'invoices'),
+  }));
+  const { strategies } = await hz.fetchBackups(await fetchClusterId(hz, 'billing:1010'));
+  const strategy = JSON.parse(JSON.stringify(strategies[0]).replaceAll('/obbackup/invoices', path));
+  const clusterId = await fetchClusterId(hz, key);
+  expect(await hz.createBackupStrategy(clusterId, { ...strategy, scope })).toHaveProperty(outcome);
+});
+
 it('copies backup strategies to the target by tenant name', async () => {
   const { hz, sh } = ocps;
   const sourceBackups = await hz.fetchBackups(await fetchClusterId(hz, 'billing:1010'));
@@ -184,7 +200,7 @@ it('copies backup strategies to the target by tenant name', async () => {
   const firstBackups = [{ scope: 'invoices', activity: { succeededAt: undefined, isRunning: false } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
     // The source's storage ID means nothing in the target.
-    strategies: [clusterStrategy, invoices].map((strategy) => ({ ...strategy, storageId: undefined })),
+    strategies: [clusterStrategy, invoices].map((strategy, index) => ({ ...strategy, storageId: index + 1 })),
     unreadable: [],
     firstBackups,
   });

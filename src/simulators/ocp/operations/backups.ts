@@ -1,7 +1,8 @@
 /** The backup strategies and data backups of a simulated OCP. */
 
+import * as z from 'zod';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
-import { backupSettingsSchema } from '../../../ocp/api/backup-strategy.ts';
+import { apiStrategySchema } from '../../../ocp/api/backup-strategy.ts';
 import { createOcpRejection } from '../errors.ts';
 import { createBackupStrategy, createFileStorage } from '../state/example-backups.ts';
 import type { SimulatedCluster } from '../state/schemas.ts';
@@ -17,6 +18,28 @@ export function findBackup(
   return backups.find(
     (backup) => belongsToCluster(cluster, backup) && (backup.tenantName ?? undefined) === tenant,
   );
+}
+
+const strategyBodySchema = apiStrategySchema.extend({
+  obBackupThresholdConfig: z.looseObject({}),
+  obBackupObjectList: z.array(z.object({ clusterId: z.int() })).min(1),
+});
+type StorageConfig = z.infer<typeof apiStrategySchema>['obBackupServiceStorageConfig'];
+
+/** Returns the storage that a request names by its ID, or else a new one, whose name and path must be unused. */
+function resolveStorage({ backups }: OcpSimulatorState, requested: StorageConfig): StorageConfig {
+  const storages = backups.flatMap(
+    (backup) => apiStrategySchema.safeParse(backup).data?.obBackupServiceStorageConfig ?? [],
+  );
+  const conflicts = storages.filter(
+    ({ configName, obBackupStorageBaseInfo: { storageUrl } }) =>
+      configName === requested.configName || storageUrl === requested.obBackupStorageBaseInfo.storageUrl,
+  );
+  if (conflicts.length === 0)
+    return { ...requested, storageId: Math.max(0, ...storages.map(({ storageId = 0 }) => storageId)) + 1 };
+  const existing = conflicts.find(({ storageId }) => storageId === requested.storageId);
+  if (existing !== undefined) return existing;
+  throw createOcpRejection('storageExists', 'The storage configuration name or path already exists.');
 }
 
 /**
@@ -36,7 +59,7 @@ export function withBackupStrategy(
       'hasBackup',
       `${tenantName ?? getClusterKey(cluster)} has a backup strategy already.`,
     );
-  const { data } = backupSettingsSchema.safeParse(settings);
+  const { data } = strategyBodySchema.safeParse(settings);
   if (data === undefined)
     throw createOcpRejection('illegalArgument', 'A part of the backup strategy is missing.');
   const { storageUrl } = data.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
@@ -46,7 +69,9 @@ export function withBackupStrategy(
       `The hosts of ${getClusterKey(cluster)} cannot reach ${storageUrl}.`,
     );
   const { name: clusterName, obClusterId } = cluster;
-  return { ...state, backups: [...state.backups, { clusterName, obClusterId, tenantName, ...data }] };
+  const obBackupServiceStorageConfig = resolveStorage(state, data.obBackupServiceStorageConfig);
+  const backup = { ...data, clusterName, obClusterId, tenantName, obBackupServiceStorageConfig };
+  return { ...state, backups: [...state.backups, backup] };
 }
 
 /** Lists the data backups under a strategy, in OCP's shape. */

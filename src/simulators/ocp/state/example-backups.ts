@@ -68,7 +68,7 @@ export function createBackupStrategy(
       logBackupDelaySeconds: 600,
     },
     obBackupServiceStorageConfig: {
-      configName: `backup_${owner.tenantName ?? owner.clusterName}`,
+      configName: `backup_${owner.clusterName}_${owner.tenantName ?? 'all'}`,
       alarmStoragePercentageThreshold: 85,
       storageId: 7,
       obBackupStorageBaseInfo,
