@@ -30,13 +30,23 @@ const backupStorageSchema = z.looseObject({
 export const backupSettingsSchema = z.object({
   backupMode: z.string(),
   obBackupScheduleConfig: backupScheduleSchema,
-  obBackupThresholdConfig: z.looseObject({}),
+  obBackupThresholdConfig: z.looseObject({}).optional(),
   obBackupServiceStorageConfig: z.object({
     configName: z.string(),
     alarmStoragePercentageThreshold: z.int().optional(),
     obBackupStorageBaseInfo: backupStorageSchema,
   }),
 });
+
+/**
+ * OCP requires alert thresholds, but documents none in a cluster's strategy. The timeout is its default according
+ * to the release notes, and the others are from its sample request.
+ */
+export const DEFAULT_THRESHOLDS = {
+  dataBackupTimeoutMinutes: 60,
+  logBackupDelaySeconds: 300,
+  noSuccessfulDataBackupAlarmDays: 2,
+};
 
 /** Keeps unknown fields, which may reveal a separate log storage. */
 export const apiStrategySchema = backupSettingsSchema.loose().extend({
@@ -48,10 +58,14 @@ export const apiStrategySchema = backupSettingsSchema.loose().extend({
 });
 
 /**
- * Matches a response that means "no strategy": either no record, or a disabled one without an ID (seen in
- * V4.4.1).
+ * Matches a response that means "no strategy": no record, a disabled one without an ID (seen in V4.4.1), or one
+ * that holds nothing but `false`.
  */
-const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }).optional();
+const noStrategySchema = z.union([
+  z.undefined(),
+  z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }),
+  z.record(z.string(), z.literal(false)),
+]);
 
 /** OCP's response to a backup strategy request; undefined if there is no strategy. */
 export const strategyResponseSchema = z.preprocess(
@@ -214,6 +228,7 @@ function formatStrategySummary(
       `kept ${schedule.backupDataRetentionDays} days`,
     `${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`,
     logStorage && formatLogStorage(logStorage),
+    settings.obBackupThresholdConfig === undefined && 'default alert thresholds',
     schedule.backupScheduleEnabled === false && 'paused',
   ]
     .filter(Boolean)

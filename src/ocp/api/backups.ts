@@ -28,6 +28,7 @@ import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
   backupSettingsSchema,
   createUnreadableBackups,
+  DEFAULT_THRESHOLDS,
   isSameStrategy,
   mergeBackups,
   strategyResponseSchema,
@@ -244,7 +245,8 @@ async function postBackupOperation(api: OcpHttpClient, path: string, body: objec
 async function postStrategy(api: OcpHttpClient, owner: BackupObject, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
   const path = getBackupPath(owner.clusterId, owner.tenantId);
-  const body = { ...settings, obBackupObjectList: [owner] };
+  const { obBackupThresholdConfig = DEFAULT_THRESHOLDS } = settings;
+  const body = { ...settings, obBackupThresholdConfig, obBackupObjectList: [owner] };
   try {
     return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, body) };
   } catch (error) {

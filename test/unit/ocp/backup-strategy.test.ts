@@ -57,6 +57,10 @@ describe('the summary of a backup strategy', () => {
         },
       },
     ],
+    [
+      'full on Tuesday, 02:15 +08:00, NFS /obbackup/pay, default alert thresholds',
+      { fields: { obBackupThresholdConfig: undefined } },
+    ],
     ['full on day 2, 02:15 +08:00, NFS /obbackup/pay', { plan: { backupScheduleMode: 'MONTH' } }],
     [
       'full on Tuesday, 02:15 +08:00, logs, kept 7 days, NFS /obbackup/pay, paused',
@@ -145,6 +149,7 @@ it.each<[string, boolean, object]>([
 
 it.each<[string, unknown]>([
   ['no data', undefined],
+  ['an empty record', { physical: false }],
   ['a record without an id', { backupEnabled: false, tenantBackupStrategyList: [] }],
   ['the strategy of its cluster', buildStrategy({ fields: { backupDimension: 'CLUSTER' } })],
 ])('returns no tenant strategy for %s', (_name, data) => {
@@ -153,7 +158,7 @@ it.each<[string, unknown]>([
 
 it.each<[string, unknown]>([
   ['enabled backups in an unknown format', { backupEnabled: true, retainMode: 'RESERVE_ALL' }],
-  ['a missing block', buildStrategy({ fields: { obBackupThresholdConfig: undefined } })],
+  ['a missing block', buildStrategy({ fields: { obBackupScheduleConfig: undefined } })],
   ['a partial record', { obBackupScheduleConfig: SCHEDULE }],
   ['a partial, disabled record', { id: 7, backupEnabled: false }],
   ['a malformed time', buildStrategy({ plan: { backupScheduleTime: 215 } })],
