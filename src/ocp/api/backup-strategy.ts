@@ -30,23 +30,13 @@ const backupStorageSchema = z.looseObject({
 export const backupSettingsSchema = z.object({
   backupMode: z.string(),
   obBackupScheduleConfig: backupScheduleSchema,
-  obBackupThresholdConfig: z.looseObject({}).optional(),
+  obBackupThresholdConfig: z.looseObject({}),
   obBackupServiceStorageConfig: z.object({
     configName: z.string(),
     alarmStoragePercentageThreshold: z.int().optional(),
     obBackupStorageBaseInfo: backupStorageSchema,
   }),
 });
-
-/**
- * OCP requires alert thresholds, but documents none in a cluster's strategy. The timeout is its default according
- * to the release notes, and the others are from its sample request.
- */
-export const DEFAULT_THRESHOLDS = {
-  dataBackupTimeoutMinutes: 60,
-  logBackupDelaySeconds: 300,
-  noSuccessfulDataBackupAlarmDays: 2,
-};
 
 /** Keeps unknown fields, which may reveal a separate log storage. */
 export const apiStrategySchema = backupSettingsSchema.loose().extend({
@@ -228,7 +218,6 @@ function formatStrategySummary(
       `kept ${schedule.backupDataRetentionDays} days`,
     `${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`,
     logStorage && formatLogStorage(logStorage),
-    settings.obBackupThresholdConfig === undefined && 'default alert thresholds',
     schedule.backupScheduleEnabled === false && 'paused',
   ]
     .filter(Boolean)

@@ -28,7 +28,6 @@ import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
   backupSettingsSchema,
   createUnreadableBackups,
-  DEFAULT_THRESHOLDS,
   isSameStrategy,
   mergeBackups,
   strategyResponseSchema,
@@ -245,8 +244,7 @@ async function postBackupOperation(api: OcpHttpClient, path: string, body: objec
 async function postStrategy(api: OcpHttpClient, owner: BackupObject, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
   const path = getBackupPath(owner.clusterId, owner.tenantId);
-  const { obBackupThresholdConfig = DEFAULT_THRESHOLDS } = settings;
-  const body = { ...settings, obBackupThresholdConfig, obBackupObjectList: [owner] };
+  const body = { ...settings, obBackupObjectList: [owner] };
   try {
     return { set: await postBackupOperation(api, `${path}/${STRATEGY_PATH}`, body) };
   } catch (error) {

@@ -169,8 +169,6 @@ it.each([
   }));
   const { strategies } = await hz.fetchBackups(await fetchClusterId(hz, 'billing:1010'));
   const strategy = JSON.parse(JSON.stringify(strategies[0]).replaceAll('/obbackup/invoices', path));
-  // OCP requires thresholds, although it may not report them.
-  strategy.settings.obBackupThresholdConfig = undefined;
   const clusterId = await fetchClusterId(hz, key);
   expect(await hz.createBackupStrategy(clusterId, { ...strategy, scope })).toHaveProperty(outcome);
 });

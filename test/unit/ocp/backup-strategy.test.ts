@@ -57,10 +57,6 @@ describe('the summary of a backup strategy', () => {
         },
       },
     ],
-    [
-      'full on Tuesday, 02:15 +08:00, NFS /obbackup/pay, default alert thresholds',
-      { fields: { obBackupThresholdConfig: undefined } },
-    ],
     ['full on day 2, 02:15 +08:00, NFS /obbackup/pay', { plan: { backupScheduleMode: 'MONTH' } }],
     [
       'full on Tuesday, 02:15 +08:00, logs, kept 7 days, NFS /obbackup/pay, paused',

@@ -21,7 +21,6 @@ export function findBackup(
 }
 
 const strategyBodySchema = apiStrategySchema.extend({
-  obBackupThresholdConfig: z.looseObject({}),
   obBackupObjectList: z.array(z.object({ clusterId: z.int() })).min(1),
 });
 type StorageConfig = z.infer<typeof apiStrategySchema>['obBackupServiceStorageConfig'];
