@@ -11,6 +11,7 @@ it.each([
     '{"clusters":[],"hosts":[],"credentials":[{"password":4711}]}',
     /password$/m,
   ],
+  ['a cluster without its ID', '{"clusters":[{"id":4711,"name":"shop"}]}', /obClusterId$/m],
   ['a missing file', undefined, /ENOENT/],
   ['truncated JSON', '{"credentials":[{"password":"4711"', /not valid JSON/],
 ])('rejects an inventory with %s without revealing its values', async (_name, content, expectedMessage) => {

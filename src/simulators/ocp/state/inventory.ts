@@ -12,9 +12,14 @@ import {
 } from './schemas.ts';
 import { runningClusterSchema, storedBackupSchema } from './state.ts';
 
+// OCP's responses are read leniently, but in a handwritten file a missing field is a mistake.
 const inventorySchema = z.looseObject({
-  clusters: z.array(simulatedClusterSchema),
-  hosts: z.array(simulatedHostSchema).default([]),
+  clusters: z.array(
+    simulatedClusterSchema.extend({ obClusterId: z.int(), type: z.string(), status: z.string() }),
+  ),
+  hosts: z
+    .array(simulatedHostSchema.extend({ name: z.string(), innerIpAddress: z.string(), status: z.string() }))
+    .default([]),
   credentials: z.array(simulatedCredentialSchema).default([]),
   proxyClusters: z.array(simulatedProxyClusterSchema).optional(),
   backups: z.array(storedBackupSchema).optional(),
