@@ -22,6 +22,7 @@ const DEFINITE_CODES: CodeTable = [
   ['idc-mismatch', '7007 7008 7009 11035 11036 11037 CMP07007 CMP07008 CMP07009 OBE11035 OBE11036 OBE11037'],
   ['wrong-proxyro-password', 'OBE11406'],
   ['wrong-ssh-credential', '3013 8100 8101 8104 CRD08001 CRD08003 CRD08004'],
+  ['clock-skew', 'CMP07021'],
   ['decryption-failed', 'COM30000'],
   // 20300 and BAK30002 mean that the database is too old for backup strategies of tenants.
   ['no-backup-strategy', '20106 20300 BAK21006 BAK30002'],
@@ -79,7 +80,7 @@ const PRECHECK_PREAMBLE = /^(?:cluster takeover precheck|precheck of the cluster
 /** Patterns that only select the advice shown to the user. The first match wins. */
 const ADVICE_PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['record-exists', /to be taken over already exists(?! in ocp)/i],
-  ['clock-skew', /\bclock ?diff/i],
+  ['clock-skew', /\bclock ?diff|\btime difference between\b/i],
   ['wrong-ssh-credential', /\b(ssh|sudo)\b/i],
   ['wrong-proxyro-password', /\bproxyro\b.*\b(password|incorrect)\b|\bpassword\b.*\bproxyro\b/i],
   ['wrong-password', /\bpassword\b|\baccess denied for user\b/i],

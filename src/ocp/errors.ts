@@ -34,7 +34,7 @@ export function formatLoginAdvice({ name, login }: OcpConnection): string {
     login.kind === 'user'
       ? 'and that the account is not locked'
       : "that OCP's and Moveout's clocks agree, and that no proxy alters the signed request";
-  const summary = `Moveout cannot log in to OCP ${name}. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
+  const summary = `OCP ${name} rejected Moveout's login. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
   const quoteAdvice =
     login.kind === 'user' && describeLeftoverQuotes(getOcpSettingName(name, 'PASSWORD'), login.password);
   return quoteAdvice ? `${summary} ${quoteAdvice}` : summary;

@@ -166,7 +166,7 @@ export function withClusterNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
     const { id, name, status, obVersion, obClusterId, type } = fields;
     // OCP keeps only a few fields of a moved-out cluster. The others may be null, empty or missing.
     if (status === 'MOVED_OUT') return { id, name, status, obVersion, obClusterId, type };
-    const hasArbitration = fields.arbitrationServiceGroup ?? fields.obArbitrationStatus === 'ENABLED';
+    const hasArbitration = fields.arbitrationServiceGroup ?? fields.obArbitrationStatus === 'ACTIVE';
     return { arbitrationServiceInfo: hasArbitration || undefined, ...fields };
   });
 }

@@ -4,7 +4,7 @@ import { sortBy } from '../../lib/sorting.ts';
 import type { FailedCheck, Failure } from '../migration/failure.ts';
 import type { RequestSecrets } from '../request/secrets.ts';
 import type { ClusterSummary } from './cluster.ts';
-import { getClusterKey, isMovedOut } from './cluster.ts';
+import { getClusterKey, isMovedOut, mayHaveKey } from './cluster.ts';
 import { listLinkedProxies, listSpecHosts } from './cluster-plan.ts';
 import type { ClusterSpec, HostRef } from './cluster-spec.ts';
 
@@ -126,11 +126,8 @@ export function explainStaleRecord(
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
   const record = records.find(
-    // A stale record may have lost its cluster ID, in which case OCP reports 0.
-    ({ name, obClusterId, status }) =>
-      name === clusterSpec.name &&
-      [0, clusterSpec.obClusterId].includes(obClusterId) &&
-      ['MOVED_OUT', 'TAKINGOVER'].includes(status),
+    (listed) =>
+      mayHaveKey(listed, getClusterKey(clusterSpec)) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
   );
   if (record === undefined) return failure;
   const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];

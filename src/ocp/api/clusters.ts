@@ -110,7 +110,8 @@ async function fetchLinkedProxyNames(
   lists: OcpListFetchers,
   cluster: ApiCluster,
 ): Promise<readonly string[] | undefined> {
-  if (cluster.obproxyClusters !== undefined) return cluster.obproxyClusters.map(({ name }) => name);
+  // Only the OBProxy list is documented, so an empty field here proves nothing.
+  if (cluster.obproxyClusters?.length) return cluster.obproxyClusters.map(({ name }) => name);
   const proxies = await lists.proxies().catch(ignoreOperationalError);
   if (proxies?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
   return proxies?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);

@@ -28,9 +28,8 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
         skipOperationHostIds: params.skipHostIds,
         retainClusterInfo: params.keepClusterInfo === true,
       };
-      // Older versions only have `deleteHost`. Its default is undocumented, and true would delete every
-      // host.
-      const body = (await hasMoveOutOptions()) ? options : { deleteHost: false };
+      // The default of `deleteHost` is undocumented, and true would also delete the hosts that must stay.
+      const body = { deleteHost: false, ...((await hasMoveOutOptions()) && options) };
       return toTask(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, normalizedTaskSchema, body));
     },
     async listTasks(clusterId: number) {

@@ -343,7 +343,7 @@ export function formatProblemEnd(
 }
 
 /** Formats the instruction for an OCP whose clock check fails although the clocks agree. */
-export function formatClockCheckAdvice(ocp: string): string {
+function formatClockCheckAdvice(ocp: string): string {
   return `If the clocks are correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`;
 }
 

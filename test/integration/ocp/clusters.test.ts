@@ -194,10 +194,10 @@ describe('fetchCluster', () => {
     ['OBProxy clusters', { obproxyClusters: [{ id: 3, name: 'edge' }] }, { proxyClusters: ['edge'] }],
     ['an arbitration service from its info', { arbitrationServiceInfo: { id: 1 } }, { hasArbitration: true }],
     ['an arbitration service from its group', { arbitrationServiceGroup: 'g' }, { hasArbitration: true }],
-    ['an arbitration service from its status', { obArbitrationStatus: 'ENABLED' }, { hasArbitration: true }],
+    ['an arbitration service from its status', { obArbitrationStatus: 'ACTIVE' }, { hasArbitration: true }],
     [
       'a disabled arbitration service as absent',
-      { obArbitrationStatus: 'DISABLED', arbitrationServiceInfo: null },
+      { obArbitrationStatus: 'INACTIVE', arbitrationServiceInfo: null },
       { hasArbitration: false },
     ],
   ])('reports %s', async (_name, overrides, expected) => {
@@ -218,8 +218,11 @@ describe('fetchCluster', () => {
     ],
     ['a web page', (response) => response.end('<html>'), undefined],
     ['a list that omits the links', replyWithPage([{ name: 'edge' }]), undefined],
-  ])('derives the OBProxy clusters of an older OCP from %s', async (_name, handler, expected) => {
-    const ocp = await createStubClient({ '/api/v2/obproxy/clusters': handler });
+  ])('derives the OBProxy clusters that a record does not name from %s', async (_name, handler, expected) => {
+    const ocp = await createStubClient({
+      [CLUSTERS]: replyWithPage([{ ...SHOP, obproxyClusters: [] }]),
+      '/api/v2/obproxy/clusters': handler,
+    });
     expect((await ocp.fetchCluster(5))?.proxyClusters).toEqual(expected);
   });
 });

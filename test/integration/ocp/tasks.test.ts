@@ -197,11 +197,15 @@ describe('a move-out', () => {
   it.each<[string, MoveOutParams, object]>([
     ['4.2.1', ALL_OPTIONS, { deleteHost: false }],
     ['4.3.4', ALL_OPTIONS, { deleteHost: false }],
-    ['4.3.5', NO_OPTIONS, { deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false }],
+    [
+      '4.3.5',
+      NO_OPTIONS,
+      { deleteHost: false, deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false },
+    ],
     [
       '4.3.10-20250101',
       ALL_OPTIONS,
-      { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true },
+      { deleteHost: false, deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true },
     ],
   ])('sends only the options that V%s supports', async (buildVersion, params, expected) => {
     const startedTask = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };

@@ -42,6 +42,7 @@ const DEFINITE: readonly ErrorCase[] = [
     'wrong-ssh-credential',
   ],
   ['8104', 'The private key has an unusable format', 'wrong-ssh-credential'],
+  ['CMP07021', 'The clocks disagree', 'clock-skew'],
   ['COM30000', 'An encrypted field is unreadable', 'decryption-failed'],
   ['20106 BAK21006', 'Nothing schedules backups of it', 'no-backup-strategy'],
   ['20300 BAK30002', 'The database is too old to back up single tenants', 'no-backup-strategy'],
@@ -88,7 +89,7 @@ const UNCLASSIFIED: readonly ErrorCase[] = [
   ['7020 7024 CMP07024', 'SSH is slow, or prints unexpected output'],
   ['7035 CMP07035', 'A host in use cannot change its IDC'],
   ['OBE23103', "A tenant's preferred zones span more than one region"],
-  ['7021 CMP07021', "The host's time is really off"],
+
   ['7004 7005 7006 CMP07004 CMP07005 CMP07006', 'The host is busy, missing or in the wrong state'],
   ['CMP07012 CMP10001', "The host's agent is in the way, or unreachable"],
   ['11028 11102 OBE10001 OBE11028 OBE11102 OBE11103', 'No server of the cluster responds'],
@@ -153,6 +154,7 @@ it.each([
   ['Cluster demo:1 to be taken over already exists in OCP hz.', 'still-managed'],
   ['The cluster is managed by another OCP.', 'still-managed'],
   ['The cluster is managed by another OCP. Its password is wrong.', 'wrong-password'],
+  ['Too much time difference between OCP and a host', 'clock-skew'],
   ['Execute clock diff failed', 'clock-skew'],
   ['Pre check for create host', 'host-check-failed'],
 ])('only guesses from the text %j', (text, kind) => {

@@ -24,7 +24,7 @@ export async function serveApi(
     return sendJson(response, new SlackApiError('invalid_json').toBody());
   }
   const token = getBearerToken(request) ?? parsed.token;
-  // Slack's reference for this method says: "passing it as a POST parameter will result in an error".
+  // According to Slack's reference, this method accepts its token only in the header.
   const isTokenMisplaced = method === 'apps.connections.open' && parsed.token !== undefined;
   await runWithFaults({ workspace, response, method, args: parsed.args.values }, () => {
     const result = isTokenMisplaced
