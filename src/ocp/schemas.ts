@@ -1,6 +1,7 @@
 /**
- * Schemas for the records of all supported OCP versions. One odd record must not make a list unreadable, so a field
- * that cannot be read gets a value that means "unknown". `fetchCluster` requires more of the cluster that it returns.
+ * Schemas for the records of all supported OCP versions. One odd record must not make a list unreadable, so any field
+ * but an ID, or the name of a cluster or tenant, has a value that means "unknown".
+ * `fetchCluster` requires more of the cluster that it returns.
  */
 import * as z from 'zod';
 import { UNREPORTED_ADDRESS, UNREPORTED_CLUSTER_ID, UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';

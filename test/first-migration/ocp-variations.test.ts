@@ -274,14 +274,18 @@ it('recovers from hosts that stay DELETING with Take Over Anyway', () =>
     },
   ));
 
-it('recovers from a failed clock check with Retry', () =>
-  runTrial({}, async (trial) => {
+it.each<[string, Variation, ProblemCode]>([
+  ['readable', {}, 'clock-skew'],
+  ['unreadable', { [`sh .*${TASK}`]: respondWith({ id: 'odd' }) }, 'task-failed'],
+])('recovers from a failed clock check with Retry if its task is %s', (_, ocp, code) =>
+  runTrial({ ocp }, async (trial) => {
     await trial.sh.setBehavior({ checksClocks: true });
-    expect((await trial.migrate()).problems).toMatchObject([{ code: 'clock-skew' }]);
+    expect((await trial.migrate()).problems).toMatchObject([{ code }]);
     await trial.sh.setBehavior({ checksClocks: false });
     await trial.decide('retry');
     expectMigrated(trial);
-  }));
+  }),
+);
 
 it('says that the login was rejected after a change of password, and resumes once it works', () =>
   runTrial({ ocp: { 'hz .*': afterMoveOut(reject(401, 'IAM10001', 'Wrong password.')) } }, async (trial) => {

@@ -69,7 +69,7 @@ export function planTaskRecovery(context: PlannerContext): Plan {
   const { request, migration, timeouts, now } = context;
   const { operation, destination } = migration;
   if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
-  const task = readOperationTask(context, operation);
+  const task = readOperationTask(context, operation) ?? readListedTask(context, operation);
   if (task === undefined) return { waitMs: timeouts.taskPollMs };
   const { intent, pendingAction, skip } = operation;
   const action = chooseAction(task, operation);
@@ -95,6 +95,17 @@ export function planTaskRecovery(context: PlannerContext): Plan {
     ),
     memory: { recoverySentAt: now },
   };
+}
+
+/** OCP may list a task whose details Moveout cannot read. That is enough to retry it or roll it back. */
+function readListedTask(
+  { request, migration, snapshot }: PlannerContext,
+  { intent, id }: TaskOperation,
+): Task | undefined {
+  const clusterId = migration.history.ids[intent.cluster]?.[intent.ocp];
+  if (clusterId === undefined) return undefined;
+  const tasks = read(snapshot, { kind: 'tasks', ocp: getOcpName(request.spec, intent.ocp), id: clusterId });
+  return tasks.find((task) => task.id === id);
 }
 
 function chooseAction(task: Task, { pendingAction, skip = [], intent }: TaskOperation) {

@@ -101,7 +101,7 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'name-conflict':
       return `${ocp} already manages a different cluster with the same name and ID as ${cluster}.`;
     case 'services-unreported':
-      return `${ocp} did not report which services run on the hosts of ${cluster}.`;
+      return `${ocp} lists a host without its address or services, so Moveout cannot tell what else runs on the hosts of ${cluster}.`;
     case 'host-use-unknown':
       return `Moveout cannot check whether ${ocp} uses the hosts of ${cluster}. If ${ocp} was decommissioned, remove it from ${name('OCP_NAMES')}.`;
     case 'all-hosts-offline':

@@ -77,9 +77,15 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     ],
   },
   'credentials-rejected': {
-    describe: ({ ocp }, { names, detail, retryButton, alternative }) => [
+    describe: ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
       [`OCP ${ocp} cannot take over ${names} with the current credentials.`, detail],
-      [retryButton && `Click ${retryButton} and enter the credentials again.`, alternative],
+      [
+        retryButton && `Click ${retryButton} and enter the correct credentials.`,
+        // The other OCP would ask for the same password.
+        failure?.kind === 'wrong-proxyro-password'
+          ? 'If you do not know that password, see `docs/runbook.md`.'
+          : alternative,
+      ],
     ],
   },
   'record-exists': { describe: describeOldRecord },
