@@ -32,7 +32,11 @@ export async function checkCredentials(
   );
   if (filledPrompt !== undefined && passwordAttempts.isBlocked(userId)) {
     log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
-    return rejectInputs({ [getPasswordBlockId(filledPrompt)]: LOCKOUT_MESSAGE });
+    return rejectInputs({
+      [getPasswordBlockId(filledPrompt)]: filledPrompt.isRequired
+        ? LOCKOUT_MESSAGE
+        : `${LOCKOUT_MESSAGE} You can also leave this empty.`,
+    });
   }
   const forgetAttempt = passwordAttempts.startAttempt(userId);
   const result = await engine.checkSecrets(check).catch((error: unknown) => {

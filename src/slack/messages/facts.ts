@@ -99,6 +99,6 @@ export function formatConnectionMode({
   proxied = [],
 }: RequestSpec): string | undefined {
   if (connectionMode === undefined) return undefined;
-  const direct = proxied.length > 0 ? 'Directly where no OBProxy is linked' : 'Directly';
+  const direct = proxied.length > 0 ? 'Directly to some clusters' : 'Directly';
   return `*Applications connect:* ${connectionMode === 'direct' ? direct : 'Through an OBProxy'}, according to ${formatMention(requester)}.`;
 }

@@ -80,7 +80,8 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     describe: ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
       [`OCP ${ocp} cannot take over ${names} with the current credentials.`, detail],
       [
-        retryButton && `Click ${retryButton} and enter the correct credentials.`,
+        retryButton &&
+          `Click ${retryButton} and ${failure?.kind === 'wrong-ssh-credential' ? 'choose a working SSH credential' : 'enter the correct password'}.`,
         // The other OCP would ask for the same password.
         failure?.kind === 'wrong-proxyro-password'
           ? 'If you do not know that password, see `docs/runbook.md`.'

@@ -125,12 +125,13 @@ export function rejectInputs(errors: Readonly<Record<string, string>>): ModalRes
 
 const NOTICE_BLOCK_ID = 'notice';
 
-/** Shows mrkdwn right above a modal's submit button, in place of any earlier notice. */
-export function withNotice(view: ModalView, text: string): ModalView {
+/** Shows mrkdwn below a modal's inputs, in place of any earlier notice. That may be out of view, so the title points to it. */
+export function withNotice(view: ModalView, text: string, title = 'Error: See Below'): ModalView {
   const blocks = view.blocks.filter(({ block_id }) => block_id !== NOTICE_BLOCK_ID);
   const notice = buildSections(text.split('\n'), { maxBlocks: 1 });
   return {
     ...view,
+    title: { type: 'plain_text', text: title },
     blocks: [...blocks, ...notice.map((block) => ({ ...block, block_id: NOTICE_BLOCK_ID }))],
   };
 }
@@ -139,13 +140,17 @@ export function withNotice(view: ModalView, text: string): ModalView {
  * Renders a response as a view. Slack keeps what was typed for as long as the inputs keep their IDs, so nothing
  * is lost, and no secret has to be sent back.
  */
-function renderResponseView(submitted: ViewOutput, { text, view, errors }: ModalResponse): ModalView {
+function renderResponseView(
+  submitted: ViewOutput,
+  { text, view, errors }: ModalResponse,
+  title?: string,
+): ModalView {
   if (view !== undefined) return view.submit === undefined ? view : withNotice(view, text);
-  const { title, callback_id: callbackId, blocks, submit, close } = submitted;
-  const header = { title: title.text, callbackId };
+  const { callback_id: callbackId, blocks, submit, close } = submitted;
+  const header = { title: 'Moveout', callbackId };
   if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
   const buttons = { submit: submit.text, close: close.text };
-  return withNotice(buildModal({ ...header, ...buttons, blocks, notifyOnClose: true }), text);
+  return withNotice(buildModal({ ...header, ...buttons, blocks, notifyOnClose: true }), text, title);
 }
 
 /** Slack shows field errors only for inputs of the submitted view, so any other reason becomes a notice. */
@@ -166,6 +171,7 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
 type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
 const PENDING_MESSAGE = '⏳ Working on it… Editing or closing this dialog does not undo your submission.';
+const IGNORED_CLICK_MESSAGE = 'This click was ignored, because Moveout was still checking the previous one.';
 
 /** The pauses between checks for a placeholder. They add up to more than Slack waits for an ack. */
 const PLACEHOLDER_POLL_MS = [100, 200, 400, 800, 1_600];
@@ -217,7 +223,7 @@ export async function handleModalSubmission(
     slack.log.warn('denied', { user: userId, action: 'submit form', reason: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
-  if (session.isSubmitting) return ack(buildErrorAction(view, PENDING_MESSAGE));
+  if (session.isSubmitting) return ack(buildErrorAction(view, IGNORED_CLICK_MESSAGE));
   slack.modalSessions.set(view.id, { ...session, isSubmitting: true });
 
   const submission = onSubmit(view.state.values).catch((error: unknown) => {
@@ -232,7 +238,7 @@ export async function handleModalSubmission(
     await ackWithPlaceholder(
       slack,
       { ack, view },
-      renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE)),
+      renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE), 'Please Wait…'),
     );
 
   const response = await submission;

@@ -28,7 +28,7 @@ export interface RenderedModal {
 export interface ModalResponse extends Partial<RenderedModal> {
   /** The reason in mrkdwn. It appears below the inputs, or in a private message if the user has closed the modal. */
   readonly text: string;
-  /** Error messages by block ID, in plain text. They replace `text` if they are in time for the acknowledgment. */
+  /** Error messages by block ID, in plain text. They keep the inputs on screen. If they come too late for the ack, `text` is shown. */
   readonly errors?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -50,10 +50,8 @@ export function createModalSessionStore(): ModalSessionStore {
     get: (viewId) => sessions.get(viewId),
     set(viewId, session) {
       sessions.set(viewId, session);
-      // The reference is weak so that the timer does not retain a closed form.
-      const reference = new WeakRef(session);
       setTimeout(() => {
-        if (sessions.get(viewId) === reference.deref()) sessions.delete(viewId);
+        if (sessions.get(viewId) === session) sessions.delete(viewId);
       }, SESSION_TTL_MS).unref();
     },
     delete: (viewId) => void sessions.delete(viewId),

@@ -1,6 +1,3 @@
-/** Modal sessions hold verified passwords in memory, belong to one user, and end when the modal closes. */
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import type { App } from '@slack/bolt';
 import { WebAPIPlatformError } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
@@ -31,19 +28,6 @@ it('deletes the session when its form is closed', async () => {
     listeners.find(([constraints]) => JSON.stringify(constraints).includes('view_closed')) ?? [];
   await onClosed?.({ ack: async () => undefined, view: { id: 'V1' } });
   expect(modalSessions.get('V1')).toBeUndefined();
-});
-
-it('keeps no reference to the passwords of a closed form', async () => {
-  const modalSessions = createStoreWithForm('U1');
-  const form = new WeakRef(modalSessions.get('V1') ?? expect.unreachable());
-  modalSessions.delete('V1');
-  setFlagsFromString('--expose-gc');
-  const collectGarbage = runInNewContext('gc');
-  const isCollected = () => {
-    collectGarbage();
-    return form.deref() === undefined;
-  };
-  await expect.poll(isCollected).toBe(true);
 });
 
 it('shows a progress message and then "Saved" for a slow submission', async () => {

@@ -63,12 +63,12 @@ function renderPasswordField(
 
 function formatPasswordHint({ account, clusters, isRequired }: PasswordPrompt, ocp: string): string {
   const need = `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`;
-  const sharing = `Up to ${MAX_PASSWORD_INPUTS} clusters with a different password get their own field next.`;
+  const sharing = `If it differs for up to ${MAX_PASSWORD_INPUTS} clusters, you will be asked for theirs next.`;
   return compact([
     clusters.length === 1 ? need : sharing,
     clusters.length > MAX_PASSWORD_INPUTS && 'For more, set MOVEOUT_PASSWORD_COMMAND.',
     account === 'proxyro@sys' &&
-      'Changing this password can cut off OBProxies. If you do not know it, see docs/runbook.md.',
+      'If you do not know it, read docs/runbook.md before you change it, because that can cut off OBProxies.',
   ]).join(' ');
 }
 
