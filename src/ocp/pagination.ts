@@ -11,8 +11,8 @@ export function createListSchema<T>(recordSchema: z.ZodType<T>) {
   return z.object({ contents: z.array(recordSchema) }).transform(({ contents }) => contents);
 }
 
-/** Fetches a list that fits on one page, whether or not OCP paginates it. */
-export function fetchShortList<T>(
+/** Fetches a list's first page, whether or not OCP paginates it. */
+export function fetchFirstPage<T>(
   api: OcpHttpClient,
   path: string,
   schema: z.ZodType<T>,

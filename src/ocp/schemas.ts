@@ -54,6 +54,7 @@ export const apiClusterSchema = z.object({
   startupParameters: z.unknown().optional(),
   /** The OBProxy clusters that link to it; absent before V4.3. */
   obproxyClusters: tolerate(z.array(z.object({ name: nonEmptyStringSchema }))),
+  /** An unreadable list becomes one unidentified standby, which keeps this cluster from moving out. */
   standbyClusters: z.array(apiStandbySchema).optional().catch([{}]),
   tenants: tolerate(z.array(z.object({ name: nonEmptyStringSchema })).nullable()),
 });

@@ -95,6 +95,7 @@ function listClustersOnHost(address: string, listing: OcpListing): string[] {
 }
 
 function listUnreadableOcps({ services }: ClassifiableHost, { cluster, listings }: HostFacts): string[] {
+  // A host that runs a cluster and has no address might be this one.
   const isInconclusive = (listing: OcpListing) =>
     'unreadable' in listing || listClustersOnHost(UNREPORTED_ADDRESS, listing).length > 0;
   const others = listings.filter((listing) => isInconclusive(listing) && listing.ocp !== cluster.ocp);

@@ -160,7 +160,7 @@ export function mayHaveBlockingHost(input: TransitionInput): boolean {
   );
 }
 
-/** Whether a host may still block, and its deletion is overdue or was rejected for good. */
+/** Whether a host may still block, and its deletion is overdue or was permanently rejected. */
 export function hasDeletionFailed(input: TransitionInput): boolean {
   const { hostDeletion } = input.migration;
   const canRepeat = getRemainingHosts(input).some((host) => needsDeletionRequest(host, hostDeletion, true));

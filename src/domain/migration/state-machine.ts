@@ -156,13 +156,13 @@ export const TRANSITIONS: readonly Transition[] = [
   ['none', 'the source lists no online host that should be deleted', canClearHosts, clearHosts()],
   [
     'none',
-    'there is no target, and the deletion was rejected for good or is unconfirmed after ten minutes',
+    'there is no target, and the deletion was permanently rejected or is unconfirmed after ten minutes',
     and(not(hasDestination), hasDeletionFailed),
     clearHosts(),
   ],
   [
     'none',
-    'the deletion was rejected for good, or is unconfirmed after ten minutes',
+    'the deletion was permanently rejected, or is unconfirmed after ten minutes',
     hasDeletionFailed,
     stallOnHosts(),
   ],

@@ -57,7 +57,7 @@ function getExpectation(
   const isOperating = operation.kind !== 'none' && operation.intent.ocp === role;
   const isDone = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
   const isHere = isDone ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
-  const otherwise = role === 'target' && mayHaveArrived(context, source, key) ? 'elsewhere' : 'released';
+  const otherwise = role === 'target' && canTrustTargetHosts(context, source, key) ? 'elsewhere' : 'released';
   return {
     location: isHere ? 'here' : otherwise,
     isOperating,
@@ -71,7 +71,11 @@ function getExpectation(
  * Whether the target's hosts may reveal a takeover that its cluster list hides. Otherwise they prove nothing: they
  * may still name the cluster after a takeover was rolled back, even one of an earlier request.
  */
-function mayHaveArrived({ migration, snapshot }: PlannerContext, target: ReadSource, key: string): boolean {
+function canTrustTargetHosts(
+  { migration, snapshot }: PlannerContext,
+  target: ReadSource,
+  key: string,
+): boolean {
   const { operation, history, stallReason, destination } = migration;
   if (operation.kind === 'task' && operation.intent.ocp === 'target') {
     const task = attempt(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));

@@ -21,7 +21,7 @@ export type ManualStep =
       }[];
     }
   /** An unfinished takeover has left a record of the cluster in an OCP that does not manage it. */
-  | { readonly kind: 'delete-record'; readonly ocp: string; readonly cluster: string }
+  | { readonly kind: 'stale-record'; readonly ocp: string; readonly cluster: string }
   | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
   /** The source still lists these hosts, and no OCP has taken their cluster over yet. */
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly string[] }
@@ -54,7 +54,7 @@ export function listManualSteps(
 function listStaleRecordSteps({ outcome, history }: Migration): ManualStep[] {
   const cause = history.reason?.cause;
   if (outcome === 'not-migrated' || cause?.code !== 'stale-record') return [];
-  return [{ kind: 'delete-record', ocp: cause.ocp, cluster: cause.cluster }];
+  return [{ kind: 'stale-record', ocp: cause.ocp, cluster: cause.cluster }];
 }
 
 const toSortedSet = (names: readonly string[]) => [...new Set(names)].sort(naturalCollator.compare);

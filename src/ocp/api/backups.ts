@@ -23,7 +23,7 @@ import {
 import { describeRejection } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
-import { fetchAllPages, fetchShortList } from '../pagination.ts';
+import { fetchAllPages, fetchFirstPage } from '../pagination.ts';
 import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
   backupSettingsSchema,
@@ -188,7 +188,7 @@ const RUNNING_BACKUP_STATUSES = ['BEGINNING', 'INITIALIZING', 'DOING', 'CANCELIN
 
 async function fetchBackupActivity(api: OcpHttpClient, backupPath: string) {
   const path = `${backupPath}/task/dataBackupTasks`;
-  const listed = await ignoreReportedFailure(fetchShortList(api, path, backupTaskSchema));
+  const listed = await ignoreReportedFailure(fetchFirstPage(api, path, backupTaskSchema));
   if (listed === undefined) return 'unreadable' as const;
   const tasks = sortBy(listed, ({ finishTime }) => finishTime?.getTime() ?? 0);
   const ended = tasks.filter(({ status }) => !RUNNING_BACKUP_STATUSES.includes(status));

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { OcpResources } from '../../domain/cluster/ocp-resources.ts';
 import { ignoreReportedFailure } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { fetchShortList } from '../pagination.ts';
+import { fetchFirstPage } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { HOSTS_PATH } from './clusters.ts';
 
@@ -32,5 +32,5 @@ const arbitrationServiceSchema = z
 
 /** Fetches the `ip:port` of each arbitration service. Returns undefined if OCP reports a failure. */
 function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
-  return ignoreReportedFailure(fetchShortList(api, '/api/v2/arbitration/services', arbitrationServiceSchema));
+  return ignoreReportedFailure(fetchFirstPage(api, '/api/v2/arbitration/services', arbitrationServiceSchema));
 }

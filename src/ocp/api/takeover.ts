@@ -10,7 +10,7 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets } from '../http/response.ts';
-import { fetchShortList } from '../pagination.ts';
+import { fetchFirstPage } from '../pagination.ts';
 import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, tolerate } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { CLUSTERS_PATH } from './clusters.ts';
@@ -80,7 +80,7 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
     async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
         lists.hosts(),
-        fetchShortList(api, '/api/v2/compute/hostTypes', tolerate(apiNamedItemSchema)),
+        fetchFirstPage(api, '/api/v2/compute/hostTypes', tolerate(apiNamedItemSchema)),
         fetchSshCredentials(api),
       ]);
       return {
@@ -101,7 +101,7 @@ const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
  * @returns undefined if the request fails.
  */
 async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
-  const credentials = await fetchShortList(api, CREDENTIALS_PATH, tolerate(apiCredentialSchema), {
+  const credentials = await fetchFirstPage(api, CREDENTIALS_PATH, tolerate(apiCredentialSchema), {
     targetType: 'HOST',
   }).catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.

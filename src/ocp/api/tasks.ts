@@ -5,7 +5,7 @@ import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluste
 import { createMasker } from '../../lib/redaction.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { fetchShortList } from '../pagination.ts';
+import { fetchFirstPage } from '../pagination.ts';
 import { type ApiSubtask, type ApiTask, normalizedTaskSchema } from '../schemas.ts';
 
 const TASKS_PATH = '/api/v2/tasks/instances';
@@ -34,7 +34,7 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
     },
     async listTasks(clusterId: number) {
       // Only the newest page is fetched, because a cluster may have thousands of tasks.
-      const newestPage = await fetchShortList(api, TASKS_PATH, normalizedTaskSchema, {
+      const newestPage = await fetchFirstPage(api, TASKS_PATH, normalizedTaskSchema, {
         clusterId,
         sort: 'id,desc',
         size: 50,

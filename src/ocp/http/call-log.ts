@@ -36,8 +36,8 @@ interface FinishedCall {
 /**
  * Creates a function that turns a call into its log entry.
  *
- * A rejection is not a warning, because OCP also says "there is none" that way. Moveout polls, so a repeated
- * failure has the level of a success.
+ * A rejection is not a warning, because OCP also says "there is none" that way. Moveout polls, so a read
+ * that keeps failing is logged at `debug`.
  */
 export function createCallDescriber(connection: OcpConnection) {
   const lastFailures = new Map<string, string>();

@@ -268,7 +268,7 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
       );
     case 'move-obproxies':
       return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections. First check ${formatCode(`/moveout status ${view.status.source}`)} for other clusters that must move at the same time.`;
-    case 'delete-record':
+    case 'stale-record':
       return formatStaleRecordAdvice(step.ocp, [step.cluster]);
     case 'delete-hosts':
       return `Before the takeover, open Hosts in ${source} and delete ${nameHosts(step.hosts)} from the inventory. The servers keep running.`;

@@ -215,7 +215,7 @@ export function namesLeftoverRecords(
   )
     return true;
   const named = status.manualSteps.flatMap((step) =>
-    step.kind === 'delete-record' && step.cluster === key ? step.ocp : [],
+    step.kind === 'stale-record' && step.cluster === key ? step.ocp : [],
   );
   return named.join() === listOcpsWith(states, key, 'aborted').join();
 }
