@@ -46,6 +46,7 @@ it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the 
   );
   await dialog.getByText(String(Object.values(errors ?? {})[0])).waitFor();
   await getInput(FIELDS.rootPassword).fill('example-sys');
+  await dialog.getByLabel('proxyro@sys').fill('example-sys');
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 

@@ -52,7 +52,7 @@ export function describeAction({ kind, subjects }: ConsoleAction): { label: stri
     case 'back-up-now':
       return { label: 'Back Up Now', hint: `Runs the first backup of ${names}.` };
     case 'delete-record':
-      return { label: 'Delete Record', hint: 'Deletes the leftover record from this OCP.' };
+      return { label: 'Clear Record', hint: 'In a real OCP, ask OceanBase support to clear this record.' };
   }
 }
 
