@@ -1,0 +1,150 @@
+/** The contract that every storage backend must satisfy. */
+import { spawn } from 'node:child_process';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { LeaseCallbacks } from '../../../../src/storage/lease.ts';
+import { openRecordStores } from '../../../../src/storage/record-store.ts';
+import { openRequestStore, verifyRequests } from '../../../../src/storage/request-store.ts';
+import { openStorage } from '../../../../src/storage/storage.ts';
+import {
+  appendToRequest,
+  buildCanceledEvent,
+  buildRequestedEvent,
+  TRACKED_CLUSTER,
+} from '../../../fixtures/requests.ts';
+import { watchProcess } from '../../../support/bot-process.ts';
+import { waitUntil } from '../../../support/wait-until.ts';
+
+/** A short lease expires during a test, and a long one does not. */
+const [SHORT_TTL_SECONDS, LONG_TTL_SECONDS] = [2, 600];
+
+/** Defines the contract tests. `createLocation` returns an empty directory or the URL of an empty database. */
+export function describeStorageContract(name: string, createLocation: () => Promise<string>): void {
+  describe(name, () => {
+    it('writes, overwrites, lists and removes files', async () => {
+      const { backend } = await openAsLeader(await createLocation());
+      expect([await backend.read('active/a'), await backend.list('active')]).toEqual([undefined, []]);
+      const bytes = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
+      await backend.write('active/b', bytes);
+      await backend.write('active/a', 'ä, 東京, 🚚');
+      await backend.write('active/a', 'short');
+      await backend.write('other/c', '');
+      expect(await backend.list('active')).toEqual(['a', 'b']);
+      expect(String(await backend.read('active/a'))).toBe('short');
+      expect(bytes.equals((await backend.read('active/b')) ?? Buffer.alloc(0))).toBe(true);
+      expect(await backend.read('other/c')).toHaveLength(0);
+      await backend.remove('active/a');
+      await backend.remove('active/a');
+      expect(await backend.list('active')).toEqual(['b']);
+    });
+
+    it('applies concurrent writes to one path in call order', async () => {
+      const { backend } = await openAsLeader(await createLocation());
+      await Promise.all(Array.from({ length: 40 }, (_, n) => backend.write('n', `${n}`)));
+      expect(String(await backend.read('n'))).toBe('39');
+    });
+
+    it('stores active and archived requests', async () => {
+      const { backend } = await openAsLeader(await createLocation());
+      const store = await openRequestStore(backend);
+      await store.open('MO-AAAAAA', buildRequestedEvent());
+      await appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()]);
+      await store.archive('MO-AAAAAA');
+      await store.open('MO-BBBBBB', buildRequestedEvent());
+      const reopened = await openRequestStore(backend);
+      expect((await reopened.listEnded(9)).map(({ id }) => id)).toEqual(['MO-AAAAAA']);
+      expect((await reopened.listActive()).map(({ id }) => id)).toEqual(['MO-BBBBBB']);
+      expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
+    });
+
+    it('stores tracked clusters, and skips damaged records', async () => {
+      const { backend } = await openAsLeader(await createLocation());
+      const { trackedClusters: clusters } = await openRecordStores(backend);
+      const updated = { ...TRACKED_CLUSTER, strategies: [{ scope: 'pay', summary: 'weekly' }] };
+      await clusters.update(TRACKED_CLUSTER.id, () => TRACKED_CLUSTER);
+      await clusters.update(TRACKED_CLUSTER.id, (before) => before && updated);
+      await clusters.update('CL-000000000002', () => ({ ...TRACKED_CLUSTER, id: 'CL-000000000002' }));
+      await clusters.update('CL-000000000002', () => undefined);
+      await backend.write('clusters/CL-000000000003.json', 'torn');
+      const errors: Error[] = [];
+      expect((await openRecordStores(backend, (error) => errors.push(error))).trackedClusters.list()).toEqual(
+        [updated],
+      );
+      expect(errors).toHaveLength(1);
+      await openRequestStore(backend);
+      expect((await verifyRequests(backend)).problems).toEqual(errors.map(({ message }) => message));
+    });
+
+    it('hands the lease to a standby when the leader stops, and rejects writes without the lease', async () => {
+      const location = await createLocation();
+      const first = await openAsLeader(location);
+      const second = await openTestStorage(location);
+      const leaseEvents: string[] = [];
+      const acquisition = second.lease.acquire(recordLeaseEvents(leaseEvents));
+      await waitUntil(
+        () => leaseEvents[0],
+        () => 'The standby never reported that it was waiting.',
+      );
+      expect([first.lease.isHeld(), second.lease.isHeld()]).toEqual([true, false]);
+      await expect(second.backend.write('n', '2')).rejects.toThrow('another process has become the leader');
+      await first.close();
+      await acquisition;
+      expect(leaseEvents).toEqual([expect.stringContaining('process is the leader')]);
+      await expect(first.backend.write('n', '1')).rejects.toThrow();
+      await second.backend.write('n', '2');
+    });
+
+    it('rejects a different bot token only while a leader is running', async () => {
+      const location = await createLocation();
+      const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
+      const second = await openTestStorage(location, { secret: 'second' });
+      await expect(second.lease.acquire(recordLeaseEvents([]))).rejects.toThrow(
+        /SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/,
+      );
+      await first.close();
+      await openAsLeader(location, { secret: 'second' });
+    });
+  });
+}
+
+/** Defines a failover test with two child processes: one is killed, and the other is suspended. */
+export function defineLeaseFailoverTest(createLocation: () => Promise<string>): void {
+  it('takes the lease from a killed or suspended leader, which writes nothing and exits if it resumes', async () => {
+    const location = await createLocation();
+    const killed = await spawnLeaseHolder(location);
+    killed.kill('SIGKILL');
+    const stopped = await spawnLeaseHolder(location);
+    stopped.kill('SIGSTOP');
+    const { backend } = await openAsLeader(location, { ttlSeconds: SHORT_TTL_SECONDS });
+    await backend.write('count', 'ours');
+    stopped.kill('SIGCONT');
+    expect(await stopped.exited).toMatchObject({ code: 1 });
+    expect(stopped.stdout()).toMatch(/lost\n$/);
+    expect(String(await backend.read('count'))).toBe('ours');
+  });
+}
+
+async function openTestStorage(location: string, options: Parameters<typeof openStorage>[1] = {}) {
+  const storage = await openStorage(location, { ttlSeconds: LONG_TTL_SECONDS, ...options });
+  onTestFinished(storage.close);
+  return storage;
+}
+
+async function openAsLeader(location: string, options: Parameters<typeof openStorage>[1] = {}) {
+  const storage = await openTestStorage(location, options);
+  await storage.lease.acquire(recordLeaseEvents([]));
+  return storage;
+}
+
+function recordLeaseEvents(leaseEvents: string[]): LeaseCallbacks {
+  return { onWaiting: (reason) => leaseEvents.push(reason), onLost: () => leaseEvents.push('lost') };
+}
+
+/** Starts a child process that holds the lease and writes continuously. */
+async function spawnLeaseHolder(location: string) {
+  const args = ['--import', 'tsx', 'test/fixtures/lease-holder.ts', location, String(SHORT_TTL_SECONDS)];
+  // The child gets its own session, because an exiting shell kills its suspended jobs.
+  const child = watchProcess(spawn(process.execPath, args, { detached: true }));
+  onTestFinished(() => child.kill('SIGKILL'));
+  await child.waitForOutput(/held/);
+  return child;
+}

@@ -1,0 +1,113 @@
+/** Each host is classified as delete, retain or unknown. */
+import { describe, expect, it } from 'vitest';
+import { type OcpListing, UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
+import { createClusterSpec } from '../../../../src/domain/cluster/cluster-plan.ts';
+import { runPreflight } from '../../../../src/domain/cluster/preflight.ts';
+import { listRemainingHosts } from '../../../../src/domain/hosts/approved-hosts.ts';
+import { classifyHost } from '../../../../src/domain/hosts/classification.ts';
+import { NO_HOST_DELETION } from '../../../../src/domain/hosts/deletion.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+
+const DELETE = { kind: 'delete' };
+const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: { message: 'OCP bj returned 503.' } };
+const inUse = (ocp: string, name: string) => ({ kind: 'retain', reason: 'in-use', usedBy: [{ ocp, name }] });
+const withServer = (address: string, obClusterId: number): OcpListing => ({
+  ocp: 'sh',
+  clusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', obClusterId, addresses: [address] }],
+});
+
+describe('classifyHost', () => {
+  it.each([
+    [{ type: 'OB_CLUSTER', name: 'orders:1002' }, DELETE],
+    [{ type: 'OCP_AGENT', name: 'ocp-agent' }, DELETE],
+    [{ type: 'OB_CLUSTER', name: 'orders:1003' }, inUse('hz', 'orders:1003')],
+    [{ type: 'OB_PROXY', name: 'odp-pay' }, inUse('hz', 'odp-pay')],
+    [{ type: 'NEVER_HEARD_OF', name: '' }, inUse('hz', '')],
+    [UNREPORTED_SERVICES, { kind: 'unknown', unreadableOcps: ['hz'] }],
+  ])('classifies a host that runs %o in the source', (service, expected) => {
+    expect(classifyHost(buildExampleHost(1, [service]), buildClusterFacts())).toMatchObject(expected);
+  });
+
+  const guest = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }]);
+  it.each<[string, OcpListing[], object]>([
+    ['retains a host that has a server of another OCP', [withServer('10.0.0.1', 7)], inUse('sh', 'orders:7')],
+    [
+      "retains a host that only another OCP's host list shows in use",
+      [{ ocp: 'sh', clusters: [], hosts: [guest] }],
+      inUse('sh', 'guest:7'),
+    ],
+    [
+      'is unknown if another OCP runs a cluster at an unknown address',
+      [{ ocp: 'sh', clusters: [], hosts: [{ ...guest, address: '' }] }],
+      { kind: 'unknown' },
+    ],
+    ['ignores a cluster on another host', [withServer('10.0.0.9', 7)], DELETE],
+    ['ignores a record of the same cluster in another OCP', [withServer('10.0.0.1', 1002)], DELETE],
+    [
+      'is unknown while another OCP is unreachable',
+      [UNREACHABLE],
+      { kind: 'unknown', unreadableOcps: ['bj'] },
+    ],
+    [
+      'retains a host in use even if an OCP is unreachable',
+      [UNREACHABLE, withServer('10.0.0.1', 7)],
+      inUse('sh', 'orders:7'),
+    ],
+  ])('%s', (_, listings, expected) => {
+    expect(classifyHost(buildExampleHost(1), buildClusterFacts({}, { listings }))).toMatchObject(expected);
+  });
+
+  it.each([
+    ['OFFLINE', { kind: 'retain', reason: 'offline' }],
+    ['ONLINE', DELETE],
+  ])('classifies a host that was offline in the form and is %s now', (status, expected) => {
+    expect(
+      classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildClusterFacts()),
+    ).toEqual(expected);
+  });
+});
+
+it('does not take an approved host for deleted when the source omits its address', () => {
+  const facts = buildClusterFacts({ hosts: [buildExampleHost(1)] });
+  const spec = createClusterSpec(facts, [1], { together: [] });
+  const migration = { clusterSpecs: [spec], hostDeletion: NO_HOST_DELETION };
+  const inventory = [{ ...buildExampleHost(1), address: '' }];
+  expect(listRemainingHosts(migration, spec, inventory, facts)).toMatchObject([{ status: 'unknown' }]);
+});
+
+describe('the request form', () => {
+  const together = ['orders:1002'];
+
+  it.each([
+    ['waits for an unknown host with a target', 'sh', [{ level: 'blocker', isUnread: true }]],
+    ['only warns of an unknown host without a target', undefined, [{ level: 'warning' }]],
+  ])('%s', (_, target, findings) => {
+    expect(
+      runPreflight(buildClusterFacts({}, { listings: [UNREACHABLE] }), { together, target }),
+    ).toMatchObject(findings);
+  });
+
+  it('treats a cluster without hosts as unreadable', () => {
+    expect(runPreflight(buildClusterFacts({ hosts: [] }), { together })).toMatchObject([
+      { level: 'blocker', isUnread: true },
+    ]);
+  });
+
+  it.each([
+    ['with a target', 'sh', true],
+    ['without a target', undefined, undefined],
+  ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
+    const clusterSpec = createClusterSpec(
+      buildClusterFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
+      [1],
+      {
+        together,
+        target,
+      },
+    );
+    expect(clusterSpec.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
+    expect(clusterSpec.warnings.some(({ code }) => code === 'deleted-if-online')).toBe(
+      deleteIfOnline === true,
+    );
+  });
+});

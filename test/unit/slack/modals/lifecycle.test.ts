@@ -1,0 +1,76 @@
+/** Slack may apply an ack after a `views.update` that was sent later. The result must still replace the placeholder. */
+import type { App } from '@slack/bolt';
+import type { ModalView } from '@slack/types';
+import { WebAPIPlatformError } from '@slack/web-api';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
+import type { SlackContext } from '../../../../src/slack/context.ts';
+import { registerFormListeners } from '../../../../src/slack/form/listeners.ts';
+import { encodeSelection } from '../../../../src/slack/form/model.ts';
+import { renderLoadingView } from '../../../../src/slack/form/view.ts';
+import { handleModalSubmission } from '../../../../src/slack/modals/lifecycle.ts';
+import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
+import { FIELDS } from '../../../support/slack/ids.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** Creates a submitted modal whose ack Slack applies after `ackDelayMs`, or never. */
+function createSubmission(ackDelayMs: number | 'never', values = {}) {
+  const shown: ModalView[] = [];
+  const update = async ({ view, hash }: { view: ModalView; hash?: string }) => {
+    if (hash !== undefined && hash !== String(shown.length))
+      throw new WebAPIPlatformError({ ok: false, error: 'hash_conflict' });
+    return { view: { hash: String(shown.push(view)) } };
+  };
+  const ack = async ({ view }: { view: ModalView }) => {
+    if (ackDelayMs !== 'never') setTimeout(() => shown.push(view), ackDelayMs);
+  };
+  const modalSessions = createModalSessionStore();
+  modalSessions.set('V1', { userId: 'U1', selection: '' });
+  const slack = {
+    channel: 'C0ONCALL',
+    modalSessions,
+    log: { warn: vi.fn() },
+    clients: { interactive: { views: { update } } },
+    users: { checkRole: async () => 'not-in-channel' },
+  } as unknown as SlackContext;
+  const view = {
+    id: 'V1',
+    hash: '0',
+    title: { text: 'Approve' },
+    callback_id: 'form',
+    blocks: [],
+    state: { values },
+  };
+  const args = { ack, body: { user: { id: 'U1' } }, view };
+  return { slack, shown, args: args as unknown as Parameters<typeof handleModalSubmission>[1] };
+}
+
+it.each([0, 600, 2_500, 'never'] as const)(
+  'shows the result of a submission (ack delay: %s)',
+  async (delay) => {
+    const { slack, shown, args } = createSubmission(delay);
+    const handled = handleModalSubmission(slack, args, async () => {
+      await new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1));
+      return { text: 'The result' };
+    });
+    await vi.advanceTimersByTimeAsync(10_000);
+    await handled;
+    expect(JSON.stringify(shown.at(-1))).toContain('The result');
+  },
+);
+
+it('replaces the loading view that follows the cluster picker', async () => {
+  const value = encodeSelection({ ocp: 'hz', clusters: ['payments:1001'] });
+  const { slack, shown, args } = createSubmission(600, {
+    [FIELDS.picker]: { [FIELDS.picker]: { selected_options: [{ value }] } },
+  });
+  const listeners = new Map<unknown, (event: object) => Promise<void>>();
+  registerFormListeners({ action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App, slack);
+  const handled = listeners.get(FIELDS.picker)?.(args);
+  await vi.advanceTimersByTimeAsync(10_000);
+  await handled;
+  expect(shown).toContainEqual(renderLoadingView());
+  expect(shown.at(-1)).not.toEqual(renderLoadingView());
+});

@@ -1,0 +1,105 @@
+/** The thread's progress messages and its checklist. */
+import { expect, it } from 'vitest';
+import { buildFixture, type Size } from '../../../gallery/requests.ts';
+import { Story } from '../../../gallery/story.ts';
+import { MemoryThread } from '../../../support/memory-thread.ts';
+
+function startThread(size: Size) {
+  const story = new Story(buildFixture('running', size).request.spec, 0).approve();
+  return { story, thread: new MemoryThread() };
+}
+
+const countResults = (text: string) => text.match(/^✓ /gm)?.length ?? 0;
+const listResultCounts = ({ texts }: MemoryThread) => texts.map(countResults).filter((count) => count > 0);
+
+it('posts four replies for a trouble-free migration, and keeps its steps', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(story.moveOut());
+  await thread.sync(story.takeOver().record({ type: 'ended', outcome: 'migrated' }));
+  await thread.sync(story);
+  expect(thread.texts).toHaveLength(4);
+  expect(thread.texts[2]).toContain('payments-a1');
+});
+
+it('lists each cluster once, and starts a new message every 20 clusters', async () => {
+  const { story, thread } = startThread('large');
+  for (let index = 0; index < 21; index += 1) await thread.sync(story.migrate().next());
+  // The remaining clusters are migrated during a Slack outage.
+  await thread.sync(story.migrateRest());
+  expect(listResultCounts(thread)).toEqual([20, 20, 10]);
+});
+
+it('starts a new message each night', async () => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
+  await thread.sync(
+    story
+      .wait(24 * 60)
+      .migrate()
+      .next()
+      .start(),
+  );
+  expect(thread.texts.slice(2).map(countResults)).toEqual([1, 0, 1]);
+  expect(thread.texts.at(-1)).toContain('logistics');
+});
+
+it.each([
+  ['locked', [1, 1]],
+  ['deleted', [1, 2]],
+] as const)('starts a new message when the current one is %s', async (editResult, expected) => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next());
+  thread.editResult = editResult;
+  await thread.sync(story.migrate());
+  expect(listResultCounts(thread)).toEqual(expected);
+});
+
+it('leaves no running step in a message that a newer one replaces', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(story.moveOut().run('takeover'));
+  await thread.sync(story.stall({ reason: 'task-failed' }).choose('retry'));
+  expect(thread.texts.filter((text) => text.includes('▶️'))).toEqual([thread.texts.at(-1)]);
+});
+
+it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(
+    story.migrate().track(() => [{ kind: 'backups-unknown', strategy: { scope: 'points' } }]),
+  );
+  expect(thread.texts.filter((text) => text.includes('points'))).toEqual([thread.texts.at(-1)]);
+  expect(await thread.sync(story.track(() => []))).toEqual([]);
+  expect(thread.texts.join()).not.toContain('points');
+});
+
+const BACKUPS_OFF = { kind: 'first-backup', strategy: { scope: 'points' } } as const;
+
+it('marks the result in an earlier message for as long as its backups are off', async () => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
+  await thread.sync(story.migrate().track(() => [{ ...BACKUPS_OFF, kind: 'backup-pending' }]));
+  expect(listResultCounts(thread)).toEqual([1, 1]);
+  await thread.sync(story.track(() => [BACKUPS_OFF]));
+  await thread.sync(story.track(() => [{ ...BACKUPS_OFF, kind: 'backups-unknown' }]));
+  expect(listResultCounts(thread)).toEqual([]);
+  await thread.sync(story.track(() => []));
+  expect(listResultCounts(thread)).toEqual([1, 1]);
+});
+
+it('mentions the operators for the first cluster of each night whose backups are off', async () => {
+  const { story, thread } = startThread('batch');
+  const countMentions = async () => {
+    await thread.sync(story.track(() => [BACKUPS_OFF]));
+    return thread.replies.filter(({ topic }) => topic?.kind === 'backups-off').length;
+  };
+  story.migrate().next();
+  expect(await countMentions()).toBe(1);
+  story
+    .wait(8 * 60)
+    .migrate()
+    .next();
+  expect(await countMentions()).toBe(1);
+  story.wait(16 * 60);
+  expect(await countMentions()).toBe(1);
+  story.migrate();
+  expect(await countMentions()).toBe(2);
+});

@@ -1,0 +1,127 @@
+/**
+ * Role checks against Slack's responses. A missing required field makes the result unknown, which never grants
+ * access.
+ */
+import { WebClient } from '@slack/web-api';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createUserDirectory } from '../../../../src/slack/users/user-directory.ts';
+
+const MEMBER = {
+  id: 'U0GRACE',
+  team_id: 'T0TEAM',
+  deleted: false,
+  is_bot: false,
+  is_restricted: false,
+  is_ultra_restricted: false,
+};
+const omitUserField = (name: keyof typeof MEMBER) => ({ user: { ...MEMBER, [name]: undefined } });
+
+type SlackResponses = Readonly<Record<string, object>>;
+
+/**
+ * Creates a directory whose Slack responses describe a full member of the channel and the group, unless
+ * `responses` overrides a method.
+ */
+function createTestDirectory(responses: SlackResponses, orgId?: string) {
+  const getResponses = (): SlackResponses => ({
+    'conversations.members': { members: ['U0GRACE'] },
+    'conversations.info': { channel: { context_team_id: 'T0TEAM' } },
+    'users.info': { user: MEMBER },
+    'usergroups.users.list': { users: ['U0GRACE'] },
+    ...responses,
+  });
+  const client = new WebClient('xoxb-test', {
+    retryConfig: { retries: 0 },
+    fetch: async (url) => Response.json({ ok: true, ...getResponses()[String(url).split('/').at(-1) ?? ''] }),
+  });
+  const approvers = { users: [], groups: ['S0DBA'] };
+  return createUserDirectory(client, {
+    onError: () => undefined,
+    channel: 'C0ONCALL',
+    identity: Promise.resolve({ teamId: orgId ?? 'T0TEAM', orgId }),
+    approvers,
+  });
+}
+
+it.each<[string, SlackResponses, string | undefined]>([
+  ['a full member', {}, undefined],
+  ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'not-full-member'],
+  ['a deactivated user', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
+  [
+    'a user of another workspace',
+    { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } },
+    'not-full-member',
+  ],
+  ['a response without a user', { 'users.info': {} }, 'unknown'],
+  ['a user without `deleted`', { 'users.info': omitUserField('deleted') }, undefined],
+  ['a bot without the guest flags', { 'users.info': { user: { is_bot: true } } }, 'not-full-member'],
+  ['a user without `is_restricted`', { 'users.info': omitUserField('is_restricted') }, 'unknown'],
+  ['a user without `team_id`', { 'users.info': omitUserField('team_id') }, 'unknown'],
+  ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
+  ['a response without group members', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
+  [
+    'a hidden channel',
+    { 'conversations.members': { ok: false, error: 'channel_not_found' } },
+    'channel-inaccessible',
+  ],
+  ['a missing scope', { 'users.info': { ok: false, error: 'missing_scope' } }, 'slack-app-misconfigured'],
+  [
+    'an uninstalled app',
+    { 'users.info': { ok: false, error: 'account_inactive' } },
+    'slack-app-misconfigured',
+  ],
+  [
+    'a free plan',
+    { 'usergroups.users.list': { ok: false, error: 'plan_upgrade_required' } },
+    'slack-app-misconfigured',
+  ],
+  ['an outage', { 'conversations.members': { ok: false, error: 'internal_error' } }, 'unknown'],
+])('checks the approver role given %s', async (_, responses, expected) => {
+  expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(expected);
+});
+
+const inGrid = (enterprise_id: string, teams?: string[]) => ({
+  team_id: undefined,
+  enterprise_user: { enterprise_id, teams },
+});
+
+it.each<[string, string | undefined, object, string | undefined]>([
+  ['a member without `team_id`', undefined, inGrid('E0ORG', ['T0TEAM']), undefined],
+  ['a member of a sibling workspace', undefined, inGrid('E0ORG', ['T0SALES']), 'not-full-member'],
+  ['a user without any workspace', undefined, inGrid('E0ORG'), 'unknown'],
+  ['a member', 'E0ORG', { ...inGrid('E0ORG', ['T0TEAM']), team_id: 'T0TEAM' }, undefined],
+  ['a member without `team_id`', 'E0ORG', inGrid('E0ORG'), undefined],
+  ['a guest', 'E0ORG', { ...inGrid('E0ORG'), is_restricted: true }, 'not-full-member'],
+  ['a single-channel guest', 'E0ORG', { ...inGrid('E0ORG'), is_ultra_restricted: true }, 'not-full-member'],
+  ['a user of another organization', 'E0ORG', inGrid('E0VENDOR', ['T0VENDOR']), 'not-full-member'],
+  ['a user of an external workspace', 'E0ORG', { team_id: 'T0VENDOR' }, 'not-full-member'],
+  ['a user without any workspace', 'E0ORG', { team_id: undefined }, 'unknown'],
+])('checks %s in Enterprise Grid (org-wide install: %s)', async (_, orgId, fields, expected) => {
+  const users = createTestDirectory({ 'users.info': { user: { ...MEMBER, ...fields } } }, orgId);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBe(expected);
+});
+
+it('denies approval to a user who left the channel a second ago', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const responses: Record<string, object> = {};
+  const users = createTestDirectory(responses);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
+  responses['conversations.members'] = { members: [] };
+  vi.advanceTimersByTime(1_000);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBe('not-in-channel');
+});
+
+it.each<[string, object]>([
+  ['active', { user: MEMBER }],
+  ['deactivated', { user: { deleted: true } }],
+  ['active', omitUserField('deleted')],
+  ['unknown', { ok: false, error: 'internal_error' }],
+])('reports an account as %s when Slack responds with %j', async (status, response) => {
+  expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
+});
+
+it('does not take a group that cannot be read for an empty one', async () => {
+  const users = createTestDirectory({ 'usergroups.users.list': { ok: false, error: 'ratelimited' } });
+  expect(await users.expandGroups(['U0ADA', 'S0DBA'])).toEqual({ userIds: ['U0ADA'], isComplete: false });
+});

@@ -1,0 +1,118 @@
+/** Approvers see what the requester saw. */
+import { expect, it } from 'vitest';
+import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
+import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
+import { buildModal, buildSections } from '../../../../src/slack/blocks/builders.ts';
+import { applyViewState, DYNAMIC_FIELD_IDS } from '../../../../src/slack/form/fields/fields.ts';
+import {
+  type FormModel,
+  toFormValues,
+  toRequestPreview,
+  toRequestSpec,
+} from '../../../../src/slack/form/model.ts';
+import { renderForm } from '../../../../src/slack/form/view.ts';
+import { renderCard } from '../../../../src/slack/views/card.ts';
+import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts';
+import { formatDetails } from '../../../../src/slack/views/details.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
+import { buildForm } from '../../../fixtures/forms.ts';
+import { buildClusterSpec } from '../../../fixtures/requests.ts';
+import { FIELDS } from '../../../support/slack/ids.ts';
+
+const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
+
+function buildClusters(count: number, prefix: string) {
+  return Array.from({ length: count }, (_, id) => {
+    const hosts = Array.from({ length: 9 }, (_, index) => ({
+      ...buildExampleHost(10 * id + index),
+      name: `${prefix}-host-${id}-${index}`,
+      services: [],
+    }));
+    const facts = {
+      backupStrategies: [{ scope: `${prefix}_tenant${id}`, isKeyMissing: false }],
+      tenantNames: ['ocp_monitor'],
+    };
+    return buildClusterFacts({ id, name: `${prefix}${id}`, hosts }, facts);
+  });
+}
+
+const plain = buildForm([[buildClusterFacts()]], 'sh');
+const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp'] })]], 'sh');
+const uncheckedState = { [FIELDS.proxies]: { box: { type: 'checkboxes', selected_options: [] } } };
+const unchecked = applyViewState(proxied, uncheckedState, DYNAMIC_FIELD_IDS);
+const emptyTarget = plain.takeoverRequirements && { ...plain.takeoverRequirements, isOcpEmpty: true };
+
+// Each of these forms also warns about its new hosts.
+it.each<[string, FormModel, number]>([
+  ['a new target', { ...plain, takeoverRequirements: emptyTarget }, 2],
+  ['an OBProxy that stays connected by default', proxied, 1],
+  ['an OBProxy whose box was unchecked', unchecked, 2],
+])('shows the requester and the approvers the same warnings about %s', (_, form, count) => {
+  const view = toRequestPreview(form);
+  const warnings = listWarnings(renderForm(form).view);
+  expect(warnings).toHaveLength(count);
+  for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
+    expect(listWarnings(content)).toEqual(warnings);
+});
+
+it.each([
+  ['keeps an unchecked OBProxy box unchecked', unchecked, undefined],
+  ['checks the box for an OBProxy that was linked since', plain, true],
+])('%s in a repeated request', (_, earlier, expected) => {
+  const values = { ...proxied.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
+  expect(toRequestSpec({ ...proxied, values }).keepClusterInfo).toBe(expected);
+});
+
+it('shows the approvers how applications connect', () => {
+  const view = toRequestPreview({ ...plain, values: { ...plain.values, connectionMode: 'direct' } });
+  for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
+    expect(JSON.stringify(content)).toContain('Directly');
+});
+
+it('lists the clusters before the hosts, and counts the hidden standbys', () => {
+  const clusters = buildClusters(39, 'shop');
+  const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];
+  const { blocks } = renderCard(toRequestPreview(buildForm(migrations, 'sh')));
+  expect(JSON.stringify(blocks).split('shop-host')[0]).toContain('`shop7`, and 31 more');
+});
+
+it('lists 50 clusters with long Chinese names in Details, in order, with their hosts and backups', () => {
+  const clusters = buildClusters(50, '集群'.repeat(30));
+  const view = toRequestPreview(
+    buildForm(
+      clusters.map((facts) => [facts]),
+      'sh',
+    ),
+  );
+  // This is the block limit of a modal with only text.
+  const blocks = buildSections(formatDetails(view), { maxBlocks: 40 });
+  const json = JSON.stringify(buildModal({ callbackId: 'details', blocks }));
+  expect(parseView(JSON.parse(json), 'modal')).not.toBeInstanceOf(SlackApiError);
+  expect(json).not.toMatch(/and \d+ more/);
+  const positions = clusters
+    .flatMap(({ cluster: { id, name, hosts } }) => [
+      `${name}:1002`,
+      ...hosts.map((host) => `${host.name}\` (${host.address})`),
+      `_tenant${id}\``,
+    ])
+    .map((text) => json.indexOf(text));
+  expect(positions).not.toContain(-1);
+  expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+});
+
+it.each([
+  [true, /Moveout starts.*`app`/],
+  [undefined, /someone must start.*`app`/],
+] as const)(
+  'says in Details who restores each backup (first backups approved: %s)',
+  (startsFirstBackups, expected) => {
+    const view = toRequestPreview(plain);
+    const backups = { recreated: ['app'], manual: ['crm'], firstBackups: ['app'] };
+    const spec = { ...view.spec, startsFirstBackups, migrations: [[buildClusterSpec({ backups })]] };
+    expect(formatDetails({ ...view, spec }).slice(-3)).toEqual(
+      [/Moveout recreates.*`app`/, expected, /someone must set up.*`crm`/].map((line) =>
+        expect.stringMatching(line),
+      ),
+    );
+  },
+);
