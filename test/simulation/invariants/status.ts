@@ -116,9 +116,9 @@ export function blamesOnlyFailingOcps({ topic }: Entry<'post'>, subject: Subject
   return isRemoved || hadOcpFault(world, (stall?.at ?? now()) - 5 * MINUTE, { ocp: topic.ocp });
 }
 
-/** Whatever goes wrong around it, Moveout has no internal error. */
-export function hasNoInternalError({ level }: Entry<'log'>, _subject: Subject, world: World): boolean {
-  return level !== 'error' || hadStep(world, 'bug');
+/** Whatever goes wrong around it, Moveout has no internal error. An unreadable response of OCP is not one. */
+export function hasNoInternalError({ level, text }: Entry<'log'>, _subject: Subject, world: World): boolean {
+  return level !== 'error' || (text.startsWith('OCP call') && hadStep(world, 'ocp')) || hadStep(world, 'bug');
 }
 
 /** While an OCP that the migration is waiting for refuses every call, the status shows a problem. */
