@@ -24,3 +24,18 @@ jobs:
       - run: npm ci
       - run: npm run test:long -- test/simulation
       - run: npm run simulate -- --seconds 1800
+
+  mutate:
+    name: Mutation testing of the domain rules
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run mutate

@@ -1,0 +1,4 @@
+/** The tests that Stryker runs against each mutant of `src/domain`. */
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({ test: { include: ['test/unit/domain/**/*.test.ts'], isolate: false } });
