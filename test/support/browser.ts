@@ -6,24 +6,19 @@ import { type Browser, chromium } from 'playwright-core';
 
 const CHROMIUM_ARGS = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-dev-shm-usage'];
 
-/**
- * Launches headless Chromium from CHROMIUM_PATH or from npm, or returns the reason why neither is available.
- */
-export async function launchBrowser(): Promise<
-  { readonly browser: Browser } | { readonly skipReason: string }
-> {
+/** Launches headless Chromium from CHROMIUM_PATH, or else from npm. */
+export async function launchBrowser(): Promise<Browser> {
   const executablePath = process.env.CHROMIUM_PATH;
-  if (executablePath) return { browser: await chromium.launch({ executablePath, args: CHROMIUM_ARGS }) };
+  if (executablePath) return chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   if (process.platform !== 'linux' || process.arch !== 'x64')
-    return { skipReason: 'set CHROMIUM_PATH to a Chromium: npm has one for Linux on x64 only' };
+    throw new Error('npm has a Chromium only for Linux on x64.');
   const directory = await ensureChromiumUnpacked();
   const launch = (libraries: NodeJS.ProcessEnv): Promise<Browser> => {
     const env = { ...process.env, ...libraries, FONTCONFIG_FILE: join(directory, 'fonts.conf') };
     return chromium.launch({ executablePath: join(directory, 'chromium'), args: CHROMIUM_ARGS, env });
   };
   // Minimal systems may lack shared libraries, so fall back to those in the package.
-  const browser = await launch({}).catch(() => launch({ LD_LIBRARY_PATH: join(directory, 'al2023', 'lib') }));
-  return { browser };
+  return launch({}).catch(() => launch({ LD_LIBRARY_PATH: join(directory, 'al2023', 'lib') }));
 }
 
 /** Unpacks into a staging directory and renames it, so that no other process runs a half-written binary. */

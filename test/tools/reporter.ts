@@ -4,17 +4,18 @@ import type { Reporter, TestModule } from 'vitest/node';
 export default class SummaryReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const count = { passed: 0, failed: 0, skipped: 0, pending: 0 };
-    const skippedNames: string[] = [];
+    const skipped: string[] = [];
     for (const module of modules) {
       for (const test of module.children.allTests()) {
-        count[test.result().state] += 1;
-        if (test.result().state === 'skipped') skippedNames.push(test.fullName);
+        const result = test.result();
+        count[result.state] += 1;
+        if (result.state === 'skipped') skipped.push(`Left out: ${test.fullName}. ${result.note ?? ''}`);
       }
       // A file that could not be loaded ran no test and must not look like success.
       if (module.errors().length > 0) count.failed += 1;
     }
     process.once('exit', () => {
-      for (const name of skippedNames) console.log(`Left out: ${name}`);
+      for (const line of skipped) console.log(line);
       console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped + count.pending} skipped`);
     });
   }

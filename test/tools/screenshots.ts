@@ -16,15 +16,14 @@ import { drawGallery } from './gallery-pictures.ts';
 const REASON = 'Change 4812: moving to the new OCP';
 
 const { values } = parseArgs({ options: { gallery: { type: 'string' }, only: { type: 'string' } } });
-const launched = await launchBrowser();
-if ('skipReason' in launched) throw new Error(launched.skipReason);
+const browser = await launchBrowser();
 try {
   if (values.gallery === undefined) {
-    await drawDemoPicture(launched.browser);
-    await drawReadmePictures(launched.browser);
-  } else await drawGallery(launched.browser, values.gallery, new RegExp(values.only ?? ''));
+    await drawDemoPicture(browser);
+    await drawReadmePictures(browser);
+  } else await drawGallery(browser, values.gallery, new RegExp(values.only ?? ''));
 } finally {
-  await launched.browser.close();
+  await browser.close();
 }
 
 /** Draws the whole page during a takeover, below the card of an earlier migration. */

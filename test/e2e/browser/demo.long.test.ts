@@ -2,8 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Memory } from 'lowdb';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
 import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import {
@@ -13,7 +13,7 @@ import {
   submitMigrationForm,
 } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
-import { launchBrowser } from '../../support/browser.ts';
+import { test } from '../../support/browser-test.ts';
 import {
   hasFocus,
   isInView,
@@ -27,17 +27,6 @@ import { rejectWith } from '../../support/fault-injector.ts';
 import { serveOcp } from '../../support/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
-
-const launched = await launchBrowser();
-afterAll(async () => {
-  if ('browser' in launched) await launched.browser.close();
-});
-
-function test(name: string, run: (browser: Browser) => Promise<void>): void {
-  it.skipIf('skipReason' in launched)(name, { timeout: 180_000 }, async () => {
-    if ('browser' in launched) await run(launched.browser);
-  });
-}
 
 async function startApp(options: AppHarnessOptions): Promise<AppHarness> {
   const app = await startAppHarness(options);
@@ -53,7 +42,9 @@ async function startMigration({ ada, grace }: AppHarness, cluster: string) {
   return card;
 }
 
-test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start` runs it', async (browser) => {
+test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start` runs it', async ({
+  browser,
+}) => {
   const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
   onTestFinished(async () => {
     demo.kill('SIGTERM');
@@ -108,7 +99,9 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
   expect([await rows.count(), await rows.getByRole('button').count()]).toEqual([1, 0]);
 });
 
-test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async (browser) => {
+test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async ({
+  browser,
+}) => {
   const inventory = join(await createTempDir(), 'inventory.json');
   const names = Array.from({ length: 40 }, (_, index) => `bank-${index + 10}`);
   await writeFile(inventory, JSON.stringify(buildInventory(names)));
@@ -180,7 +173,7 @@ for (const [names, groups] of [
     ['OCP practice-east', 'Unmanaged', 'OCP practice-west', 'OCP practice-north'],
   ],
 ] as const)
-  test(`shows practice mode for ${names.join()}, and nothing of the example`, async (browser) => {
+  test(`shows practice mode for ${names.join()}, and nothing of the example`, async ({ browser }) => {
     const page = await openDemoPage(browser, (await startPractice(names)).slack.url, 'desktop');
     expect(await locatePanel(page).getByRole('heading', { level: 3 }).allTextContents()).toEqual(groups);
     expect(await page.locator('body').textContent()).not.toMatch(/payments|Hangzhou|Shanghai/);
@@ -190,7 +183,7 @@ for (const [names, groups] of [
     await page.getByRole('dialog').getByText('crm:1').first().waitFor();
   });
 
-test('shows a cluster arriving in practice mode', async (browser) => {
+test('shows a cluster arriving in practice mode', async ({ browser }) => {
   const app = await startPractice(['east', 'west']);
   const page = await openDemoPage(browser, app.slack.url, 'desktop');
   await locateCluster(page, 'OCP practice-east', 'crm:1').waitFor();
@@ -199,7 +192,7 @@ test('shows a cluster arriving in practice mode', async (browser) => {
   expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
 });
 
-test('rehearses a host failure in practice mode', async (browser) => {
+test('rehearses a host failure in practice mode', async ({ browser }) => {
   const app = await startPractice(['east', 'west']);
   const page = await openDemoPage(browser, app.slack.url, 'desktop');
   await page.getByText('Simulate a failure').click();
@@ -213,7 +206,7 @@ test('rehearses a host failure in practice mode', async (browser) => {
   await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
 });
 
-test('rolls a failed takeover back from its alert on a phone, without scrolling', async (browser) => {
+test('rolls a failed takeover back from its alert on a phone, without scrolling', async ({ browser }) => {
   const app = await startApp({});
   app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
   const card = await startMigration(app, 'payments');

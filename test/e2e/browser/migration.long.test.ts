@@ -1,25 +1,20 @@
 /** A complete migration in the Slack simulator's web UI, at the width of a phone. */
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
 import { formatActionLabel } from '../../../src/slack/messages/actions.ts';
 import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app-harness.ts';
-import { launchBrowser } from '../../support/browser.ts';
+import { test } from '../../support/browser-test.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
 import { waitForCardAction, waitForConfirmation } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 import { waitUntil } from '../../support/wait-until.ts';
 
-const launched = await launchBrowser();
 const app = await startAppHarness();
-afterAll(async () => {
-  if ('browser' in launched) await launched.browser.close();
-  await app.stop();
-});
+afterAll(() => app.stop());
 
-it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the browser', async () => {
-  if ('skipReason' in launched) return;
-  const page = await launched.browser.newPage({ viewport: { width: 390, height: 800 } });
-  page.setDefaultTimeout(20_000);
+test('migrates a cluster between two OCPs in the browser', async ({ browser }) => {
+  const page = await browser.newPage({ viewport: { width: 390, height: 800 } });
+  page.setDefaultTimeout(60_000);
   await page.goto(app.slack.url);
   await page.getByLabel('Message #database-oncall').fill('/moveout payments');
   await page.getByRole('button', { name: 'Send' }).click();

@@ -1,11 +1,11 @@
 /** The demo's welcome and OCP panel, in a browser. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, expect, onTestFinished } from 'vitest';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { callApi } from '../../simulators/slack/harness.ts';
 import { CHANNEL, startAppHarness } from '../../support/app-harness.ts';
-import { launchBrowser } from '../../support/browser.ts';
+import { test } from '../../support/browser-test.ts';
 import {
   hasFocus,
   isInView,
@@ -16,16 +16,11 @@ import {
 } from '../../support/demo-page.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-const launched = await launchBrowser();
 const app = await startAppHarness();
-afterAll(async () => {
-  if ('browser' in launched) await launched.browser.close();
-  await app.stop();
-});
+afterAll(() => app.stop());
 
-it.skipIf('skipReason' in launched)('runs a console action by keyboard, and keeps the focus', async () => {
-  if ('skipReason' in launched) return;
-  const page = await openDemoPage(launched.browser, app.slack.url, 'desktop');
+test('runs a console action by keyboard, and keeps the focus', async ({ browser }) => {
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
   const archive = locateCluster(page, 'OCP hz', 'archive_2024:1004');
   const proxyButton = archive.getByRole('button', { name: 'Move OBProxy Out' });
   await tabTo(proxyButton);
@@ -43,32 +38,27 @@ it.skipIf('skipReason' in launched)('runs a console action by keyboard, and keep
   expect(app.getOcpState().proxyClusters.map(({ name }) => name)).toEqual(['obproxy_orders']);
 });
 
-it.skipIf('skipReason' in launched)(
-  'keeps an active failure in view on a phone, until it is undone',
-  async () => {
-    if ('skipReason' in launched) return;
-    const page = await openDemoPage(launched.browser, app.slack.url, 'phone');
-    expect(await isInView(page.getByRole('button', { name: 'Run /moveout payments' }))).toBe(true);
-    await page.getByRole('button', { name: 'Show OCPs' }).click();
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-    const stopButton = page.getByRole('button', { name: 'Stop OCP: OCP hz' });
-    expect(await stopButton.isVisible()).toBe(false);
-    await page.getByText('Simulate a failure').click();
-    await stopButton.click();
-    await page.getByRole('button', { name: 'Hide OCPs' }).click();
+test('keeps an active failure in view on a phone, until it is undone', async ({ browser }) => {
+  const page = await openDemoPage(browser, app.slack.url, 'phone');
+  expect(await isInView(page.getByRole('button', { name: 'Run /moveout payments' }))).toBe(true);
+  await page.getByRole('button', { name: 'Show OCPs' }).click();
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  const stopButton = page.getByRole('button', { name: 'Stop OCP: OCP hz' });
+  expect(await stopButton.isVisible()).toBe(false);
+  await page.getByText('Simulate a failure').click();
+  await stopButton.click();
+  await page.getByRole('button', { name: 'Hide OCPs' }).click();
 
-    const undoButton = page.getByRole('button', { name: 'Undo: OCP hz is stopped.' });
-    await undoButton.waitFor();
-    expect(app.getOcpState().behavior.isOff).toBe(true);
-    await undoButton.click();
-    await undoButton.waitFor({ state: 'detached' });
-    expect(app.getOcpState().behavior.isOff).toBe(false);
-  },
-);
+  const undoButton = page.getByRole('button', { name: 'Undo: OCP hz is stopped.' });
+  await undoButton.waitFor();
+  expect(app.getOcpState().behavior.isOff).toBe(true);
+  await undoButton.click();
+  await undoButton.waitFor({ state: 'detached' });
+  expect(app.getOcpState().behavior.isOff).toBe(false);
+});
 
-it.skipIf('skipReason' in launched)('runs only one action on a double-click', async () => {
-  if ('skipReason' in launched) return;
-  const page = await openDemoPage(launched.browser, app.slack.url, 'desktop');
+test('runs only one action on a double-click', async ({ browser }) => {
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
   await app.controls.runConsoleActions('fail-host/sh', 'block-icmp/sh');
   const undoButtons = page.getByRole('button', { name: /^Undo/ });
   await undoButtons.nth(1).waitFor();
@@ -89,8 +79,7 @@ it.skipIf('skipReason' in launched)('runs only one action on a double-click', as
   expect(requests).toEqual([{ id: 'finish-task/hz/search:1006' }]);
 });
 
-it.skipIf('skipReason' in launched)('shows long cluster and host names in full, as text', async () => {
-  if ('skipReason' in launched) return;
+test('shows long cluster and host names in full, as text', async ({ browser }) => {
   const name = `<b>${'a'.repeat(57)}`;
   const { hosts, ...rest } = buildInventory([name]);
   const offlineHosts = hosts.map((host, index) => (index === 0 ? { ...host, status: 'OFFLINE' } : host));
@@ -100,7 +89,7 @@ it.skipIf('skipReason' in launched)('shows long cluster and host names in full, 
   onTestFinished(() => longApp.stop());
 
   for (const device of ['laptop', 'phone'] as const) {
-    const page = await openDemoPage(launched.browser, longApp.slack.url, device);
+    const page = await openDemoPage(browser, longApp.slack.url, device);
     if (device === 'phone') await page.getByRole('button', { name: 'Show OCPs' }).click();
     const row = locateCluster(page, 'OCP hz', `${name}:1`);
     expect(await row.getByRole('button').textContent()).toBe(`Bring ${name}-a1 Online`);
@@ -109,38 +98,29 @@ it.skipIf('skipReason' in launched)('shows long cluster and host names in full, 
   }
 });
 
-it.skipIf('skipReason' in launched)(
-  'shows the welcome if a restart has discarded the open thread',
-  async () => {
-    if ('skipReason' in launched) return;
-    const page = await openDemoPage(launched.browser, `${app.slack.url}?thread=1700000000.000001`, 'laptop');
-    expect(await page.getByRole('region', { name: 'Welcome' }).isVisible()).toBe(true);
-  },
-);
+test('shows the welcome if a restart has discarded the open thread', async ({ browser }) => {
+  const page = await openDemoPage(browser, `${app.slack.url}?thread=1700000000.000001`, 'laptop');
+  expect(await page.getByRole('region', { name: 'Welcome' }).isVisible()).toBe(true);
+});
 
-it.skipIf('skipReason' in launched)(
-  'reports a lost connection while a thread covers the channel',
-  async () => {
-    if ('skipReason' in launched) return;
-    const page = await openDemoPage(launched.browser, app.slack.url, 'laptop');
-    await page.getByRole('link', { name: '#general' }).click();
-    await page.getByLabel('Message #general').fill('Hello');
-    await page.keyboard.press('Enter');
-    const ts = await page.locator('main [data-ts]').last().getAttribute('data-ts');
-    await page.goto(`${page.url()}&thread=${ts}`);
-    await page.getByLabel('Reply in this thread').waitFor();
+test('reports a lost connection while a thread covers the channel', async ({ browser }) => {
+  const page = await openDemoPage(browser, app.slack.url, 'laptop');
+  await page.getByRole('link', { name: '#general' }).click();
+  await page.getByLabel('Message #general').fill('Hello');
+  await page.keyboard.press('Enter');
+  const ts = await page.locator('main [data-ts]').last().getAttribute('data-ts');
+  await page.goto(`${page.url()}&thread=${ts}`);
+  await page.getByLabel('Reply in this thread').waitFor();
 
-    await page.route('**/local/workspace?*', (route) => route.abort());
-    await app.controls.runConsoleActions('block-icmp/hz', 'undo-block-icmp/hz');
-    const banner = page.getByText('The Slack simulator is not responding.');
-    await banner.waitFor({ state: 'attached' });
-    expect(await isInView(banner)).toBe(true);
-  },
-);
+  await page.route('**/local/workspace?*', (route) => route.abort());
+  await app.controls.runConsoleActions('block-icmp/hz', 'undo-block-icmp/hz');
+  const banner = page.getByText('The Slack simulator is not responding.');
+  await banner.waitFor({ state: 'attached' });
+  expect(await isInView(banner)).toBe(true);
+});
 
-it.skipIf('skipReason' in launched)('opens the OCP panel from a console link on a phone', async () => {
-  if ('skipReason' in launched) return;
-  const page = await openDemoPage(launched.browser, app.slack.url, 'phone');
+test('opens the OCP panel from a console link on a phone', async ({ browser }) => {
+  const page = await openDemoPage(browser, app.slack.url, 'phone');
   const text = `<${app.slack.ocpPanelUrl}/task/7|Task 7>`;
   await callApi(app.slack, 'chat.postMessage', { channel: CHANNEL, text });
   await page.getByRole('link', { name: 'Task 7' }).click();

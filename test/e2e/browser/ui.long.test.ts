@@ -1,37 +1,31 @@
 /** The Slack simulator's web UI, in a browser at the width of a phone. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, assert, beforeAll, expect, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { afterAll, expect } from 'vitest';
 import { actions, button, many, plain } from '../../simulators/slack/block-kit-builders.ts';
-import { type SlackSimulatorHarness, startSlackHarness } from '../../simulators/slack/harness.ts';
-import { launchBrowser } from '../../support/browser.ts';
+import { startSlackHarness } from '../../simulators/slack/harness.ts';
+import { test as browserTest } from '../../support/browser-test.ts';
 import { waitUntil } from '../../support/wait-until.ts';
 
-const launched = await launchBrowser();
-const test = it.skipIf('skipReason' in launched);
+const harness = await startSlackHarness({ pageDir: 'dist/page' });
+afterAll(() => harness.stop());
 
-let harness: SlackSimulatorHarness;
-let browser: Browser | undefined;
-let page: Page;
-const browserErrors: string[] = [];
-
-beforeAll(async () => {
-  if ('skipReason' in launched) return;
-  browser = launched.browser;
-  harness = await startSlackHarness({ pageDir: 'dist/page' });
-  page = await browser.newPage({ viewport: { width: 390, height: 800 } });
-  page.setDefaultTimeout(60_000);
-  page.on('console', (message) => message.type() === 'error' && browserErrors.push(message.text()));
-  page.on('pageerror', (error) => browserErrors.push(error.message));
-  await page.goto(harness.slack.url);
-});
-afterAll(async () => {
-  await browser?.close();
-  await harness?.stop();
+/** A test with an open page. It fails if the browser logs an error. */
+const test = browserTest.extend<{ page: Page }>({
+  page: async ({ browser }, use) => {
+    const errors: string[] = [];
+    const page = await browser.newPage({ viewport: { width: 390, height: 800 } });
+    page.setDefaultTimeout(60_000);
+    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+    page.on('pageerror', (error) => errors.push(error.message));
+    await page.goto(harness.slack.url);
+    await use(page);
+    expect(errors).toEqual([]);
+  },
 });
 
-test('escapes HTML in messages and collapses three of eight buttons', async () => {
+test('escapes HTML in messages and collapses three of eight buttons', async ({ page }) => {
   const row = actions(...many(8, (index) => button({ action_id: `${index}`, text: plain(`Do ${index}`) })));
   const section = {
     type: 'section',
@@ -46,7 +40,7 @@ test('escapes HTML in messages and collapses three of eight buttons', async () =
   expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({ actions: [{ action_id: '5' }] });
 });
 
-test('folds a long section unless it sets `expand`', async () => {
+test('folds a long section unless it sets `expand`', async ({ page }) => {
   const text = plain(many(8, (index) => `Step ${index}`).join('\n'));
   const blocks = [false, true].map((expand) => ({ type: 'section', text, expand }));
   await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
@@ -59,7 +53,7 @@ test('folds a long section unless it sets `expand`', async () => {
   expect(await listFolded()).toEqual([false, false]);
 });
 
-test('shows section fields in two columns on a desktop, and in one on a phone', async () => {
+test('shows section fields in two columns on a desktop, and in one on a phone', async ({ page }) => {
   const labels = ['Database', 'Managed by', 'Impact'];
   const fields = labels.map((label) => ({ type: 'mrkdwn', text: `*${label}*\nA value` }));
   await harness.call('chat.postMessage', {
@@ -80,7 +74,7 @@ test('shows section fields in two columns on a desktop, and in one on a phone', 
   expect(await measureLayout(390)).toEqual(['row 0, column 0', 'row 1, column 0', 'row 2, column 0']);
 });
 
-test('draws every symbol in src/slack with a bundled font', async () => {
+test('draws every symbol in src/slack with a bundled font', async ({ page }) => {
   const sources = readdirSync('src/slack', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => readFileSync(join('src/slack', file), 'utf8'));
@@ -107,9 +101,10 @@ test('draws every symbol in src/slack with a bundled font', async () => {
   expect(symbols.filter((_, index) => !isBundled[index])).toEqual([]);
 });
 
-test('renders links and dates inside bold text, and advances a relative time without an edit', async () => {
-  const clockPage = await browser?.newPage({ timezoneId: 'UTC', locale: 'en-US' });
-  assert(clockPage);
+test('renders links and dates inside bold text, and advances a relative time without an edit', async ({
+  browser,
+}) => {
+  const clockPage = await browser.newPage({ timezoneId: 'UTC', locale: 'en-US' });
   const since = Date.parse('2026-11-02T21:04:05Z');
   await clockPage.clock.install({ time: since + 12 * 60_000 });
   const format = '{date_num}, {date_long}, {date_short_pretty} {time_secs} ({ago})';
@@ -124,7 +119,9 @@ test('renders links and dates inside bold text, and advances a relative time wit
   await clockPage.close();
 });
 
-test('shows a broadcast reply, its edits and its buttons in both the channel and the thread', async () => {
+test('shows a broadcast reply, its edits and its buttons in both the channel and the thread', async ({
+  page,
+}) => {
   const channel = 'C0ONCALL';
   const { ts: thread_ts } = await harness.call('chat.postMessage', { channel, text: 'The card' });
   const reply = { channel, thread_ts, text: 'Alert' };
@@ -148,8 +145,4 @@ test('shows a broadcast reply, its edits and its buttons in both the channel and
   await page.locator('aside').getByText('Also sent to the channel').waitFor();
   await page.locator('aside').getByText('Already answered').waitFor();
   await editAndClick('aside');
-});
-
-test('logs no errors in the browser', () => {
-  expect(browserErrors).toEqual([]);
 });

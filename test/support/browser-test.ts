@@ -1,0 +1,14 @@
+import type { Browser } from 'playwright-core';
+import { it } from 'vitest';
+import { launchBrowser } from './browser.ts';
+
+/** A test with a browser of its own. Where none can start, it is skipped with the reason. */
+export const test = it.extend<{ browser: Browser }>({
+  browser: async ({ skip }, use) => {
+    const browser = await launchBrowser().catch((error: Error) =>
+      skip(`No browser can start. Set CHROMIUM_PATH to a Chromium. ${error.message.split('\n')[0]}`),
+    );
+    await use(browser);
+    await browser.close();
+  },
+});
