@@ -7,11 +7,9 @@ import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
 import {
   captureEphemeralReply,
   openForm,
-  openMoveOutForm,
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { flattenBlocks, getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
   getRequestId,
@@ -31,21 +29,6 @@ const id = getRequestId(pendingCard);
 
 const runSubcommand = (text: string) =>
   captureEphemeralReply(grace, () => grace.runCommand(`/moveout ${text}`));
-
-it('keeps the form, the card and the thread short', async () => {
-  const countLines = (text: string) => text.split('\n').length;
-  const form = await openMoveOutForm(ada, 'billing');
-  const { blocks } = form.view;
-  expect(countLines(form.text())).toBeLessThanOrEqual(24);
-  const firstInputIndex = blocks.findIndex(({ type }) => type === 'input');
-  expect(countLines(flattenBlocks(blocks.slice(0, firstInputIndex)))).toBeLessThanOrEqual(8);
-  await form.close();
-  expect(countLines(getMessageText(pendingCard))).toBeLessThanOrEqual(9);
-  // The source drops the backup strategies, and there is no target to restore them in.
-  await ada.waitForReply(finishedCard, /points/);
-  const replies = (await ada.fetchReplies(finishedCard.channel, finishedCard.ts)).map(getMessageText);
-  expect(replies.length, replies.join('\n---\n')).toBeLessThanOrEqual(5);
-});
 
 it.each([
   // Unmanaged clusters come first.

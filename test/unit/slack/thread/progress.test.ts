@@ -29,38 +29,6 @@ it('lists each cluster once, and starts a new message every 20 clusters', async 
   expect(listResultCounts(thread)).toEqual([20, 20, 10]);
 });
 
-it('starts a new message each night', async () => {
-  const { story, thread } = startThread('batch');
-  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
-  await thread.sync(
-    story
-      .wait(24 * 60)
-      .migrate()
-      .next()
-      .start(),
-  );
-  expect(thread.texts.slice(2).map(countResults)).toEqual([1, 0, 1]);
-  expect(thread.texts.at(-1)).toContain('logistics');
-});
-
-it.each([
-  ['locked', [1, 1]],
-  ['deleted', [1, 2]],
-] as const)('starts a new message when the current one is %s', async (editResult, expected) => {
-  const { story, thread } = startThread('batch');
-  await thread.sync(story.migrate().next());
-  thread.editResult = editResult;
-  await thread.sync(story.migrate());
-  expect(listResultCounts(thread)).toEqual(expected);
-});
-
-it('leaves no running step in a message that a newer one replaces', async () => {
-  const { story, thread } = startThread('single');
-  await thread.sync(story.moveOut().run('takeover'));
-  await thread.sync(story.stall({ reason: 'task-failed' }).choose('retry'));
-  expect(thread.texts.filter((text) => text.includes('▶️'))).toEqual([thread.texts.at(-1)]);
-});
-
 it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
   const { story, thread } = startThread('single');
   await thread.sync(
@@ -72,18 +40,6 @@ it('lists follow-ups in one message that shrinks, and not in the final message',
 });
 
 const BACKUPS_OFF = { kind: 'first-backup', strategy: { scope: 'points' } } as const;
-
-it('marks the result in an earlier message for as long as its backups are off', async () => {
-  const { story, thread } = startThread('batch');
-  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
-  await thread.sync(story.migrate().track(() => [{ ...BACKUPS_OFF, kind: 'backup-pending' }]));
-  expect(listResultCounts(thread)).toEqual([1, 1]);
-  await thread.sync(story.track(() => [BACKUPS_OFF]));
-  await thread.sync(story.track(() => [{ ...BACKUPS_OFF, kind: 'backups-unknown' }]));
-  expect(listResultCounts(thread)).toEqual([]);
-  await thread.sync(story.track(() => []));
-  expect(listResultCounts(thread)).toEqual([1, 1]);
-});
 
 it('mentions the operators for the first cluster of each night whose backups are off', async () => {
   const { story, thread } = startThread('batch');

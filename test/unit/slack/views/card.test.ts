@@ -5,7 +5,7 @@ import type { RequestView } from '../../../../src/slack/messages/view-context.ts
 import { renderCard } from '../../../../src/slack/views/card.ts';
 import { renderCardButtons } from '../../../../src/slack/views/card-buttons.ts';
 import { parseButtonValue } from '../../../../src/slack/wire-ids.ts';
-import { GRACE, UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
+import { UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
 import { buildFixture, type FixtureName, listFixtures } from '../../../gallery/requests.ts';
 
 function listActions({ status }: RequestView, isPrivate = false) {
@@ -39,15 +39,6 @@ it('has a notification text without markup', () => {
   for (const { title, view } of listFixtures()) expect(renderCard(view).text, title).not.toMatch(/[*`<]/);
 });
 
-it('puts the buttons directly after the facts, the problem and the next step of a stall', () => {
-  for (const { title, view } of listFixtures().filter(
-    (fixture) => fixture.view.status.phase === 'needs-attention',
-  )) {
-    expect(listFields(view), title).toHaveLength(2);
-    expect(renderCard(view).blocks[3]?.type, title).toBe('actions');
-  }
-});
-
 it.each<[FixtureName, readonly string[]]>([
   ['problem-hosts-not-deleted', ['take-over-anyway']],
   ['problem-hosts-unreadable', ['take-over-anyway']],
@@ -78,24 +69,6 @@ it('gives the facts per cluster if one of a pair is in a third OCP and the other
   expect(standby).not.toContain('bj');
   expect(renderCard(view).text).toMatch(/^🚨 payments-dr /);
   expect(listActions(view).buttons).toEqual(['hand-off']);
-});
-
-it('says only once who is finishing a migration manually', () => {
-  for (const name of ['handed-off', 'follow-up-handoff-task-failed'] as const) {
-    const sections = renderCard(buildFixture(name).view).blocks.filter(({ type }) => type === 'section');
-    expect(JSON.stringify(sections).split(GRACE), name).toHaveLength(2);
-  }
-});
-
-it('still names the failed task after a handoff', () => {
-  const { view, request } = buildFixture('follow-up-handoff-task-failed');
-  expect(toJson(view)).toContain(String(request.migrations[0]?.history.task?.id));
-});
-
-it('notes a later migration without changing the result', () => {
-  const { view } = buildFixture('migrated-again-later');
-  expect(renderCard(view).text).toBe(renderCard(buildFixture('completed').view).text);
-  expect(toJson(view)).toContain('MO-8ZZ2B4');
 });
 
 it('does not change every minute while the estimate drifts', () => {

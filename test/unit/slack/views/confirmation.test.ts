@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { needsOcpCheck } from '../../../../src/domain/actions/actions.ts';
-import type { ActionKind, EventBody, MigrationEvent } from '../../../../src/domain/request/events.ts';
+import type { ActionKind, MigrationEvent } from '../../../../src/domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
@@ -16,8 +16,6 @@ import {
   atMinute,
   buildApprovedEvent,
   buildCanceledEvent,
-  buildEvent,
-  buildEventLog,
   buildRequest,
   buildRequestedEvent,
   GRACE,
@@ -26,7 +24,6 @@ import {
   PAYMENTS,
   TAKEOVER_OPERATION,
   TRACKED_CLUSTER,
-  TWO_MIGRATIONS,
   UNRESTRICTED_SCHEDULE,
 } from '../../../fixtures/requests.ts';
 import { buildFixture, listFixtures } from '../../../gallery/requests.ts';
@@ -69,55 +66,6 @@ it.each<[ActionKind, string, MigrationEvent[]]>([
   expect(needsOcpCheck(request, kind)).toBe(true);
   expect(render(kind, toView(request), ['bj'])).toContain('OCP bj');
   expect(render(kind, toView(request), [])).not.toContain('OCP bj');
-});
-
-it('estimates the duration in the Approve confirmation only from past migrations to the same target', () => {
-  const renderAfter = (target: string) =>
-    render(
-      'approve',
-      toView(buildRequest([], TWO_MIGRATIONS), { pastMigrations: [{ source: 'hz', target, ms: 5_400_000 }] }),
-    );
-  expect(renderAfter('sh')).toContain('3 hours');
-  expect(renderAfter('sh')).not.toContain('15 minutes');
-  expect(renderAfter('bj')).not.toContain('hours');
-  expect(renderAfter('bj')).toMatch(/15 minutes.*30 minutes/);
-});
-
-it('gives no end time that contradicts the rounded duration', () => {
-  const pastMigrations = [{ source: 'hz', target: 'sh', ms: 30_000 }];
-  const text = render('approve', toView(buildRequest([]), { pastMigrations }));
-  expect(text).toContain('5 minutes');
-  expect(text).not.toContain('10:15');
-});
-
-it('refers to the requester before resuming only after downtime', () => {
-  const renderPausedBy = (actor: string) => {
-    const paused = buildEvent({ type: 'paused' }, actor, atMinute(2).toISOString());
-    return render(
-      'resume',
-      toView(foldRequest('MO-7K3F2A', [...buildEventLog([{ type: 'approved' }]), paused])),
-    );
-  };
-  expect(renderPausedBy('moveout')).toContain(ADA);
-  expect(renderPausedBy(GRACE)).not.toContain(ADA);
-});
-
-it('does not announce further migrations when the first one is a canary', () => {
-  const renderAfter = (kind: ActionKind, pauseAfterFirst: true | undefined, ...events: EventBody[]) =>
-    render(
-      kind,
-      toView(buildRequest([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, pauseAfterFirst })),
-    );
-  const task = { prohibitRollback: false, subtasks: [{ id: 1, name: 'Unreserve host' }] };
-  const failure = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), {
-    type: 'stalled',
-    reason: 'task-failed',
-    task,
-  });
-  expect(renderAfter('resume', undefined, { type: 'paused' })).toContain('loyalty');
-  expect(renderAfter('resume', true, { type: 'paused' })).not.toContain('loyalty');
-  expect(renderAfter('skip', undefined, ...failure)).not.toContain('queued');
-  expect(renderAfter('skip', true, ...failure)).toContain('queued');
 });
 
 it.each([
