@@ -1,11 +1,5 @@
-import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
 import { bundleTests } from './test/tools/bundler.ts';
-import { SlowestFirstSequencer } from './test/tools/sequencer.ts';
-
-// Node.js 20 optimizes code so eagerly that a tenth of a run is wasted on compiling what is hardly used again.
-// Later versions lack this flag.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
 
 const LONG = 'test/**/*.long.test.ts';
 // Test files in a worker share their imports, because reloading them takes as long as the tests themselves.
@@ -28,7 +22,6 @@ export default defineConfig(({ mode }) => {
       reporters: ['default', './test/tools/reporter.ts'],
       // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
       maxWorkers: 3,
-      sequence: { sequencer: SlowestFirstSequencer },
       // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
       coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
       projects: [
