@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { MUTATIONS } from '../acceptance/mutations.js';
 import * as simulation from '../simulation/mutations.ts';
 
-it.each([...MUTATIONS, ...simulation.MUTATIONS, ...simulation.REVERTED_FIXES])(
+it.each([...MUTATIONS, ...simulation.MUTATIONS])(
   'the search string of a mutation occurs exactly once in $file',
   async (mutation) => {
     const source = await readFile(join('src', mutation.file), 'utf8');

@@ -1,11 +1,5 @@
 /** Checks the invariants during a run, and collects their violations. */
-import {
-  ENTRY_INVARIANTS,
-  type EntryInvariant,
-  type Invariant,
-  LASTING_INVARIANTS,
-  type StateInvariant,
-} from './invariants/catalog.ts';
+import { type EntryInvariant, INVARIANTS, type Invariant } from './invariants/catalog.ts';
 import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
 import { now } from './virtual-time.ts';
 import type { Entry, EntryKind } from './world/journal.ts';
@@ -13,6 +7,10 @@ import type { World } from './world/world.ts';
 
 /** A run that has exceeded one of these is in a loop, and is not watched any longer. */
 const RUNAWAY = { events: 1_000, ocpCalls: 50_000 };
+
+const ALL_INVARIANTS = Object.values<readonly Invariant[]>(INVARIANTS).flat();
+const SAMPLED_INVARIANTS = ALL_INVARIANTS.filter((invariant) => invariant.on === 'sample');
+const MORNING_INVARIANTS = ALL_INVARIANTS.filter((invariant) => invariant.on === 'morning');
 
 /** An invariant that did not hold for a cluster. */
 export interface Violation {
@@ -30,14 +28,14 @@ export type Checker = ReturnType<typeof startChecker>;
 /** Starts judging each new journal entry. The caller samples the state regularly, and checks it at the end. */
 export function startChecker(world: World) {
   const violations = new Map<string, Violation>();
-  /** Since when each lasting invariant has been broken, by `<invariant> <cluster>`. */
+  /** Since when each sampled invariant has been broken, by `<invariant> <cluster>`. */
   const brokenSince = new Map<string, number>();
   const errors: unknown[] = [];
 
   const isRunaway = () =>
     world.journal.list('event').length > RUNAWAY.events || world.network.countCalls() > RUNAWAY.ocpCalls;
 
-  function report(invariant: Invariant, subject: Subject): void {
+  function report(invariant: Invariant['holds'], subject: Subject): void {
     const id = `${invariant.name} ${subject.key}`;
     const position = world.journal.entries.length;
     if (!violations.has(id))
@@ -45,19 +43,21 @@ export function startChecker(world: World) {
   }
 
   function checkEntry(entry: Entry): void {
-    const invariants = (ENTRY_INVARIANTS[entry.kind] ?? []) as readonly EntryInvariant<EntryKind>[];
+    const invariants = ALL_INVARIANTS.filter(
+      ({ on }) => on === entry.kind,
+    ) as readonly EntryInvariant<EntryKind>[];
     for (const subject of invariants.length === 0 ? [] : listSubjectsOf(entry, world))
-      for (const holds of invariants) if (!holds(entry, subject, world)) report(holds, subject);
+      for (const { holds } of invariants) if (!holds(entry, subject, world)) report(holds, subject);
   }
 
   function sample(): void {
-    if (canWork(world)) checkLastingInvariants();
+    if (canWork(world)) checkSampledInvariants();
     else brokenSince.clear();
   }
 
-  function checkLastingInvariants(): void {
+  function checkSampledInvariants(): void {
     for (const subject of listShownSubjects(world))
-      for (const [holds, graceMs] of LASTING_INVARIANTS) {
+      for (const { holds, graceMs } of SAMPLED_INVARIANTS) {
         const id = `${holds.name} ${subject.key}`;
         const since = brokenSince.get(id) ?? now();
         if (holds(subject, world)) brokenSince.delete(id);
@@ -87,16 +87,16 @@ export function startChecker(world: World) {
   return {
     sample,
     /**
-     * Checks invariants that have no grace period, once all requests should have ended.
+     * Checks the final state, once all requests should have ended.
      *
      * @throws The first error of an invariant, or of work that was spawned.
      */
-    check(invariants: readonly StateInvariant[]): void {
+    checkMorning(): void {
       if (errors.length > 0) throw errors[0];
       if (isRunaway() && violations.size === 0) throw new Error('Moveout is in a loop.');
       if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
       for (const subject of listShownSubjects(world))
-        for (const holds of invariants) if (!holds(subject, world)) report(holds, subject);
+        for (const { holds } of MORNING_INVARIANTS) if (!holds(subject, world)) report(holds, subject);
     },
     /** Lets work run in the background, without losing its error. */
     spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),

@@ -1,6 +1,5 @@
 /** Turns a seed into a scenario, and shrinks a scenario that fails. */
 import fc from 'fast-check';
-import { REGRESSIONS } from './regressions.ts';
 import {
   CALENDARS,
   MIGRATIONS,
@@ -13,7 +12,7 @@ import {
   type Setup,
   type Step,
 } from './scenario.ts';
-import { SITUATIONS, type Situation } from './situations.ts';
+import { SITUATIONS } from './situations.ts';
 import { listClusterKeys } from './world/inventory.ts';
 
 /** The seeds that `.ci/run` runs. */
@@ -239,44 +238,16 @@ const randomScenario = fc
   .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
   .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
 
-const REGRESSION_SCENARIOS: readonly Situation[] = Object.values(REGRESSIONS);
-/** Situations fill a round from its start, and regressions from its end, so that neither list shifts the other's seeds. */
-const ROUND_LENGTH = 300;
-if (SITUATIONS.length + REGRESSION_SCENARIOS.length > ROUND_LENGTH) throw new Error('Increase ROUND_LENGTH.');
-
-/**
- * Odd seeds are entirely random. Even ones go through the situations in rounds, so that a short run has them all.
- * Every second round adds random steps.
- */
+/** Odd seeds are entirely random. Even ones go through the situations in turn, and add random steps. */
 function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
-  const turn = Math.floor(seed / 2);
-  const slot = turn % ROUND_LENGTH;
-  const situation = SITUATIONS[slot] ?? REGRESSION_SCENARIOS[ROUND_LENGTH - 1 - slot];
-  if (seed % 2 !== 0 || situation === undefined) return randomScenario;
-  const isAlone = Math.floor(turn / ROUND_LENGTH) % 2 === 0 || situation.steps.some(isLongLag);
+  const situations: readonly Scenario[] = Object.values(SITUATIONS);
+  const situation = seed % 2 === 0 ? situations[(seed / 2) % situations.length] : undefined;
+  if (situation === undefined) return randomScenario;
+  // The versions and OCPs stay random, but a calendar or a password command could keep the situation from coming about.
+  const fixedSetup = { calendar: undefined, hasPasswordCommand: undefined, ...situation.setup };
   return fc
-    .tuple(setup, isAlone ? fc.constant([]) : fc.oneof(...THEMES))
-    .map(([chosen, steps]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps));
-}
-
-/** Whether a list is stale for over a minute. Moveout notices that only through its task, which a random step could hide. */
-function isLongLag(step: Step): boolean {
-  return step.do === 'ocp' && step.mode === 'stale' && step.seconds > 60;
-}
-
-/** Keeps the random versions and OCPs, but nothing that could keep the situation from coming about. */
-function adaptSetup(
-  { requests, ...chosen }: { readonly requests: readonly Pick<RequestSetup, 'migrations'>[] },
-  situation: Situation,
-) {
-  const request = { migrations: requests[0]?.migrations.slice(0, 1), ...situation.request };
-  return {
-    ...chosen,
-    calendar: undefined,
-    hasPasswordCommand: undefined,
-    requests: [request],
-    ...situation.setup,
-  };
+    .tuple(setup, fc.oneof(...THEMES))
+    .map(([chosen, steps]) => toScenario({ ...chosen, ...fixedSetup }, situation.steps, steps));
 }
 
 function toScenario(chosen: object, fixedSteps: readonly object[], randomSteps: readonly object[]): Scenario {

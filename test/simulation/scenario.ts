@@ -76,8 +76,6 @@ export interface Setup {
   /** The third OCP has unrelated clusters with the same names and IDs. */
   readonly hasNamesakes?: boolean;
   readonly hasPasswordCommand?: boolean;
-  /** After this many mornings, the operator resolves the follow-ups. By default, the run ends on the first. */
-  readonly morningsUntilResolved?: number;
   /** No OCP notices that another one manages a cluster, which the specification assumes of real ones. */
   readonly isPermissive?: boolean;
 }

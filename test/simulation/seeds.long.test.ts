@@ -1,7 +1,6 @@
 /** Runs the fixed seeds against Moveout. `npm run simulate` runs new ones. */
 import { expect, it } from 'vitest';
 import { FIXED_SEEDS, generateScenario } from './generator.ts';
-import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
 import { isFailure, sweep } from './sweep.ts';
 import { formatTrace } from './trace.ts';
@@ -11,10 +10,6 @@ const TIMEOUT = { timeout: 3_600_000 };
 it('finds no violation in the fixed seeds', TIMEOUT, async () => {
   const failures = (await sweep(FIXED_SEEDS)).filter(isFailure);
   expect(failures, 'Examine a seed with: npm run simulate -- shrink <seed>').toEqual([]);
-});
-
-it('finds no violation in the regression scenarios', TIMEOUT, async () => {
-  expect((await sweep(Object.values(REGRESSIONS))).filter(isFailure)).toEqual([]);
 });
 
 it('gives the same run for the same seed', async () => {

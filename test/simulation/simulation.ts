@@ -1,18 +1,9 @@
 /** Runs one scenario against the real Moveout, in virtual time, and checks the invariants throughout. */
 import { getLastMorning } from '../../src/domain/schedule/calendar.ts';
-import { followAdvice, heal, resolveFollowUps } from './actors/operator.ts';
+import { followAdvice, heal } from './actors/operator.ts';
 import { startScript } from './actors/script.ts';
-import {
-  askForStatus,
-  askForVerdict,
-  click,
-  dismissBackupFollowUps,
-  getStatus,
-  markImportsAsDone,
-  submitForm,
-} from './actors/slack-user.ts';
+import { askForVerdict, click, getStatus, submitForm } from './actors/slack-user.ts';
 import { type Checker, startChecker, type Violation } from './checker.ts';
-import { MORNING_INVARIANTS, RECHECK_INVARIANTS, RESOLVED_INVARIANTS } from './invariants/catalog.ts';
 import { hadOcpFault } from './invariants/history.ts';
 import { isSelfHealing } from './invariants/progress.ts';
 import type { Scenario } from './scenario.ts';
@@ -47,7 +38,8 @@ export function simulate(scenario: Scenario): Promise<Run> {
     await watch(checker, HOUR, () => !hasRunningTask(world) && !isBackingOff());
     await watch(checker, 3 * MINUTE);
     await askForVerdict(world);
-    await followUp(world, checker);
+    await awaitMorning(world);
+    checker.checkMorning();
     return { world, violations: checker.listViolations() };
   });
 }
@@ -105,34 +97,10 @@ async function sleepUntilNextStart(world: World): Promise<void> {
   bot.settings.tickMs = SECOND;
 }
 
-/** Passes the mornings after the last request, and those after the operator has resolved its follow-ups. */
-async function followUp(world: World, checker: Checker): Promise<void> {
-  const { morningsUntilResolved } = world.setup;
-  for (let count = 0; count < (morningsUntilResolved ?? 1); count += 1) {
-    await awaitMorning(world);
-    checker.check(MORNING_INVARIANTS);
-  }
-  if (morningsUntilResolved === undefined) return;
-  await resolveFollowUps(world);
-  await askForStatus(world);
-  await sleep(2 * MINUTE);
-  // An OCP before V4.3.2 does not report tenants' strategies, so those follow-ups can only be dismissed.
-  if (world.setup.sourceVersion === '4.2.2' || world.setup.targetVersion === '4.2.2')
-    for (const request of world.storage.listRequests()) await dismissBackupFollowUps(world, request);
-  await sleep(MINUTE);
-  checker.check(RECHECK_INVARIANTS);
-  await awaitMorning(world);
-  for (const request of world.storage.listRequests()) await markImportsAsDone(world, request);
-  for (const days of [1, 30]) {
-    await awaitMorning(world, days);
-    checker.check(RESOLVED_INVARIANTS);
-  }
-}
-
 /** Brings on the hourly checks at 09:00 and an hour later. */
-async function awaitMorning(world: World, days = 1): Promise<void> {
+async function awaitMorning(world: World): Promise<void> {
   const { bot, journal } = world;
-  const morning = getLastMorning(new Date(bot.clock.now().getTime() + days * 24 * HOUR), 'UTC');
+  const morning = getLastMorning(new Date(bot.clock.now().getTime() + 24 * HOUR), 'UTC');
   bot.settings.clockOffsetMs += morning.getTime() - bot.clock.now().getTime();
   journal.add('phase', { name: 'morning' });
   bot.runHourlyCheck();

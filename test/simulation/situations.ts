@@ -1,618 +1,523 @@
-/**
- * Situations that the specification has a rule for, and that random steps would hardly ever bring about.
- * The generator takes them in turn, alone and then with random steps around them.
- */
-import {
-  BLOCKERS,
-  type OcpFault,
-  type OcpName,
-  type RequestSetup,
-  type Setup,
-  type Step,
-} from './scenario.ts';
-
-/** `request` defaults to one random migration, and the rest of the setup is random too. */
-export interface Situation {
-  readonly request?: Partial<RequestSetup>;
-  readonly setup?: Partial<Setup>;
-  readonly steps: readonly Step[];
-}
-
-type Timing = Pick<Step, 'on' | 'after' | 'nth'>;
-
-const fail = (
-  timing: Timing,
-  ocp: OcpName,
-  mode: OcpFault['mode'],
-  seconds: number,
-  scope?: OcpFault['scope'],
-): Step => ({ ...timing, do: 'ocp', ocp, mode, seconds, ...(scope && { scope }) });
-const wait = (seconds: number): Step => ({ on: 'stalled', do: 'wait', seconds });
+/** Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about. */
+import type { Scenario, Step } from './scenario.ts';
 
 const CHANGE_PASSWORD: Step = { on: 'approved', do: 'change', change: 'password' };
-/** Leaves the cluster unmanaged, and the migration stalled. */
-const REJECT_TAKEOVER = fail({ on: 'moved-out' }, 'sh', 'forbidden', 3, 'precheck');
 const FAIL_MOVE_OUT: Step = { on: 'approved', do: 'fail-task', ocp: 'hz' };
-const DAY_SECONDS = 86_400;
+const FAIL_TAKEOVER: Step = { on: 'approved', do: 'fail-task', ocp: 'sh' };
+/** Leaves the cluster unmanaged, and the migration stalled. */
+const REJECT_TAKEOVER: Step = {
+  on: 'moved-out',
+  do: 'ocp',
+  ocp: 'sh',
+  mode: 'forbidden',
+  scope: 'precheck',
+  seconds: 3,
+};
 
-const APPROVAL: readonly Situation[] = [
-  { request: { approvedAfterMinutes: 20 }, steps: [] },
-  { request: { approvedAfterMinutes: 70 }, steps: [] },
-  { request: { approvedAfterMinutes: 59.95 }, steps: [] },
-  {
-    request: { approvedAfterMinutes: 1 },
-    steps: [{ on: 'requested', do: 'slack', mode: 'requester-deactivated', seconds: 100 }],
-  },
-  {
-    request: { approvedAfterMinutes: 1 },
-    steps: (['requester', 'stranger', 'admin'] as const).map((user) => ({
-      on: 'requested',
-      after: 5,
-      do: 'click',
-      button: 'approve',
-      user,
-    })),
-  },
-  {
+/** `npm test` runs them as they are. The generator adds random steps, and chooses whatever their setup omits. */
+export const SITUATIONS = {
+  // Guarantee 1: nothing is sent twice.
+  'does not repeat an operation whose response is lost': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      REJECT_TAKEOVER,
-      { on: 'stalled', after: 5, do: 'click', button: 'retry', user: 'stranger' },
-      { on: 'stalled', after: 20, do: 'click', button: 'retry', user: 'admin' },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'lost-response', scope: 'writes', seconds: 3 },
     ],
   },
-  {
-    request: { migrations: ['payments', 'billing'] },
+  'does not repeat an operation that arrives late': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'late', scope: 'writes', seconds: 3 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'late', scope: 'writes', seconds: 3 },
+    ],
+  },
+  'asks an operator before it resends a takeover that left no trace': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'writes', seconds: 3 }],
+  },
+  'follows a move-out whose duplicate OCP has rejected': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 }],
+  },
+  'follows a rollback whose duplicate OCP has rejected': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
       FAIL_MOVE_OUT,
-      { on: 'stalled', after: 5, do: 'click', button: 'pause', user: 'stranger' },
-      { on: 'stalled', after: 20, do: 'click', button: 'cancel', user: 'requester' },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
     ],
   },
-  { request: { needsTwoApprovals: true }, steps: [FAIL_MOVE_OUT, wait(1_300)] },
-  {
-    request: { approvedAfterMinutes: 20 },
-    steps: [{ on: 'requested', after: 20, do: 'restart', seconds: 1_000 }],
-  },
-  {
-    request: { approvedAfterMinutes: 1 },
-    steps: [{ on: 'requested', after: 5, do: 'click', button: 'reject' }],
-  },
-];
-
-const STARTS: readonly Situation[] = [
-  // The request is canceled during the last checks before the move-out.
-  {
-    setup: { isExportedInConsole: true },
+  'accepts only one of two simultaneous decisions': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      fail({ on: 'started' }, 'sh', 'slow', 3, 'precheck'),
-      { on: 'started', after: 1, do: 'click', button: 'cancel' },
+      FAIL_TAKEOVER,
+      { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back', user: 'requester' },
     ],
   },
-  {
-    setup: { isExportedInConsole: false },
-    steps: [fail({ on: 'approved' }, 'hz', 'forbidden', 20, 'export')],
+  'does not repeat a first backup after a restart': {
+    setup: {
+      requests: [{ migrations: ['billing'] }],
+      sourceVersion: undefined,
+      targetVersion: undefined,
+      hasFailingBackups: true,
+    },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'sh', mode: 'lost-response', scope: 'first-backups', seconds: 200 },
+      { on: 'takeover-succeeded', after: 20, do: 'restart', seconds: 100 },
+    ],
   },
-  ...BLOCKERS.map((mode) => ({
-    request: { startsInMinutes: 3 },
-    steps: [fail({ on: 'approved', after: 20 }, 'hz', mode, 700)],
-  })),
-  {
-    request: { migrations: ['orders'] },
-    steps: [fail({ on: 'move-out-accepted' }, 'hz', 'host-added', 100)],
+
+  // Guarantee 2: nothing counts as complete before it is.
+  'waits for cluster lists that lag behind their tasks': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', scope: 'clusters', seconds: 50 },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'stale', scope: 'clusters', seconds: 50 },
+    ],
   },
-  { request: { migrations: ['payments', 'ocp_meta'] }, steps: [] },
-  {
-    request: { startsInMinutes: 3 },
-    setup: { hasThirdOcp: true },
-    steps: [fail({ on: 'approved' }, 'bj', 'refused', 700)],
+  'keeps an executed takeover in mind after Retry': {
+    setup: { requests: [{ migrations: ['orders'] }] },
+    steps: [
+      { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 },
+      { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+    ],
   },
-  {
-    request: { startsInMinutes: 3, hasNoTarget: true },
-    setup: { hasThirdOcp: true },
-    steps: [fail({ on: 'approved' }, 'bj', 'refused', 700)],
+  'follows the cluster lists while the source reports an error for its tasks': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'tasks', seconds: 900 },
+    ],
   },
-  { steps: [fail({ on: 'started' }, 'hz', 'refused', 700)] },
-  { steps: [fail({ on: 'move-out-accepted' }, 'hz', 'refused', 700)] },
-  {
-    setup: { isExportedInConsole: false },
+  'does not end a move-out without a target while its source is unreachable': {
+    setup: { requests: [{ migrations: ['payments'], hasNoTarget: true }] },
+    steps: [
+      { on: 'move-out-sent', do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+      { on: 'stalled', after: 400, do: 'click', button: 'roll-forward' },
+    ],
+  },
+
+  // Guarantees 3 and 4: credentials and secrets.
+  'waits with the move-out while Slack rejects the credential file': {
+    setup: { requests: [{ migrations: ['payments'] }], isExportedInConsole: false },
     steps: [{ on: 'approved', do: 'slack', mode: 'upload-rejected', seconds: 100 }],
   },
-  { steps: [CHANGE_PASSWORD, wait(7_800), fail({ on: 'stalled', after: 7_000 }, 'hz', 'refused', 400)] },
-  { request: { isProxied: true }, setup: { hasPasswordCommand: true }, steps: [CHANGE_PASSWORD] },
-  {
-    request: { startsInMinutes: 3 },
-    steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 5, losesHeartbeat: true }],
-  },
-  { request: { startsInMinutes: 10 }, steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 700 }] },
-  {
-    request: { migrations: ['payments', 'billing'] },
-    steps: [{ on: 'move-out-accepted', do: 'restart', seconds: 1_000 }],
-  },
-  {
-    request: { startsInMinutes: 3 },
-    steps: [{ on: 'approved', after: 1, do: 'set-clock', bySeconds: -7_200 }],
-  },
-  {
-    request: { startsInMinutes: 3 },
+  'prepares the move-out of a primary whose standby was moved out in the console': {
+    setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
     steps: [
-      { on: 'approved', after: 1, do: 'set-clock', bySeconds: 31 * DAY_SECONDS },
-      { on: 'approved', do: 'wait', seconds: 400 },
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
     ],
   },
-  {
-    request: { migrations: ['payments', 'billing', 'logistics'] },
-    setup: { calendar: 'off-peak-ends' },
+  'asks the password command again after a password has changed': {
+    setup: { requests: [{ migrations: ['payments'], isProxied: true }], hasPasswordCommand: true },
+    steps: [CHANGE_PASSWORD],
+  },
+  'asks for another SSH credential after a rejection': {
+    setup: { requests: [{ migrations: ['logistics'], hasWrongSshCredential: true }] },
     steps: [],
   },
-  { request: { startsInMinutes: 3 }, steps: [fail({ on: 'approved' }, 'hz', 'error-500', 400, 'proxies')] },
-  {
-    request: { migrations: ['payments'] },
-    steps: [fail({ on: 'approved' }, 'sh', 'wrong-idc', 100, 'precheck')],
+  'deletes the secrets of a rejected request': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    steps: [{ on: 'requested', after: 5, do: 'click', button: 'reject' }],
   },
-  {
-    request: { startsInMinutes: 3 },
-    steps: [
-      { on: 'approved', after: 20, do: 'restart', seconds: 1_000 },
-      { on: 'approved', do: 'wait', seconds: 6_500 },
-    ],
-  },
-  // The start is missed during an outage, in jumps that are each too short to count as downtime.
-  {
-    steps: [
-      fail({ on: 'approved' }, 'hz', 'refused', 700),
-      ...Array.from(
-        { length: 9 },
-        (_, index): Step => ({ on: 'approved', after: 20 + 60 * index, do: 'set-clock', bySeconds: 800 }),
-      ),
-    ],
-  },
-];
 
-const HOSTS: readonly Situation[] = [
-  ...[20, 400].map(
-    (seconds): Situation => ({
-      setup: { sourceVersion: '4.3.3' },
-      steps: [fail({ on: 'started' }, 'hz', 'refused', seconds, 'delete-hosts')],
-    }),
-  ),
-  { request: { hasNoTarget: true, keepsHost: true }, steps: [] },
-  {
-    request: { migrations: ['payments'] },
-    steps: [{ on: 'approved', do: 'change', change: 'first-host-down' }],
+  // Guarantee 5: nothing that was accepted is lost.
+  'sends no takeover while its intent cannot be stored': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'hosts-deleted', do: 'storage', mode: 'full', seconds: 20 }],
   },
-  {
-    request: { migrations: ['payments'], startsInMinutes: 3 },
-    steps: [{ on: 'approved', do: 'change', change: 'host-shared-in-target' }],
+  'follows up on an event whose write was not acknowledged': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
   },
-  ...(['host-shared', 'host-shared-in-target'] as const).map(
-    (change): Situation => ({
-      request: { migrations: ['payments'] },
-      setup: { sourceVersion: '4.3.3' },
-      steps: [{ on: 'move-out-accepted', after: 1, do: 'change', change }],
-    }),
-  ),
-  ...[false, true].flatMap((hasNoTarget) =>
-    (['ignored', 'forbidden'] as const).map(
-      (mode): Situation => ({
-        request: { hasNoTarget },
-        setup: { sourceVersion: '4.3.3' },
-        steps: [fail({ on: 'started' }, 'hz', mode, 100, 'delete-hosts')],
-      }),
-    ),
-  ),
-  // The source keeps the hosts, and then its list of them fails.
-  ...(['empty', 'error-500'] as const).map(
-    (mode): Situation => ({
-      setup: { sourceVersion: '4.3.3' },
-      steps: [
-        fail({ on: 'started' }, 'hz', 'ignored', 100, 'delete-hosts'),
-        fail({ on: 'moved-out', after: 20 }, 'hz', mode, 100, 'hosts'),
-      ],
-    }),
-  ),
-  // An offline host comes back before the takeover.
-  {
-    setup: { sourceVersion: '4.3.3' },
+  'continues after a restart during each task': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      { on: 'move-out-succeeded', do: 'change', change: 'host-down' },
-      fail({ on: 'moved-out' }, 'hz', 'partial', 3, 'delete-hosts'),
-      fail({ on: 'moved-out' }, 'sh', 'refused', 50, 'precheck'),
-      { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'hz' },
-      { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'sh' },
+      { on: 'move-out-accepted', do: 'restart', seconds: 5 },
+      { on: 'takeover-accepted', do: 'restart', seconds: 5 },
     ],
   },
-  ...[false, true].map(
-    (hasNoTarget): Situation => ({ request: { hasOfflineHost: true, hasNoTarget }, steps: [] }),
-  ),
-  ...(['approved', 'move-out-succeeded'] as const).map(
-    (on): Situation => ({ request: { hasOfflineHost: true }, steps: [{ on, do: 'repair', ocp: 'hz' }] }),
-  ),
-  // The source lists no clusters, although its hosts still run one.
-  {
-    setup: { sourceVersion: '4.3.3' },
-    steps: [fail({ on: 'move-out-accepted' }, 'hz', 'empty', 100, 'clusters')],
+  'reports an approval although Slack goes down between the card and the reply': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'approved', after: 0.1, do: 'slack', mode: 'down', seconds: 100 }],
   },
-];
 
-const TAKEOVERS: readonly Situation[] = [
-  {
-    request: { migrations: ['billing'] },
-    setup: { sourceVersion: '4.3.3', targetVersion: '4.3.3' },
-    steps: [fail({ on: 'takeover-succeeded' }, 'sh', 'refused', 100, 'tenant-strategies')],
+  // Guarantee 6: no cluster is abandoned.
+  'alerts and reminds everyone about a failed takeover': {
+    setup: { requests: [{ migrations: ['payments'], needsTwoApprovals: true }] },
+    steps: [FAIL_TAKEOVER, { on: 'stalled', do: 'wait', seconds: 1_400 }],
   },
-  { request: { migrations: ['orders', 'payments'], isProxied: true }, steps: [] },
-  { request: { migrations: ['logistics'], hasWrongSshCredential: true }, steps: [wait(100)] },
-  {
-    request: { migrations: ['logistics'] },
-    steps: [{ on: 'approved', do: 'fail-clock-check', ocp: 'sh' }, wait(100)],
+  'alerts in direct messages while the channel rejects replies': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [FAIL_TAKEOVER, { on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 400 }],
   },
-  { setup: { hasThirdOcp: true, hasNamesakes: true }, steps: [] },
-  {
-    setup: { hasThirdOcp: true, sourceVersion: '4.3.3' },
-    request: { migrations: ['orders'] },
-    steps: [fail({ on: 'move-out-accepted' }, 'bj', 'refused', 400)],
-  },
-  { steps: [fail({ on: 'hosts-deleted' }, 'hz', 'refused', 400)] },
-  { steps: [{ on: 'move-out-accepted', do: 'slack', mode: 'down', seconds: 400 }] },
-  { steps: [fail({ on: 'moved-out' }, 'sh', 'refused', 1_100, 'writes')] },
-  { steps: [fail({ on: 'started' }, 'hz', 'duplicated', 20, 'writes')] },
-  ...[200, 700].map(
-    (seconds): Situation => ({
-      request: { migrations: ['billing'] },
-      steps: [fail({ on: 'takeover-succeeded' }, 'sh', 'refused', seconds, 'backups')],
-    }),
-  ),
-  // A cluster list lags behind its task.
-  { steps: [fail({ on: 'move-out-sent' }, 'hz', 'stale', 50, 'clusters')] },
-  { steps: [fail({ on: 'takeover-sent' }, 'sh', 'stale', 50, 'clusters')] },
-  { steps: [fail({ on: 'takeover-accepted' }, 'sh', 'operating', 200)] },
-  {
-    request: { migrations: ['payments'] },
-    steps: [fail({ on: 'moved-out' }, 'sh', 'wrong-idc', 20, 'precheck')],
-  },
-  ...(['lost-response', 'late', 'gateway'] as const).flatMap((mode): Situation[] => [
-    { steps: [fail({ on: 'move-out-sent' }, 'hz', mode, 3, 'writes')] },
-    { steps: [fail({ on: 'takeover-sent' }, 'sh', mode, 3, 'writes')] },
-  ]),
-  // A source that hides its clusters, or everything, proves nothing, however long it does so.
-  { steps: [CHANGE_PASSWORD, fail({ on: 'stalled' }, 'hz', 'empty', 700, 'clusters')] },
-  {
+  'alerts although the card was deleted': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      fail({ on: 'move-out-sent' }, 'hz', 'gateway', 3, 'writes'),
-      fail({ on: 'move-out-sent' }, 'hz', 'empty', 700),
+      FAIL_TAKEOVER,
+      { on: 'move-out-accepted', do: 'delete-card' },
+      { on: 'stalled', do: 'wait', seconds: 400 },
     ],
   },
-  { steps: [fail({ on: 'moved-out' }, 'sh', 'refused', 400, 'precheck')] },
-  {
+  'shows and alerts that a cluster has moved out although the disk is full': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
+  },
+  'alerts in time when one delay follows another': {
+    setup: { requests: [{ migrations: ['coupons'] }] },
     steps: [
-      { on: 'takeover-sent', do: 'slow-subtask', seconds: 200 },
-      { on: 'takeover-accepted', after: 150, do: 'set-clock', bySeconds: -7_200 },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
+      {
+        on: 'move-out-accepted',
+        after: 3,
+        do: 'ocp',
+        ocp: 'sh',
+        mode: 'refused',
+        scope: 'precheck',
+        seconds: 400,
+      },
     ],
   },
-];
-
-const RECOVERIES: readonly Situation[] = [
-  {
+  'finishes a migration while someone moves a blocked one out in the console': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'] }] },
     steps: [
-      FAIL_MOVE_OUT,
-      fail({ on: 'decided' }, 'hz', 'refused', 20, 'writes'),
-      { on: 'stalled', after: 20, do: 'click', button: 'skip' },
+      { on: 'approved', do: 'change', change: 'password', cluster: 'payments:1001' },
+      { on: 'move-out-sent', do: 'slow-subtask', seconds: 200 },
+      {
+        on: 'move-out-accepted',
+        after: 5,
+        do: 'console',
+        ocp: 'hz',
+        action: 'move-out',
+        cluster: 'payments:1001',
+      },
+      { on: 'stalled', do: 'wait', seconds: 1_300 },
     ],
   },
-  ...(['retry', 'skip', 'roll-back', 'hand-off'] as const).flatMap((button) =>
-    (['hz', 'sh'] as const).map(
-      (ocp): Situation => ({
-        request: { migrations: ['payments', 'billing'] },
-        steps: [
-          { on: 'approved', do: 'fail-task', ocp },
-          { on: 'stalled', after: 20, do: 'click', button },
-        ],
-      }),
-    ),
-  ),
-  { steps: [FAIL_MOVE_OUT, wait(5_000)] },
-  {
+  'notices that a scheduled cluster was moved out in the console': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'], startsInMinutes: 10 }] },
     steps: [
-      FAIL_MOVE_OUT,
-      fail({ on: 'decided' }, 'hz', 'stale', 6, 'tasks'),
-      { on: 'stalled', after: 20, do: 'click', button: 'skip' },
+      { on: 'approved', after: 20, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'loyalty:1007' },
     ],
   },
-  // The source objects when the takeover in the target would have to be aborted.
-  ...[3, 50].map(
-    (seconds): Situation => ({
-      request: { migrations: ['logistics'] },
-      steps: [
-        { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
-        fail({ on: 'stalled', after: 5 }, 'hz', 'forbidden', seconds, 'precheck'),
-        { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
-      ],
-    }),
-  ),
-  {
+  'continues once the target responds again': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 400 }],
+  },
+  'continues after an internal error': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'bug', mode: 'engine', seconds: 100 }],
+  },
+  'ends a migration whose failed rollback has left a record in the source': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      fail({ on: 'moved-out' }, 'sh', 'refused', 400),
+      FAIL_TAKEOVER,
+      { on: 'stalled', do: 'fail-clock-check', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'repair', ocp: 'sh' },
       { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'stalled', nth: 2, after: 20, do: 'click', button: 'roll-forward' },
     ],
   },
-  ...(['hz', 'sh', 'bj'] as const).map(
-    (ocp): Situation => ({
-      setup: { hasThirdOcp: true },
-      steps: [
-        REJECT_TAKEOVER,
-        { on: 'stalled', after: 5, do: 'console', ocp, action: 'takeover' },
-        wait(400),
-      ],
-    }),
-  ),
-  // A third OCP is seen with the cluster, and then stops responding.
-  ...(['refused', 'empty'] as const).map(
-    (mode): Situation => ({
-      request: { migrations: ['payments'] },
-      setup: { hasThirdOcp: true, isPermissive: true },
-      steps: [
-        fail({ on: 'moved-out' }, 'sh', 'refused', 50, 'precheck'),
-        { on: 'moved-out', after: 1, do: 'console', ocp: 'bj', action: 'takeover' },
-        fail({ on: 'moved-out', after: 30 }, 'bj', mode, 200, mode === 'empty' ? 'clusters' : undefined),
-      ],
-    }),
-  ),
-  {
-    request: { migrations: ['payments'], startsInMinutes: 3 },
-    steps: [{ on: 'approved', after: 160, do: 'console', ocp: 'hz', action: 'move-out' }],
-  },
-  {
-    setup: { isPermissive: true },
+  'takes a cluster over after its source was removed from the settings': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      CHANGE_PASSWORD,
-      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
-      wait(400),
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', after: 5, do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 45, do: 'click', button: 'retry' },
     ],
   },
-  {
-    request: { migrations: ['logistics'] },
-    steps: [
-      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
-      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
-    ],
+  'ends a move-out without a target whose response is lost and that empties the source': {
+    setup: { requests: [{ migrations: ['billing'], hasNoTarget: true }], isSourceBare: true },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 }],
   },
-  {
-    request: { migrations: ['payments', 'billing'] },
-    steps: [
-      REJECT_TAKEOVER,
-      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
-      { on: 'ended', do: 'wait', seconds: 5_000 },
-    ],
-  },
-  // A rollback fails too.
-  {
+  'retries a rollback that has failed': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
       FAIL_MOVE_OUT,
       { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
       { on: 'decided', do: 'fail-task', ocp: 'hz' },
     ],
   },
-  ...(['hz', 'bj'] as const).map(
-    (ocp): Situation => ({
-      setup: { hasThirdOcp: true },
-      steps: [
-        fail({ on: 'moved-out' }, 'sh', 'refused', 150, 'precheck'),
-        fail({ on: 'stalled' }, ocp, 'refused', 100),
-        { on: 'stalled', after: 5, do: 'click', button: 'retry' },
-      ],
-    }),
-  ),
-];
-
-const THREADS: readonly Situation[] = [
-  { steps: [{ on: 'started', do: 'slow-subtask', seconds: 5_800 }] },
-  { steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }] },
-  { steps: [FAIL_MOVE_OUT, { on: 'stalled', do: 'storage', mode: 'full', seconds: 400 }] },
-  {
-    steps: [FAIL_MOVE_OUT, { on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 1_100 }],
-  },
-  ...(['engine', 'publisher'] as const).map(
-    (mode): Situation => ({
-      steps: [
-        { on: 'started', do: 'slow-subtask', seconds: 400 },
-        { on: 'move-out-accepted', do: 'bug', mode, seconds: 100 },
-      ],
-    }),
-  ),
-  ...(['delete-progress', 'lock-progress'] as const).map(
-    (action): Situation => ({
-      request: { migrations: ['payments', 'logistics'] },
-      steps: [
-        { on: 'move-out-accepted', nth: 2, after: 5, do: action },
-        { on: 'moved-out', nth: 2, do: 'slow-subtask', seconds: 200 },
-      ],
-    }),
-  ),
-  {
-    request: { migrations: ['payments', 'billing'] },
-    steps: [
-      { on: 'started', do: 'slow-subtask', seconds: 400 },
-      { on: 'move-out-accepted', after: 20, do: 'click', button: 'pause' },
-    ],
-  },
-  // Two migrations are blocked alike, at once or minutes apart.
-  ...[1, 400].map(
-    (seconds): Situation => ({
-      request: { migrations: ['payments', 'billing', 'logistics'] },
-      steps: [
-        CHANGE_PASSWORD,
-        { ...CHANGE_PASSWORD, cluster: 'logistics:1005' } as Step,
-        { on: 'started', do: 'slow-subtask', seconds },
-        wait(1_300),
-      ],
-    }),
-  ),
-  // A second stall follows the reminder for the first.
-  {
+  'ends a migration whose move-out was aborted in the console': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
       FAIL_MOVE_OUT,
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      { on: 'stalled', after: 1_000, do: 'repair', ocp: 'hz' },
-      { on: 'stalled', after: 1_020, do: 'click', button: 'retry' },
-      { on: 'stalled', nth: 2, do: 'wait', seconds: 1_500 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'abort' },
+      { on: 'stalled', do: 'wait', seconds: 200 },
     ],
   },
-  {
-    steps: [
-      { on: 'started', do: 'slow-subtask', seconds: 2_400 },
-      { on: 'started', after: 1_950, do: 'restart', seconds: 5 },
-    ],
+  'gives up on the metadata cluster': {
+    setup: { requests: [{ migrations: ['ocp_meta'] }] },
+    steps: [],
   },
-  {
-    steps: [
-      { on: 'started', do: 'slow-subtask', seconds: 1_000 },
-      { on: 'move-out-accepted', after: 5, do: 'slow-subtask', seconds: 1_000 },
-    ],
-  },
-  {
-    request: { migrations: ['billing'] },
-    steps: [{ on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 200 }],
-  },
-  { steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 20, do: 'delete-card' }, wait(700)] },
-  // Moveout restarts between the end of a problem and its all-clear.
-  {
-    steps: [
-      fail({ on: 'moved-out' }, 'sh', 'refused', 200),
-      wait(400),
-      { on: 'takeover-sent', do: 'slow-subtask', seconds: 400 },
-      { on: 'takeover-accepted', after: 20, do: 'restart', seconds: 5 },
-    ],
-  },
-  { steps: [FAIL_MOVE_OUT, { on: 'stalled', do: 'slack', mode: 'down', seconds: 100 }] },
-  // A stall recurs after Retry, or gets another cause.
-  { steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 20, do: 'click', button: 'retry' }, wait(400)] },
-  { steps: [FAIL_MOVE_OUT, fail({ on: 'stalled', after: 20 }, 'hz', 'refused', 700)] },
-  // An outage recurs within a minute.
-  {
-    steps: [
-      fail({ on: 'moved-out' }, 'sh', 'refused', 200),
-      { on: 'takeover-sent', do: 'slow-subtask', seconds: 600 },
-      fail({ on: 'takeover-accepted', after: 5 }, 'sh', 'refused', 200),
-      wait(1_100),
-    ],
-  },
-];
 
-const FOLLOW_UPS: readonly Situation[] = [
-  {
+  // Guarantee 7: a cluster gets back what it had.
+  'waits with the move-out while a backup strategy cannot be read': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 400 }],
+  },
+  'does not recreate a backup strategy that was deleted after the approval': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'change', change: 'backup-deleted' }],
+  },
+  'recreates the backup strategies after a brief outage': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      fail({ on: 'ended', after: 5 }, 'hz', 'restored', 200),
-      { on: 'ended', after: 20, do: 'hourly-check' },
+      { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'backups', seconds: 200 },
     ],
   },
-  {
-    request: { migrations: ['billing'] },
+  'reports the backup strategies that the target rejects': {
+    setup: { requests: [{ migrations: ['billing'] }] },
     steps: [
-      fail({ on: 'ended', after: 5 }, 'sh', 'error-500', 50, 'backups'),
-      { on: 'ended', after: 20, do: 'hourly-check' },
+      { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'backups', seconds: 400 },
     ],
   },
-  // The cluster leaves before its request is approved.
-  {
-    request: { migrations: ['payments'], approvedAfterMinutes: 5 },
+  'recreates the backup strategies after a takeover in the console': {
+    setup: { requests: [{ migrations: ['payments'] }] },
     steps: [
-      { on: 'requested', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
-      { on: 'requested', after: 70, do: 'click', button: 'cancel' },
+      REJECT_TAKEOVER,
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+      { on: 'stalled', do: 'wait', seconds: 200 },
     ],
   },
-  ...[1, 2, 9].map(
-    (morningsUntilResolved): Situation => ({
-      request: { migrations: ['billing', 'payments'] },
-      setup: { morningsUntilResolved },
-      steps: [],
-    }),
-  ),
-  { request: { hasNoTarget: true }, setup: { morningsUntilResolved: 2 }, steps: [] },
-  { request: { migrations: ['payments'] }, setup: { morningsUntilResolved: 2 }, steps: [] },
-  {
-    request: { migrations: ['billing', 'payments'], hasCanary: true },
-    steps: [{ on: 'ended', do: 'wait', seconds: 1_300 }],
-  },
-  {
-    request: { migrations: ['coupons', 'loyalty'], hasCanary: true },
-    steps: [{ on: 'ended', after: 20, do: 'click', button: 'cancel' }],
-  },
-  { request: { migrations: ['billing'] }, steps: [{ on: 'ended', after: 70, do: 'restart', seconds: 5 }] },
-  {
-    setup: { isPermissive: true },
-    steps: [{ on: 'ended', after: 20, do: 'console', ocp: 'hz', action: 'second-takeover' }],
-  },
-  // The follow-ups are checked while an OCP shows nothing.
-  ...(['refused', 'empty'] as const).map(
-    (mode): Situation => ({
-      steps: [
-        fail({ on: 'ended', after: 5 }, 'sh', mode, 200),
-        { on: 'ended', after: 20, do: 'hourly-check' },
-      ],
-    }),
-  ),
-  {
-    request: { migrations: ['payments'], startsInMinutes: 10 },
-    steps: [
-      { on: 'approved', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
-      { on: 'approved', after: 130, do: 'click', button: 'cancel' },
-    ],
-  },
-  ...(['hz', 'sh'] as const).map(
-    (ocp): Situation => ({
-      steps: [
-        { on: 'ended', after: 5, do: 'remove-ocp', ocp },
-        { on: 'ended', do: 'wait', seconds: 400 },
-      ],
-    }),
-  ),
-];
-
-const withFirstBackup = ({ request, setup, steps }: Situation): Situation => ({
-  request: { migrations: ['orders'], ...request },
-  setup: { sourceVersion: undefined, targetVersion: undefined, ...setup },
-  steps,
-});
-const failFirstBackup = (mode: OcpFault['mode']) => fail({ on: 'started' }, 'sh', mode, 200, 'first-backups');
-const BILLING: Partial<RequestSetup> = { migrations: ['billing'] };
-
-const FIRST_BACKUPS = [
-  withFirstBackup({ steps: [] }),
-  withFirstBackup({ request: { migrations: ['orders', 'billing'], skipsFirstBackups: true }, steps: [] }),
-  withFirstBackup({ setup: { hasFailingBackups: true }, steps: [{ on: 'ended', do: 'wait', seconds: 400 }] }),
-  withFirstBackup({
-    request: BILLING,
+  'recreates the backup strategies after a rollback': {
+    setup: { requests: [{ migrations: ['billing'] }] },
     steps: [REJECT_TAKEOVER, { on: 'stalled', after: 5, do: 'click', button: 'roll-back' }],
-  }),
-  ...(['refused', 'throttled', 'lost-response', 'late', 'duplicated', 'ignored', 'forbidden'] as const).map(
-    (mode) => withFirstBackup({ request: BILLING, steps: [failFirstBackup(mode)] }),
-  ),
-  // The process is killed while it waits for the response, and returns when the backup has failed.
-  withFirstBackup({
-    request: BILLING,
-    setup: { hasFailingBackups: true },
-    steps: [
-      failFirstBackup('lost-response'),
-      { on: 'takeover-succeeded', after: 20, do: 'restart', seconds: 100 },
-    ],
-  }),
-];
+  },
+  'reports first backups that were not approved, and starts none': {
+    setup: {
+      requests: [{ migrations: ['orders'], skipsFirstBackups: true }],
+      sourceVersion: undefined,
+      targetVersion: undefined,
+      isSourceBare: true,
+    },
+    steps: [],
+  },
 
-/** All situations, in the order of the specification. */
-export const SITUATIONS: readonly Situation[] = [
-  ...APPROVAL,
-  ...STARTS,
-  ...HOSTS,
-  ...TAKEOVERS,
-  ...RECOVERIES,
-  ...THREADS,
-  ...FOLLOW_UPS,
-  ...FIRST_BACKUPS,
-  // A stall that is already critical gets another cause.
-  {
+  // Guarantee 8: unknown is neither yes nor no.
+  'waits for a source that was taking the cluster back when it stopped responding': {
+    setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
     steps: [
-      { on: 'approved', do: 'fail-task', ocp: 'sh' },
-      fail({ on: 'stalled', after: 20 }, 'sh', 'refused', 700),
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
     ],
   },
-];
+  'remembers after a restart which OCP was seen with the cluster': {
+    setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
+    ],
+  },
+  'asks the other OCPs again after a slow precheck': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 3, do: 'console', ocp: 'bj', action: 'takeover' },
+    ],
+  },
+  'notices a takeover in a third OCP while the task is unreadable': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
+      { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
+    ],
+  },
+  'sees that a source still has the cluster after an operator continued without it': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    steps: [
+      FAIL_MOVE_OUT,
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'wait', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+    ],
+  },
+  'reports a second manager while a move-out has failed': {
+    setup: { isPermissive: true, requests: [{ migrations: ['payments'] }] },
+    steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' }],
+  },
+  'does not take a namesake for the cluster': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, hasNamesakes: true },
+    steps: [],
+  },
+  'does not take empty lists for the proof of a move-out': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
+      { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'empty', seconds: 700 },
+    ],
+  },
+  'does not believe a source that hides its clusters': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      CHANGE_PASSWORD,
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'clusters', seconds: 700 },
+    ],
+  },
+  'does not call a cluster unmanaged while its OCP is unreachable': {
+    setup: { requests: [{ migrations: ['billing'] }] },
+    steps: [
+      { on: 'ended', after: 5, do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 },
+      { on: 'ended', after: 20, do: 'hourly-check' },
+    ],
+  },
+  'does not start while the cluster is busy': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'busy', seconds: 200 }],
+  },
+  'does not start while all hosts are offline': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'hosts-offline', seconds: 200 }],
+  },
+  'does not start while the cluster has an OBProxy that was not approved': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'proxy-linked', seconds: 200 }],
+  },
+  'checks a cluster again before it resends its move-out': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'restart', seconds: 1 },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'host-added', seconds: 100 },
+      { on: 'stalled', after: 20, do: 'click', button: 'resend' },
+    ],
+  },
+  'does not start while the OBProxies are unreadable': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'proxies', seconds: 220 }],
+  },
+  'does not start while a third OCP may be using the hosts': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }], hasThirdOcp: true },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 220 }],
+  },
+  'does not start while the precheck objects': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'wrong-idc', scope: 'precheck', seconds: 100 }],
+  },
+  'aborts no takeover while the precheck of the source fails': {
+    setup: { requests: [{ migrations: ['logistics'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
+      { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+    ],
+  },
+
+  // Requirements 3 to 5: hosts.
+  'keeps an unchecked host': {
+    setup: { requests: [{ migrations: ['payments'], hasNoTarget: true, keepsHost: true }] },
+    steps: [],
+  },
+  'keeps a host that is still offline': {
+    setup: { requests: [{ migrations: ['payments'], hasOfflineHost: true }] },
+    steps: [],
+  },
+  'keeps a host that gains a service before the move-out': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', do: 'change', change: 'host-shared' }],
+  },
+  'keeps a host that the target begins to use during the move-out': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [{ on: 'move-out-accepted', after: 1, do: 'change', change: 'host-shared-in-target' }],
+  },
+  'deletes an offline host that comes back before the takeover': {
+    setup: { requests: [{ migrations: ['payments'], hasOfflineHost: true }] },
+    steps: [{ on: 'move-out-succeeded', do: 'repair', ocp: 'hz' }],
+  },
+  'waits with the takeover while the source refuses to delete the hosts': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'delete-hosts', seconds: 100 }],
+  },
+  'does not take an empty host list for the proof of a deletion': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+      { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 100 },
+    ],
+  },
+  'believes an empty host list after a crash during the deletion': {
+    setup: {
+      requests: [{ migrations: ['billing'] }],
+      sourceVersion: '4.3.3',
+      isSourceBare: true,
+      hasThirdOcp: true,
+    },
+    steps: [{ on: 'move-out-succeeded', do: 'crash', crashPoint: 33 }],
+  },
+
+  // Requirement 13: only what was approved or chosen.
+  'accepts no approval from the requester or from outside the channel': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    steps: [
+      { on: 'requested', after: 5, do: 'click', button: 'approve', user: 'requester' },
+      { on: 'requested', after: 5, do: 'click', button: 'approve', user: 'stranger' },
+      { on: 'requested', after: 5, do: 'click', button: 'approve', user: 'admin' },
+    ],
+  },
+  'accepts no approval once the requester has left': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    steps: [{ on: 'requested', do: 'slack', mode: 'requester-deactivated', seconds: 100 }],
+  },
+  'lets an administrator retry, but not a stranger': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      REJECT_TAKEOVER,
+      { on: 'stalled', after: 5, do: 'click', button: 'retry', user: 'stranger' },
+      { on: 'stalled', after: 20, do: 'click', button: 'retry', user: 'admin' },
+    ],
+  },
+  'keeps the address of a primary for its OBProxies': {
+    setup: { requests: [{ migrations: ['orders'], isProxied: true }] },
+    steps: [],
+  },
+
+  // Scheduling: nothing starts at a time that no one intended.
+  'sends no move-out if the request is canceled during the last checks': {
+    setup: { requests: [{ migrations: ['payments'] }], isExportedInConsole: true },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 3 },
+      { on: 'started', after: 1, do: 'click', button: 'cancel' },
+    ],
+  },
+  'sends no move-out in a freeze that begins during the last preflight checks': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 0.5 }], calendar: 'freeze-begins' },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 100 }],
+  },
+  'waits for the off-peak hours': {
+    setup: { requests: [{ migrations: ['payments'] }], calendar: 'off-peak-begins' },
+    steps: [],
+  },
+  'starts nothing while the request is paused': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'click', button: 'pause' }],
+  },
+  'pauses after the canary': {
+    setup: { requests: [{ migrations: ['coupons', 'loyalty'], hasCanary: true }] },
+    steps: [{ on: 'ended', do: 'wait', seconds: 200 }],
+  },
+  'pauses after a rollback': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [FAIL_TAKEOVER, { on: 'stalled', after: 20, do: 'click', button: 'roll-back' }],
+  },
+  'pauses after a hand-off': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [FAIL_TAKEOVER, { on: 'stalled', after: 20, do: 'click', button: 'hand-off' }],
+  },
+  'pauses after downtime': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'restart', seconds: 1_000 }],
+  },
+  'pauses if the heartbeat is missing': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 5, losesHeartbeat: true }],
+  },
+  'pauses if the clock is set back': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'set-clock', bySeconds: -7_200 }],
+  },
+} satisfies Record<string, Scenario>;

@@ -7,7 +7,6 @@ import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { findActiveStall } from '../../../src/domain/status/status.ts';
 import type { OcpName } from '../scenario.ts';
-import { MINUTE, sleep } from '../virtual-time.ts';
 import { listAddresses, listClusterKeys } from '../world/inventory.ts';
 import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
 import { APPROVER } from '../world/slack.ts';
@@ -139,24 +138,4 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
       status === 'FAILED' && (ocp === 'bj' || failure?.cause?.code === 'other-task-failed'),
   );
   return foreignTask && useConsole(world, { ocp: foreignTask.ocp, action: 'retry', cluster });
-}
-
-/** Brings each cluster that has left hz, or shares a host with one, into one OCP, and sets up its backups there. */
-export async function resolveFollowUps(world: World): Promise<void> {
-  const { setup, ocps, journal } = world;
-  const keys = listClusterKeys(setup);
-  const listManagers = (key: string) => listOcpsWith(ocps.getStates(), key, 'managed');
-  const isBesideTarget = (key: string) =>
-    keys.some(
-      (other) => listManagers(other).includes('sh') && listAddresses(other)[0] === listAddresses(key)[0],
-    );
-  for (const cluster of keys.filter(isBesideTarget))
-    await useConsole(world, { ocp: 'hz', action: 'move-out', cluster });
-  await sleep(MINUTE);
-  for (const cluster of keys.toReversed()) {
-    await useConsole(world, { ocp: 'sh', action: 'takeover', cluster });
-    await sleep(MINUTE);
-  }
-  for (const backend of ocps.backends.values()) await backend.setUpBackups();
-  journal.add('phase', { name: 'resolved' });
 }

@@ -18,7 +18,7 @@ import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from '../world/changes.ts';
 import { PlantedError } from '../world/faults.ts';
 import { getEndpoint } from '../world/inventory.ts';
-import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../world/slack.ts';
+import { NOMINEE, REQUESTER, USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 
 export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
@@ -144,29 +144,6 @@ function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
   return { 'root@sys': Object.fromEntries(keys.map((key) => [key, 'a guess'])) };
 }
 
-/** Clicks Mark as Done for each credential import of a request, after a stranger has tried to. */
-export async function markImportsAsDone(world: World, request: MigrationRequest): Promise<void> {
-  const engine = world.bot.getEngine();
-  if (engine === undefined) return;
-  for (const { requestId, clusters, ocp } of engine.getStatus(request).credentialImports) {
-    const clusterIds = clusters.map(({ id }) => id);
-    for (const user of [USER_IDS.stranger, APPROVER])
-      await engine.resolveFollowUp(user, { kind: 'complete-import', requestId, clusterIds, detail: ocp });
-  }
-}
-
-/** Dismisses the follow-ups about backups, after a stranger has tried to. */
-export async function dismissBackupFollowUps(world: World, request: MigrationRequest): Promise<void> {
-  const engine = world.bot.getEngine();
-  if (engine === undefined) return;
-  for (const { cluster, followUp } of engine.getStatus(request).followUps) {
-    if (!('strategy' in followUp)) continue;
-    const subject = { requestId: request.id, clusterIds: [cluster.id], detail: followUp.strategy.scope };
-    for (const user of [USER_IDS.stranger, APPROVER])
-      await engine.resolveFollowUp(user, { kind: 'dismiss-backups', ...subject });
-  }
-}
-
 function findAction(actions: RequestStatus['actions'], button: ActionKind | number) {
   if (typeof button === 'string') return actions.find(({ kind }) => kind === button);
   // Finish Manually ends a migration early, so only its name selects it.
@@ -183,11 +160,6 @@ function reenterInputs(
   if (takeover === undefined) return undefined;
   const keys = takeover.clusterSpecs.map(getClusterKey);
   return enterInputs(world, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
-}
-
-/** Runs `/moveout status`, which checks the open follow-ups again. */
-export async function askForStatus({ bot }: World): Promise<void> {
-  await bot.getEngine()?.checkOpenFollowUps();
 }
 
 /** Runs `/moveout status hz`, unless hz has been removed from the settings. */

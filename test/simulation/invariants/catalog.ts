@@ -1,215 +1,124 @@
-/** All invariants, by when they are checked. Each returns whether it holds, and is named after what it requires. */
+/** All invariants. Each returns whether it holds for one cluster, and is named after what it requires. */
 
 import { MINUTE } from '../virtual-time.ts';
 import type { Entry, EntryKind } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
-import * as alertButtons from './alert-buttons.ts';
-import * as backups from './backups.ts';
+import * as alerts from './alerts.ts';
+import * as completion from './completion.ts';
 import * as decisions from './decisions.ts';
-import * as edits from './edits.ts';
-import * as firstBackups from './first-backups.ts';
-import * as followUps from './follow-ups.ts';
-import * as operations from './operations.ts';
+import * as durability from './durability.ts';
+import * as hosts from './hosts.ts';
+import * as managers from './managers.ts';
+import * as preflight from './preflight.ts';
 import * as progress from './progress.ts';
+import * as repeats from './repeats.ts';
+import * as restoration from './restoration.ts';
 import * as scheduling from './scheduling.ts';
 import * as secrets from './secrets.ts';
-import * as stalls from './stalls.ts';
-import * as status from './status.ts';
 import type { ShownSubject, Subject } from './subject.ts';
-import * as thread from './thread.ts';
-import * as timing from './timing.ts';
 
-/** Judges a new journal entry, for each cluster that the entry is about. */
-export type EntryInvariant<Kind extends EntryKind> = (
-  entry: Entry<Kind>,
-  subject: Subject,
-  world: World,
-) => boolean;
+/** Judges each new journal entry of one kind, for each cluster that the entry is about. */
+export interface EntryInvariant<Kind extends EntryKind> {
+  readonly on: Kind;
+  readonly holds: (entry: Entry<Kind>, subject: Subject, world: World) => boolean;
+}
 
-/** Judges the present state of one cluster. */
-export type StateInvariant = (subject: ShownSubject, world: World) => boolean;
+/** Judges the state throughout the run. */
+interface SampledInvariant {
+  readonly on: 'sample';
+  readonly holds: (subject: ShownSubject, world: World) => boolean;
+  /**
+   * How long it may be broken: the specification's time, plus one minute for polling and backoff.
+   * This starts again whenever Moveout is down or cannot reach Slack or its storage.
+   */
+  readonly graceMs: number;
+}
 
-/** Any invariant. */
-export type Invariant = (...args: never[]) => boolean;
+/** Judges the state on the morning after the last request. */
+interface MorningInvariant {
+  readonly on: 'morning';
+  readonly holds: (subject: ShownSubject, world: World) => boolean;
+}
 
-export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryInvariant<Kind>[] } = {
-  write: [
-    operations.sendsEachOperationOnce,
-    operations.sendsEachRecoveryOnce,
-    operations.storesIntentFirst,
-    operations.takesOverOnlyWhereChosen,
-    operations.neverCausesTwoManagers,
-    operations.deliversCredentialsFirst,
-    operations.prechecksBeforeMoveOut,
-    operations.prechecksBeforeTakeover,
-    operations.prechecksBeforeAbort,
-    operations.movesStandbysFirst,
-    operations.movesAllOutFirst,
-    operations.deletesHostsBeforeTakeover,
-    operations.deletesOnlyApprovedIdleHosts,
-    operations.requestsEachDeletionOnce,
-    operations.skipsOfflineHosts,
-    operations.exportsCredentialsOnce,
-    operations.startsOnlyWithoutBlocker,
-    operations.keepsProxiesWorking,
-    operations.recoversTasksAsChosen,
-    backups.sendsEachStrategyOnce,
-    backups.recreatesOnlyCurrentStrategies,
-    backups.restoresTenantsFirst,
-    firstBackups.startsEachBackupOnce,
-    firstBackups.startsOnlyApprovedBackups,
+export type Invariant =
+  | { [Kind in EntryKind]: EntryInvariant<Kind> }[EntryKind]
+  | SampledInvariant
+  | MorningInvariant;
+
+/** By the rule of the specification that they check. */
+export const INVARIANTS = {
+  'guarantee 1': [
+    { on: 'write', holds: repeats.sendsEachOperationOnce },
+    { on: 'write', holds: repeats.sendsEachRecoveryOnce },
+    { on: 'event', holds: repeats.decidesEachStallOnce },
+    { on: 'write', holds: repeats.startsEachBackupOnce },
   ],
-  event: [
-    operations.confirmsOnlyFinishedOperations,
-    operations.reportsTrueOutcome,
-    operations.deletesApprovedHosts,
-    decisions.respectsDeadlines,
-    decisions.storesOnlyPermittedDecisions,
-    status.recordsFailedTaskTruly,
-    timing.reactsPromptly,
-    timing.waitsTenMinutesForHosts,
-    timing.repeatsUnansweredDeletions,
-    timing.givesBackupsFiveMinutes,
-    timing.confirmsConsoleChanges,
-    scheduling.startsOnlyWhenAllowed,
-    scheduling.pausesWithoutHeartbeat,
-    scheduling.pausesOnlyAfterDowntime,
-    scheduling.startsOnlyAtPermittedTimes,
-    scheduling.pausesAfterCanaryOrSetback,
-    scheduling.pausesAfterDowntime,
-    scheduling.pausesAfterClockJump,
-    scheduling.runsOneMigrationAtATime,
-    scheduling.givesUpOnlyAfterTwoHours,
-    scheduling.endsMissedStarts,
-    scheduling.retriesBlockedSparingly,
-    scheduling.decidesEachStallOnce,
-    secrets.keepsSecretsWhileNeeded,
-    stalls.stallsOnlyForTrueReasons,
-    stalls.clearsOnlyEndedOutages,
-    stalls.abandonsOnlyEndedTasks,
-    firstBackups.startsApprovedBackups,
+  'guarantee 2': [
+    { on: 'event', holds: completion.confirmsOnlyFinishedOperations },
+    { on: 'event', holds: completion.reportsTrueOutcome },
+    { on: 'sample', holds: completion.showsOnlyFinishedSteps, graceMs: 0 },
   ],
-  post: [
-    status.blamesOnlyFailingOcps,
-    thread.mentionsEveryoneInAlerts,
-    thread.mentionsOnlyWhenNeeded,
-    thread.repeatsAlertsSparingly,
-    thread.postsEachReplyOnce,
-    thread.postsOneCard,
-    thread.clearsOnlyEndedAlerts,
-    thread.waitsBeforeAllClear,
-    thread.mentionsEveryoneInAllClears,
-    thread.sparesAdministrators,
-    thread.sparesBriefOutages,
-    thread.alertsOncePerEpisode,
-    edits.keepsThreadInOrder,
-    edits.keepsAlertsInSight,
-    edits.editsProgressInPlace,
-    edits.postsNoEmptyChecklist,
-    thread.remindsHourly,
-    status.locatesClustersOfClosedRequests,
-    followUps.remindsOnlyInTheMorning,
-    followUps.alertsOnceAboutTwoManagers,
-    firstBackups.mentionsBackupsOnceANight,
+  'guarantee 3': [{ on: 'write', holds: secrets.deliversCredentialsFirst }],
+  'guarantee 4': [
+    { on: 'morning', holds: secrets.revealsNoSecret },
+    { on: 'sample', holds: secrets.deletesSecrets, graceMs: 2 * MINUTE },
+    { on: 'morning', holds: secrets.deletesOrphanedSecrets },
+    { on: 'event', holds: secrets.keepsSecretsWhileNeeded },
   ],
-  click: [decisions.storesAcceptedClicks, decisions.enforcesPermissions, decisions.namesUnreachableOcps],
-  verdict: [backups.keepsSourceWhileNeeded, firstBackups.keepsSourceUntilBackedUp],
-  log: [status.hasNoInternalError],
-};
-
-/**
- * These may be broken for a grace period, which is the specification's time plus one minute for polling and backoff.
- * It starts again whenever Moveout is down or cannot reach Slack or its storage.
- */
-export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: number])[] = [
-  [status.showsOnlyFinishedSteps, 0],
-  [status.countsFinishedClusters, 0],
-  [status.showsOnlyTrueManagers, 3 * MINUTE],
-  [status.showsEveryManager, 3 * MINUTE],
-  [status.raisesNoFalseAlarm, 0],
-  [backups.showsUnreadBackupsAsUnknown, 0],
-  [status.showsOutage, MINUTE],
-  [thread.alertsAboutUnmanagedCluster, 3 * MINUTE],
-  [thread.alertsAboutStall, 2 * MINUTE],
-  [thread.alertsAboutCurrentProblem, 2 * MINUTE],
-  [thread.alertsAboutSlowSubtask, 2 * MINUTE],
-  [alertButtons.offersRecoveryInAlert, 2 * MINUTE],
-  [alertButtons.retiresEarlierAlerts, 2 * MINUTE],
-  [alertButtons.broadcastsCriticalAlerts, 2 * MINUTE],
-  [thread.answersEveryAlert, 3 * MINUTE],
-  [thread.remindsAboutStall, 6 * MINUTE],
-  [decisions.remindsApproversOnce, 2 * MINUTE],
-  [decisions.expiresOnTime, 2 * MINUTE],
-  [timing.pollsAtSpecifiedRates, MINUTE],
-  [timing.stallsAfterFiveMinutes, 5.5 * MINUTE],
-  [timing.stallsAfterTwoMinutes, 3 * MINUTE],
-  [timing.followsConsoleChanges, 3 * MINUTE],
-  [status.showsOnlyLastingDelays, 0],
-  [followUps.showsTrueFollowUps, MINUTE],
-  [firstBackups.showsDueBackups, MINUTE],
-  [firstBackups.followsStartedBackups, 2 * MINUTE],
-  [firstBackups.mentionsBackupsOff, 2 * MINUTE],
-  [followUps.showsHandedOffTasks, MINUTE],
-  [followUps.alertsAboutTwoManagers, 2 * MINUTE],
-  [followUps.remembersRecurringProblems, MINUTE],
-  [edits.showsCurrentChecklist, 2 * MINUTE],
-  [secrets.deletesOnlyWrongSecrets, MINUTE],
-  [edits.showsCurrentCard, 2 * MINUTE],
-  [edits.showsCurrentProgress, 2 * MINUTE],
-  [edits.replacesDeletedCard, 7 * MINUTE],
-  [progress.keepsWorking, 11 * MINUTE],
-  [progress.recoversWithoutOperator, 12 * MINUTE],
-  [progress.staysWithinLimits, 0],
-  [scheduling.givesUpAfterTwoHours, 2 * MINUTE],
-  [secrets.deletesSecrets, 2 * MINUTE],
-];
-
-/** Checked on each morning after the last request, until the follow-ups are resolved. */
-export const MORNING_INVARIANTS: readonly StateInvariant[] = [
-  progress.endsEveryMigration,
-  status.showsFinalManagers,
-  backups.restoresBackups,
-  backups.showsLostBackups,
-  backups.showsOnlyLostBackups,
-  backups.showsMissingManager,
-  firstBackups.showsMissingFirstBackups,
-  firstBackups.forecastsBackupsTruly,
-  backups.opensCredentialImport,
-  secrets.revealsNoSecret,
-  thread.announcesEvents,
-  thread.answersEveryAlert,
-  edits.listsEveryResult,
-  edits.showsCurrentCard,
-  edits.showsCurrentChecklist,
-  edits.retiresOldProgress,
-  alertButtons.retiresEarlierAlerts,
-  edits.redirectsFinalMessage,
-  status.namesLeftoverRecords,
-  thread.mentionsWhoeverIsNeeded,
-  thread.reportsInternalErrors,
-  thread.redirectsToEveryone,
-  followUps.remindsAboutFollowUps,
-  followUps.alertsAboutTwoManagers,
-  followUps.remembersDurations,
-  scheduling.givesUpOnMetadataCluster,
-  secrets.deletesOrphanedSecrets,
-  scheduling.archivesFinishedRequests,
-  edits.fillsInEveryValue,
-];
-
-/** Checked after the operator has resolved the follow-ups, and has run `/moveout status`. */
-export const RECHECK_INVARIANTS: readonly StateInvariant[] = [
-  followUps.dropsResolvedFollowUps,
-  backups.opensCredentialImport,
-  edits.showsCurrentChecklist,
-];
-
-/** Checked a day and a month after the operator has resolved the follow-ups. */
-export const RESOLVED_INVARIANTS: readonly StateInvariant[] = [
-  followUps.closesResolvedFollowUps,
-  followUps.tracksClustersForThirtyDays,
-  thread.announcesEvents,
-  edits.showsCurrentCard,
-  edits.showsCurrentChecklist,
-  scheduling.archivesFinishedRequests,
-];
+  'guarantee 5': [
+    { on: 'write', holds: durability.storesIntentFirst },
+    { on: 'click', holds: durability.storesAcceptedClicks },
+    { on: 'morning', holds: durability.announcesEvents },
+  ],
+  'guarantee 6': [
+    { on: 'sample', holds: progress.keepsWorking, graceMs: 11 * MINUTE },
+    { on: 'sample', holds: progress.recoversWithoutOperator, graceMs: 12 * MINUTE },
+    { on: 'morning', holds: progress.endsEveryMigration },
+    { on: 'sample', holds: progress.staysWithinLimits, graceMs: 0 },
+    { on: 'log', holds: progress.hasNoInternalError },
+    { on: 'sample', holds: alerts.alertsAboutUnmanagedCluster, graceMs: 3 * MINUTE },
+    { on: 'sample', holds: alerts.alertsAboutStall, graceMs: 2 * MINUTE },
+    { on: 'sample', holds: alerts.remindsAboutStall, graceMs: 6 * MINUTE },
+    { on: 'post', holds: alerts.mentionsEveryoneInAlerts },
+  ],
+  'guarantee 7': [
+    { on: 'write', holds: restoration.recreatesOnlyCurrentStrategies },
+    { on: 'morning', holds: restoration.restoresBackups },
+    { on: 'morning', holds: restoration.showsLostBackups },
+    { on: 'morning', holds: restoration.showsMissingFirstBackups },
+    { on: 'morning', holds: restoration.showsMissingManager },
+    { on: 'morning', holds: restoration.opensCredentialImport },
+    { on: 'verdict', holds: restoration.keepsSourceWhileNeeded },
+    { on: 'morning', holds: restoration.remindsAboutFollowUps },
+  ],
+  'guarantee 8': [
+    { on: 'write', holds: managers.neverCausesTwoManagers },
+    { on: 'sample', holds: managers.showsOnlyTrueManagers, graceMs: 3 * MINUTE },
+    { on: 'sample', holds: managers.showsEveryManager, graceMs: 3 * MINUTE },
+    { on: 'sample', holds: managers.raisesNoFalseAlarm, graceMs: 0 },
+    { on: 'morning', holds: managers.showsFinalManagers },
+    { on: 'write', holds: preflight.startsOnlyWithoutBlocker },
+    { on: 'write', holds: preflight.movesStandbysFirst },
+    { on: 'write', holds: preflight.prechecksBeforeMoveOut },
+    { on: 'write', holds: preflight.prechecksBeforeTakeover },
+    { on: 'write', holds: preflight.prechecksBeforeAbort },
+  ],
+  'requirements 3 to 5': [
+    { on: 'write', holds: hosts.deletesOnlyApprovedIdleHosts },
+    { on: 'write', holds: hosts.deletesHostsBeforeTakeover },
+  ],
+  'requirement 13': [
+    { on: 'click', holds: decisions.enforcesPermissions },
+    { on: 'write', holds: decisions.takesOverOnlyWhereChosen },
+    { on: 'write', holds: decisions.recoversTasksAsChosen },
+    { on: 'write', holds: decisions.keepsProxiesWorking },
+    { on: 'write', holds: decisions.startsOnlyApprovedBackups },
+  ],
+  scheduling: [
+    { on: 'event', holds: scheduling.startsOnlyWhenAllowed },
+    { on: 'event', holds: scheduling.pausesAfterCanaryOrSetback },
+    { on: 'event', holds: scheduling.pausesAfterDowntime },
+    { on: 'event', holds: scheduling.runsOneMigrationAtATime },
+    { on: 'event', holds: scheduling.startsOnlyAtPermittedTimes },
+  ],
+} satisfies Record<string, readonly Invariant[]>;

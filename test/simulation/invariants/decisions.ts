@@ -1,29 +1,22 @@
-/** Who may decide what, what they are told first, and how long a request waits for them. */
-import { HOUR, MINUTE } from '../virtual-time.ts';
-import type { Entry } from '../world/journal.ts';
-import { USER_IDS } from '../world/slack.ts';
-import type { World } from '../world/world.ts';
-import {
-  hadOcpFault,
-  hadOnly,
-  isKnownOcp,
-  isRefusal,
-  listDownOcps,
-  listEvents,
-  listRequestEntries,
-} from './history.ts';
-import type { ShownSubject, Subject } from './subject.ts';
+/** Requirement 13: Moveout does only what a permitted user has approved or chosen. */
 
-type Click = Entry<'click'>;
+import { MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import { findRecord, getStorageUrl, listStrategies, listTasks } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { getBody, hadOcpFault, listEvents } from './history.ts';
+import type { Subject } from './subject.ts';
 
 const ROLE_DENIALS = ['own-request', 'not-in-channel', 'not-full-member', 'not-on-allowlist'];
 
-/** Requirement 13: only another member of the channel approves. Operators include the requester and the administrators. */
+/** Requirement 13: only another member of the channel approves, and only once. Operators include the requester and the administrators. */
 export function enforcesPermissions(
-  { user, button, result, clickedAt }: Click,
-  _subject: Subject,
+  { user, button, result, clickedAt }: Entry<'click'>,
+  { request }: Subject,
   { faults }: World,
 ): boolean {
+  const approvers = request.approvals.map((approval) => approval.user);
+  if (new Set(approvers).size < approvers.length) return false;
   const isReview = button === 'approve' || button === 'reject';
   if (user === 'stranger' || (isReview && user !== 'approver' && user !== 'nominee'))
     return result !== 'done';
@@ -33,89 +26,71 @@ export function enforcesPermissions(
   return isRequesterGone && button === 'approve' ? result !== 'done' : !ROLE_DENIALS.includes(result);
 }
 
-/** Guarantee 5: a click that Moveout has confirmed is stored. */
-export function storesAcceptedClicks(
-  { result, button, user, clickedAt }: Click,
+/** A takeover goes to the approved target, or to the source after an operator chose to roll back. */
+export function takesOverOnlyWhereChosen(
+  { call, ocp }: Entry<'write'>,
   subject: Subject,
   world: World,
-) {
-  // A second approval by the same user changes nothing.
-  const since = button === 'approve' ? 0 : clickedAt;
-  const isStored = listRequestEntries(subject, world).some(
-    ({ at, event }) => at >= since && event.actor === USER_IDS[user],
+): boolean {
+  if (call !== 'takeOver') return true;
+  const direction = listEvents(subject, world, 'recovery-chosen').findLast(
+    ({ event }) => event.action === 'roll-back' || event.action === 'roll-forward',
   );
-  return result !== 'done' || isStored;
+  return ocp === (direction?.event.action === 'roll-back' ? 'hz' : subject.request.spec.target);
 }
 
-/** Nothing that a stranger does is stored, and no one approves twice. */
-export function storesOnlyPermittedDecisions({ event, request }: Entry<'event'>): boolean {
-  const approvers = request.approvals.map(({ user }) => user);
-  return event.actor !== USER_IDS.stranger && new Set(approvers).size === approvers.length;
-}
-
-/** The confirmation names the OCP that may have an unmanaged cluster by now if it is down, and none that responds. */
-export function namesUnreachableOcps(click: Click, subject: Subject, world: World): boolean {
-  const { waivedOcps, clickedAt, result, button } = click;
-  if (!hadOnly(world, isRefusal, 'fail-task')) return true;
-  if (!waivedOcps.every((ocp) => hadOcpFault(world, clickedAt, { ocp }))) return false;
-  const decision = listEvents(subject, world, 'recovery-chosen').find(({ at }) => at > clickedAt);
-  const isUnmanaged = subject.migration.knownLocations[subject.key] === 'none';
+/** A failed task gets the call that the operator chose. Only a takeover that cannot be rolled back is aborted. */
+export function recoversTasksAsChosen(
+  { call, path, ocp, before }: Entry<'write'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  const decision = listEvents(subject, world, 'recovery-chosen').at(-1)?.event;
+  const task = listTasks(before, subject.key).find(
+    (other) => other.ocp === ocp && path.includes(`/instances/${other.id}/`),
+  );
   if (
-    result !== 'done' ||
     decision === undefined ||
-    !isUnmanaged ||
-    subject.migration.destination === 'none' ||
-    button === 'retry-blocked'
+    task?.status !== 'FAILED' ||
+    hadOcpFault(world, now() - MINUTE, { modes: ['stale'] })
   )
     return true;
-  const receiver = subject.migration.destination === 'source' ? 'hz' : 'sh';
-  const isRetryingMoveOut = subject.migration.operation.kind !== 'none';
+  if (decision.skip !== undefined) return call === 'skip';
+  const { operation, destination } = subject.migration;
+  const isTakeover = operation.kind !== 'none' && operation.intent.kind === 'takeover';
+  const isWanted = isTakeover ? ocp === (destination === 'source' ? 'hz' : 'sh') : destination !== 'source';
+  // A return uses its own inputs, so it does not retry a takeover that someone started in the source's console.
+  if ((isWanted && decision.action !== 'roll-back') || task.operation === 'ROLLBACK') return call === 'retry';
+  return call === (isTakeover && task.prohibitRollback ? 'abort' : 'rollback');
+}
+
+/** The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their password. */
+export function keepsProxiesWorking(
+  write: Entry<'write'>,
+  { key, request: { spec } }: Subject,
+  world: World,
+): boolean {
+  const { proxyroPassword, retainClusterInfo = false } = getBody(write);
+  const isProxied = spec.proxied !== undefined;
+  if (write.call === 'takeOver') return !isProxied || proxyroPassword !== undefined;
+  if (write.call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
   return (
-    isRetryingMoveOut ||
-    listDownOcps(world, clickedAt).every(
-      (ocp) => ocp === receiver || waivedOcps.includes(ocp) || !isKnownOcp(ocp, subject, world),
-    )
+    retainClusterInfo === (isProxied && findRecord(write.before.get('hz'), key)?.type !== 'STANDBY') ||
+    findRecord(write.before.get('hz'), key) === undefined
   );
 }
 
-/** Returns how long ago, by the wall clock, a request's approval closed or its migrations expired. */
-function getOverdueMs({ request }: Subject, { bot }: World, wasApproved: boolean): number {
-  const { spec, approvals, requestedAt } = request;
-  const closesAt =
-    spec.start.kind === 'at' ? Date.parse(spec.start.at) + 2 * HOUR : Date.parse(requestedAt) + HOUR;
-  const expiresAt = Date.parse(approvals.at(-1)?.at ?? '') + 30 * 24 * HOUR;
-  return bot.clock.now().getTime() - (wasApproved ? expiresAt : closesAt);
-}
-
-/** A request is approved only before its deadline, and expires only after it. */
-export function respectsDeadlines({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
-  if (!hadOnly(world, 'slack', 'restart')) return true;
-  if (event.type === 'approved') return getOverdueMs(subject, world, false) < 0;
-  return (
-    event.type !== 'closed' ||
-    event.outcome !== 'expired' ||
-    getOverdueMs(subject, world, subject.request.isApproved) >= 0
+/** A backup starts only with approval, in a target that needs it, and in the storage of a strategy there. */
+export function startsOnlyApprovedBackups(
+  { call, ocp, body }: Entry<'write'>,
+  { key, request, states }: Subject,
+  { setup }: World,
+): boolean {
+  if (call !== 'backupNow') return true;
+  const isApproved =
+    request.isApproved && request.spec.startsFirstBackups === true && ocp === request.spec.target;
+  const hasStorage = listStrategies(states.get(ocp), key).some(
+    ({ storageUrl }) => storageUrl === getStorageUrl(body),
   );
-}
-
-/** A request expires once its approval has closed, and so do migrations that have not started 30 days after it. */
-export function expiresOnTime(subject: ShownSubject, world: World): boolean {
-  const isWaiting = subject.shown.phase === 'queued' || subject.shown.phase === 'blocked';
-  return (
-    !isWaiting ||
-    world.faults.list('storage').length > 0 ||
-    getOverdueMs(subject, world, subject.request.isApproved) < 0
-  );
-}
-
-/** If approval is still missing after 15 minutes, the approvers are reminded, once. */
-export function remindsApproversOnce(subject: ShownSubject, world: World): boolean {
-  const { requestedAt } = subject.request;
-  const getAgeMs = (time: number) => time - Date.parse(requestedAt);
-  const [reminder, ...others] = listEvents(subject, world, 'reminded');
-  if (reminder !== undefined)
-    return others.length === 0 && getAgeMs(Date.parse(reminder.event.at)) >= 15 * MINUTE;
-  const isDue =
-    subject.status.phase === 'awaiting-approval' && getAgeMs(world.bot.clock.now().getTime()) > 15 * MINUTE;
-  return !isDue || world.faults.list('storage').length > 0;
+  return isApproved && hasStorage && setup.targetVersion === undefined;
 }

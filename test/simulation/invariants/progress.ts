@@ -1,9 +1,11 @@
 /** Guarantee 6: no cluster is abandoned. Moveout keeps working on it, without flooding anything. */
+
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import { MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { getIdleMs, hadOcpFault, wasConsoleUsed } from './history.ts';
+import { getIdleMs, hadOcpFault, hadStep, wasConsoleUsed } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 const SELF_HEALING_CODES = [
@@ -62,4 +64,9 @@ export function endsEveryMigration({ migration }: Subject): boolean {
 export function staysWithinLimits({ request }: Subject, { network }: World): boolean {
   const maxCalls = 1_000 + (now() / MINUTE) * 1_200;
   return request.seq <= 150 * request.migrations.length && network.countCalls() <= maxCalls;
+}
+
+/** Whatever goes wrong around it, Moveout has no internal error. An unreadable response of OCP is not one. */
+export function hasNoInternalError({ level, text }: Entry<'log'>, _subject: Subject, world: World): boolean {
+  return level !== 'error' || (text.startsWith('OCP call') && hadStep(world, 'ocp')) || hadStep(world, 'bug');
 }

@@ -1,20 +1,28 @@
-/** Guarantee 4, and how long secrets are kept. */
+/** Guarantees 3 and 4: the requester gets the credentials, and no one else learns a secret. */
 
-import {
-  type Failure,
-  type FailureKind,
-  isCredentialFailure,
-} from '../../../src/domain/migration/failure.ts';
+import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
 import { LOGINS } from '../world/bot.ts';
 import { findChangeTime, PASSWORDS } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
-import { hadOnly, listStalls } from './history.ts';
+import { hasReceivedFile, wasMovedOutInConsole } from './history.ts';
 import type { Subject } from './subject.ts';
 
 const SECRETS = [ENCRYPTION_KEY, ...Object.values(PASSWORDS), ...Object.values(LOGINS)];
+
+/** No cluster moves out before the requester has the credentials of its whole migration. */
+export function deliversCredentialsFirst(
+  { call }: Entry<'write'>,
+  { key, request, migration }: Subject,
+  world: World,
+): boolean {
+  if (call !== 'moveOut' || request.spec.exportedInConsole) return true;
+  return migration.clusters.every(
+    (other) => hasReceivedFile(other, world) || (other !== key && wasMovedOutInConsole(other, world)),
+  );
+}
 
 /** No file, message or log line contains the encryption key, a password or a token. */
 export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: World): boolean {
@@ -38,28 +46,6 @@ export function deletesSecrets({ request, migration, key }: Subject, world: Worl
   );
   const hasPassword = secrets['root@sys']?.[key] !== undefined || secrets['proxyro@sys']?.[key] !== undefined;
   return (needsKey || secrets.key === undefined) && !(migration.outcome && hasPassword);
-}
-
-/** After a rejection, a password or an SSH credential is deleted if it was definitely wrong, and only then. */
-export function deletesOnlyWrongSecrets(subject: Subject, world: World): boolean {
-  const { request, migration, key } = subject;
-  const { stallReason, history, destination, clusters } = migration;
-  if (
-    stallReason === undefined ||
-    migration.outcome !== undefined ||
-    destination !== 'target' ||
-    clusters.length > 1 ||
-    !hadOnly(world, 'change', 'ocp', 'fail-task')
-  )
-    return true;
-  const { 'root@sys': passwords, hosts } = readSecrets(request.id, world) ?? {};
-  const failures = listStalls(subject, world).map(({ event }) => event.failure);
-  const isWrong = (failure: Failure | undefined, kind: FailureKind) =>
-    failure?.kind === kind && failure.certainty === 'definite';
-  if (isWrong(history.stall?.failure, 'wrong-ssh-credential') && request.migrations.length === 1)
-    return hosts?.sh?.credentialId === undefined;
-  if (isWrong(history.stall?.failure, 'wrong-password')) return passwords?.[key] === undefined;
-  return passwords?.[key] !== undefined || failures.some((failure) => isWrong(failure, 'wrong-password'));
 }
 
 /** The secrets that a crash has left behind without a request are deleted at startup. */

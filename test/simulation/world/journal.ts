@@ -70,7 +70,7 @@ interface EntryFields {
   process: { readonly state: 'killed' | 'ready' };
   log: { readonly level: string; readonly text: string };
   /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */
-  phase: { readonly name: 'healed' | 'morning' | 'resolved' };
+  phase: { readonly name: 'healed' | 'morning' };
 }
 
 export type EntryKind = keyof EntryFields;

@@ -1,57 +1,46 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
+
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
-import type { Action } from '../scenario.ts';
-import { MINUTE, now, SECOND } from '../virtual-time.ts';
+import { START_TIME } from '../scenario.ts';
+import { MINUTE, now } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import {
   findRecord,
+  getOwnerKey,
   getStorageUrl,
-  listOcpsWith,
   listStrategies,
   listTasks,
   type Strategy,
 } from '../world/presence.ts';
+import { ADMIN } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, hadOnly, isRefusal, listEvents, listWrites, wasMovedOutInConsole } from './history.ts';
+import {
+  hadOcpFault,
+  isRefusal,
+  LAGGING_MODES,
+  listEvents,
+  listOperators,
+  listPosts,
+  listWrites,
+  wasMovedOutInConsole,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-type MoveOut = Entry<'write' | 'console'>;
-
-/** Finds the first move-out of a cluster, if Moveout had a chance to read the strategies that its `before` has. */
-function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
-  const { key, states } = subject;
-  const [inConsole, ...others] = world.journal
-    .list('console')
-    .filter(({ cluster, action }) => cluster === key && action === 'move-out');
-  const approvedAt = listEvents(subject, world, 'approved')[0]?.at ?? now();
-  const hasTaskBefore = ({ before }: MoveOut) => listTasks(before, key).length > 0;
-  // A failed read is repeated after a minute.
-  const hasEndedBefore = (action: Action, at: number) =>
-    action.do === 'ocp' &&
-    action.scope === 'backups' &&
-    action.mode === 'error-500' &&
-    at + action.seconds * SECOND < (inConsole?.at ?? 0) - 2 * MINUTE;
-  if (
-    inConsole?.ocp === 'hz' &&
-    others.length === 0 &&
-    !hasTaskBefore(inConsole) &&
-    inConsole.at > approvedAt + 4_000 &&
-    hadOnly(world, 'console', hasEndedBefore)
-  )
-    return inConsole;
-  const moveOut = listWrites([key], world, 'moveOut').findLast((write) => !hasTaskBefore(write));
-  return listTasks(states, key).length > 0 && !wasMovedOutInConsole(key, world) ? moveOut : undefined;
+/** Finds the call with which Moveout first moved the cluster out, unless someone has also done that in a console. */
+function findMoveOut({ key, states }: Subject, world: World): Entry<'write'> | undefined {
+  if (listTasks(states, key).length === 0 || wasMovedOutInConsole(key, world)) return undefined;
+  return listWrites([key], world, 'moveOut').findLast(({ before }) => listTasks(before, key).length === 0);
 }
 
 /** Whether Moveout's last read before the move-out may have missed a change. */
-function mayHaveMissedChange(subject: Subject, moveOut: MoveOut, world: World): boolean {
+function mayHaveMissedChange(subject: Subject, moveOut: Entry<'write'>, world: World): boolean {
   const changedAt = findChangeTime(world, subject.key, 'backup-deleted', 'backup-edited');
   if (changedAt === undefined) return false;
   const intentAt =
     listEvents(subject, world, 'operation-intended').findLast(({ at }) => at <= moveOut.at)?.at ?? 0;
-  return changedAt > intentAt - 1_000 || hadOcpFault(world, changedAt, { ocp: 'hz' });
+  return changedAt > intentAt - 1_000 || hadOcpFault(world, changedAt, { ocp: 'hz', modes: LAGGING_MODES });
 }
 
 /** Moveout creates no strategy that the cluster no longer had when it moved out. */
@@ -88,10 +77,11 @@ export function restoresBackups(subject: Subject, world: World): boolean {
   const isTakenOver = manager !== undefined && findRecord(states.get(manager), key)?.isTakenOver === true;
   if (!isTakenOver || (migration.outcome !== 'migrated' && migration.outcome !== 'rolled-back')) return true;
   const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
-  // Moveout retries for five minutes.
-  const hinderedSince = arrivedAt + (hadOnly(world, isRefusal) ? 4 * MINUTE : 0);
+  // Moveout retries for five minutes, which outlasts a brief outage. Any other fault may look like a rejection.
   const wasHindered =
-    hadOcpFault(world, hinderedSince, { ocp: manager }) || world.faults.list('storage', arrivedAt).length > 0;
+    hadOcpFault(world, arrivedAt + 4 * MINUTE, { ocp: manager }) ||
+    hadOcpFault(world, arrivedAt, { ocp: manager, modes: ['login-rejected'] }) ||
+    world.faults.list('ocp', arrivedAt).some((fault) => fault.ocp === manager && !isRefusal(fault));
   return wasHindered || !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world));
 }
 
@@ -99,6 +89,13 @@ export function restoresBackups(subject: Subject, world: World): boolean {
 function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean {
   const hasTenantApi = setup.sourceVersion !== '4.2.2' && setup.targetVersion !== '4.2.2';
   return storageUrl.startsWith('/obbackup/') && (scope === CLUSTER_SCOPE || hasTenantApi);
+}
+
+/** Lists the follow-ups that the status shows for the cluster. */
+function listFollowUps({ key, status }: ShownSubject) {
+  return status.followUps
+    .filter(({ cluster }) => getClusterKey(cluster) === key)
+    .map(({ followUp }) => followUp);
 }
 
 /** A strategy that is lost is a follow-up. */
@@ -110,26 +107,18 @@ export function showsLostBackups(subject: ShownSubject, world: World): boolean {
   return listLostStrategies(subject, world).every(({ scope }) => scopes.includes(scope) || isUnknown);
 }
 
-/** No follow-up says that backups are off while the OCP has the strategy. */
-export function showsOnlyLostBackups(subject: ShownSubject): boolean {
-  const current = subject.managers.flatMap((ocp) => listStrategies(subject.states.get(ocp), subject.key));
-  return listFollowUps(subject).every(
-    (followUp) =>
-      followUp.kind !== 'backups-off' || !current.some(({ scope }) => scope === followUp.strategy.scope),
-  );
+/** Whether each of the cluster's tenants that has a strategy in a V4.3.5 target has had its first backup. */
+function hasFirstBackups({ key, states }: Subject, { setup }: World): boolean {
+  const backups = setup.targetVersion === undefined ? (states.get('sh')?.backups ?? []) : [];
+  return backups
+    .filter((backup) => getOwnerKey(backup) === key && backup.tenantName)
+    .every(({ newestBackup }) => Date.parse(newestBackup ?? '') <= Date.parse(START_TIME) + now());
 }
 
-/** A strategy that an OCP does not report is unknown, and not off. */
-export function showsUnreadBackupsAsUnknown(subject: ShownSubject, world: World): boolean {
-  const isReadError = (action: Action) => action.do === 'ocp' && action.mode === 'error-500';
-  return !hadOnly(world, isReadError) || showsOnlyLostBackups(subject);
-}
-
-/** Lists the follow-ups that the status shows for the cluster. */
-export function listFollowUps({ key, status }: ShownSubject) {
-  return status.followUps
-    .filter(({ cluster }) => getClusterKey(cluster) === key)
-    .map(({ followUp }) => followUp);
+/** A tenant that has had no first backup is a follow-up. */
+export function showsMissingFirstBackups(subject: ShownSubject, world: World): boolean {
+  if (subject.managers.length !== 1 || hasFirstBackups(subject, world)) return true;
+  return listFollowUps(subject).some(({ kind }) => kind === 'first-backup');
 }
 
 /** A cluster that no OCP manages, or that two do, has a follow-up that says so. */
@@ -154,38 +143,24 @@ export function opensCredentialImport(subject: ShownSubject, world: World): bool
   return status.credentialImports.some(({ ocp }) => ocp === manager);
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz is unmanaged. */
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz is unmanaged or lacks a first backup. */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
-  { key, states }: Subject,
+  subject: Subject,
   world: World,
-) {
-  const isRace = world.journal.list('console').some(({ at }) => at > now() - 1_000);
-  return !canShutDown || isRace || listOcpsWith(states, key, 'managed').length > 0;
+): boolean {
+  return !canShutDown || (subject.managers.length > 0 && hasFirstBackups(subject, world));
 }
 
-/** Tenants' strategies are created before the cluster's, which the tenants would otherwise inherit. */
-export function restoresTenantsFirst(write: Entry<'write'>, { key }: Subject, world: World): boolean {
-  if (
-    write.call !== 'backupStrategy' ||
-    !write.path.includes('/tenants/') ||
-    (hadOcpFault(world, now() - 5 * MINUTE) &&
-      !hadOnly(world, (action) => isRefusal(action) && action.seconds < 200))
-  )
-    return true;
-  const arrival = listWrites([key], world, 'takeOver').at(-1)?.position ?? -1;
-  return listWrites([key], world, 'backupStrategy').every(
-    ({ path, position }) => position < arrival || path.includes('/tenants/'),
+/** Requirement 19: open follow-ups are reported to everyone at 09:00, once. */
+export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
+  if (subject.status.followUps.length === 0) return true;
+  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
+  const [reminder, ...repeats] = listPosts(subject, world).filter(
+    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
   );
-}
-
-/** A strategy that an OCP has created or rejected is not sent again. */
-export function sendsEachStrategyOnce(write: Entry<'write'>, _subject: Subject, world: World): boolean {
-  const isRepeat = (other: Entry<'write'>) =>
-    other !== write && other.ocp === write.ocp && other.path === write.path;
   return (
-    write.call !== 'backupStrategy' ||
-    !hadOnly(world, 'fail-task', 'change') ||
-    !world.journal.list('write').some(isRepeat)
+    repeats.length === 0 &&
+    [...listOperators(subject), ADMIN].every((user) => reminder?.notified.includes(user))
   );
 }

@@ -1,0 +1,113 @@
+/** Guarantee 6: if Moveout cannot continue, it keeps alerting. */
+
+import { isReadyToStart } from '../../../src/domain/migration/migration.ts';
+import type { OcpFault } from '../scenario.ts';
+import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import { listTasks } from '../world/presence.ts';
+import { ADMIN } from '../world/slack.ts';
+import type { World } from '../world/world.ts';
+import {
+  findLastPosition,
+  getIdleMs,
+  hadOcpFault,
+  isEmptyListUnconfirmed,
+  listEvents,
+  listOperators,
+  listPosts,
+  listStalls,
+  wasClockSet,
+  wasRedirected,
+} from './history.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+const isAlertFor = ({ topic }: Entry<'post'>, index: number) =>
+  topic?.kind === 'alert' && topic.migrationIndex === index;
+
+const isAllClearFor = ({ topic }: Entry<'post'>, index: number) =>
+  topic?.kind === 'all-clear' && topic.migrations.includes(index);
+
+/** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
+function findOpenAlert(subject: Subject, world: World): Entry<'post'> | undefined {
+  const { index } = subject;
+  const last = listPosts(subject, world).findLast(
+    (post) =>
+      isAlertFor(post, index) ||
+      isAllClearFor(post, index) ||
+      (post.place === 'direct' && wasRedirected(world)),
+  );
+  const isDecided = findLastPosition(subject, world, 'recovery-chosen') > (last?.position ?? -1);
+  return last?.topic?.kind === 'all-clear' || isDecided ? undefined : last;
+}
+
+/** If no OCP manages a cluster and none is working on it, someone has been told. */
+export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World): boolean {
+  const { request, migration, managers, states } = subject;
+  if (migration.outcome !== undefined || request.spec.target === undefined || managers.length > 0)
+    return true;
+  // A cluster is observed from its approval on. Until Moveout has sent its move-out or can see it gone, the watchdog
+  // does not cover it.
+  if (!request.isApproved || (isReadyToStart(migration) && mayHideSourceList(world))) return true;
+  const isAlertUnderWay = (listEvents(subject, world, 'stalled').at(-1)?.at ?? 0) > now() - 5 * SECOND;
+  if (isAlertUnderWay || isEmptyListUnconfirmed(subject, world)) return true;
+  const tasks = migration.clusters.flatMap((key) => listTasks(states, key));
+  return tasks.some(({ status }) => status === 'RUNNING') || findOpenAlert(subject, world) !== undefined;
+}
+
+/** Whether the source has a fault, other than one that leaves its lists of clusters and hosts readable. */
+function mayHideSourceList(world: World): boolean {
+  const faults = world.faults.list('ocp').filter(({ ocp }) => ocp === 'hz');
+  const isHarmless = ({ mode, scope }: OcpFault) =>
+    mode !== 'login-rejected' &&
+    scope !== undefined &&
+    ['writes', 'backups', 'precheck', 'delete-hosts'].includes(scope);
+  return hadOcpFault(world, now(), { ocp: 'hz' }) && !(faults.length > 0 && faults.every(isHarmless));
+}
+
+/** A stalled migration has an alert, and a blocked one has its own or shares another's. */
+export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
+  const { phase } = subject.shown;
+  if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined)
+    return true;
+  const blockedAt = listStalls(subject, world)[0]?.at ?? 0;
+  const isOthersAlert = ({ topic, at }: Entry<'post'>) =>
+    topic?.kind === 'alert' &&
+    topic.state === 'blocked' &&
+    topic.migrationIndex !== subject.index &&
+    at > blockedAt - 6 * MINUTE;
+  return phase === 'blocked' && listPosts(subject, world).some(isOthersAlert);
+}
+
+/** A request that waits for an operator mentions the administrators after 15 minutes, and then hourly. */
+export function remindsAboutStall(subject: ShownSubject, world: World): boolean {
+  const { phase, pause } = subject.status;
+  const isWaiting =
+    phase === 'needs-attention' ||
+    (phase === 'paused' && ['downtime', 'after-failure'].includes(pause?.reason ?? ''));
+  if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
+  // The 15 minutes count from the alert, which may have been posted late.
+  const alert = listPosts(subject, world).findLast(
+    ({ topic }) => topic?.kind === 'alert' && topic.state !== 'delayed',
+  );
+  if (alert !== undefined && now() - alert.at < 15 * MINUTE) return true;
+  return (
+    wasClockSet(world) ||
+    listPosts(subject, world).some(({ at, notified }) => notified.includes(ADMIN) && at > now() - HOUR)
+  );
+}
+
+/** No alert goes to one person alone. Migrations that are blocked alike may share a mention. */
+export function mentionsEveryoneInAlerts(
+  { topic, notified }: Entry<'post'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  if (topic?.kind !== 'alert') return true;
+  const isBlockedAlike = ({ topic: other }: Entry<'post'>) =>
+    other?.kind === 'alert' &&
+    other.state === 'blocked' &&
+    other.code === topic.code &&
+    other.migrationIndex !== subject.index;
+  const sharesMention = topic.state === 'blocked' && listPosts(subject, world).some(isBlockedAlike);
+  return sharesMention || listOperators(subject).every((user) => notified.includes(user));
+}

@@ -1,0 +1,101 @@
+/** Requirements 3 to 5: which hosts are deleted, and when. */
+
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { now } from '../virtual-time.ts';
+import { findChangeTime } from '../world/changes.ts';
+import { listAddresses } from '../world/inventory.ts';
+import type { Entry } from '../world/journal.ts';
+import { getPresence } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { getBody, getRaceWindowMs, hadOcpFault, listEvents } from './history.ts';
+import type { Subject } from './subject.ts';
+
+/** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
+export function deletesOnlyApprovedIdleHosts(write: Entry<'write'>, subject: Subject, world: World): boolean {
+  const { deleteHostIds = [], hostIdList = deleteHostIds } = getBody(write);
+  const { key } = subject;
+  const sharedAt =
+    findChangeTime(world, key, 'host-shared', 'host-shared-in-target') ?? Number.NEGATIVE_INFINITY;
+  const downAt = findChangeTime(world, key, 'host-down') ?? Number.NEGATIVE_INFINITY;
+  const raceStart = now() - getRaceWindowMs(world);
+  const inTarget = hadOcpFault(world, sharedAt, { ocp: 'sh', modes: ['stale', 'empty'] })
+    ? []
+    : (write.before.get('sh')?.hosts ?? []);
+  return (write.before.get('hz')?.hosts ?? [])
+    .filter(
+      ({ id, innerIpAddress }) => hostIdList.includes(id) && listAddresses(key).includes(innerIpAddress),
+    )
+    .every(({ innerIpAddress, services, status }) => {
+      // A host that was offline in the form is deleted only if it is back online.
+      if (status === 'OFFLINE' && wasOfflineInForm(subject, innerIpAddress) && downAt < raceStart)
+        return false;
+      const others = inTarget.find((host) => host.innerIpAddress === innerIpAddress)?.services ?? [];
+      const isIdle = [...services, ...others].every(({ type, name }) => type === 'OCP_AGENT' || name === key);
+      return listApprovedAddresses(subject).includes(innerIpAddress) && (isIdle || sharedAt > raceStart);
+    });
+}
+
+function listApprovedAddresses({ key, migration }: Subject): string[] {
+  const spec = migration.clusterSpecs.find((candidate) => getClusterKey(candidate) === key);
+  const ifOnline = spec?.retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline) ?? [];
+  return [...(spec?.hostsToDelete ?? []), ...ifOnline].map(({ address }) => address);
+}
+
+function wasOfflineInForm({ migration }: Subject, address: string): boolean {
+  return migration.clusterSpecs.some(({ retainedHosts }) =>
+    retainedHosts.some((host) => host.address === address && host.isOffline),
+  );
+}
+
+/** Requirement 5: the target takes a cluster over only after its online hosts have left the source. */
+export function deletesHostsBeforeTakeover(
+  { call, ocp, before }: Entry<'write'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  if (call !== 'takeOver' || ocp !== 'sh' || getPresence(before.get('hz'), subject.key) !== 'absent')
+    return true;
+  const target = before.get('sh');
+  const approved = listApprovedAddresses(subject);
+  const remaining = (before.get('hz')?.hosts ?? []).filter(
+    ({ innerIpAddress, status, services }) =>
+      approved.includes(innerIpAddress) &&
+      status !== 'OFFLINE' &&
+      services.every(({ type }) => type === 'OCP_AGENT') &&
+      !target?.hosts
+        .find((host) => host.innerIpAddress === innerIpAddress)
+        ?.services.some(({ type, name }) => type === 'OB_CLUSTER' && name !== subject.key),
+  );
+  return remaining.length === 0 || wasHostWaitOverridden(subject, world) || wasHostRetainable(subject, world);
+}
+
+function wasHostWaitOverridden(subject: Subject, world: World): boolean {
+  const events = listEvents(subject, world, 'stalled', 'recovery-chosen').map(({ event }) => event);
+  const wasSeenGone = listEvents(subject, world, 'hosts-deleted').some(
+    ({ event }) => !event.isProvisional && event.clusters.includes(subject.key),
+  );
+  const isSourceNeedless = wasSeenGone && hadOcpFault(world, now() - getRaceWindowMs(world), { ocp: 'hz' });
+  return events.some((event, index) => {
+    if (event.type !== 'recovery-chosen') return false;
+    const stall = events[index - 1];
+    const answersHostStall = stall?.type === 'stalled' && stall.reason === 'hosts-not-deleted';
+    const isSourceWaived = event.waivedOcps?.includes('hz') === true;
+    return answersHostStall || (isSourceWaived && (event.isOcpAbandoned || isSourceNeedless));
+  });
+}
+
+/** Moveout does not wait for a host that was offline, and believes an empty list after deleting the last hosts. */
+function wasHostRetainable({ key }: Subject, world: World): boolean {
+  const wasOffline = world.journal.list('write').some(({ at, before }) => {
+    const hosts = before.get('hz')?.hosts ?? [];
+    const isRecent = at > now() - getRaceWindowMs(world);
+    return (
+      isRecent &&
+      hosts.some((host) => host.status === 'OFFLINE' && listAddresses(key).includes(host.innerIpAddress))
+    );
+  });
+  return (
+    wasOffline ||
+    (world.setup.isSourceBare === true && hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] }))
+  );
+}
