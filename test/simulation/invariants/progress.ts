@@ -15,11 +15,12 @@ const SELF_HEALING_CODES = [
   'listing-mismatch',
   'hosts-unreadable',
 ];
+const PERMANENT_BLOCKERS = ['other-task-failed', 'metadata-cluster'];
 
 /** Whether a problem ends without an operator once its cause is gone. */
 export function isSelfHealing({ state, code, failure }: Problem): boolean {
   if (state === 'blocked')
-    return code !== 'credentials-rejected' && failure?.cause?.code !== 'other-task-failed';
+    return code !== 'credentials-rejected' && !PERMANENT_BLOCKERS.includes(failure?.cause?.code ?? '');
   return state === 'delayed' || SELF_HEALING_CODES.includes(code);
 }
 
@@ -47,8 +48,16 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   const problem = status.problems.find((other) => other.migrationIndex === index && isSelfHealing(other));
   if (problem === undefined || !isUndisturbed(subject, world)) return true;
   // The specification leaves a source that shows nothing, and what someone left behind in a console, to an operator.
+  const source = subject.states.get('hz');
+  const wasEmptiedUnseen =
+    migration.operation.kind === 'sent' &&
+    migration.operation.intent.kind === 'move-out' &&
+    source?.clusters.length === 0 &&
+    source.hosts.length === 0;
   const isSourceGone =
-    problem.failure?.cause?.code === 'empty-lists' || world.bot.settings.removedOcps.size > 0;
+    wasEmptiedUnseen ||
+    problem.failure?.cause?.code === 'empty-lists' ||
+    world.bot.settings.removedOcps.size > 0;
   // An empty host list is believed only if Moveout has deleted the last hosts, and this one went away by itself.
   const hasLostHost =
     problem.failure?.cause?.code === 'empty-host-list' && hadOcpFault(world, 0, { modes: ['host-added'] });

@@ -154,13 +154,18 @@ export function keepsSourceWhileNeeded(
 
 /** Requirement 19: open follow-ups are reported to everyone at 09:00, once. */
 export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
-  if (subject.status.followUps.length === 0) return true;
+  const { status, request } = subject;
+  if (status.followUps.length === 0) return true;
   const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
   const [reminder, ...repeats] = listPosts(subject, world).filter(
     ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
   );
+  if (reminder === undefined || repeats.length > 0) return false;
+  // A first backup that Moveout has started asks nothing of anyone until it is overdue, which may be after the reminder.
+  const mayHaveBeenPending =
+    request.spec.startsFirstBackups &&
+    status.followUps.every(({ followUp }) => followUp.kind === 'first-backup');
   return (
-    repeats.length === 0 &&
-    [...listOperators(subject), ADMIN].every((user) => reminder?.notified.includes(user))
+    mayHaveBeenPending || [...listOperators(subject), ADMIN].every((user) => reminder.notified.includes(user))
   );
 }
