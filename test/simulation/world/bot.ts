@@ -10,7 +10,6 @@ import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import type { LogFields, Logger, PasswordProvider } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../../../src/simulators/ocp/operations/credentials.ts';
-import type { ViewContext } from '../../../src/slack/messages/view-context.ts';
 import { CALENDARS, type OcpName, type Setup, START_TIME } from '../scenario.ts';
 import { HOUR, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from './changes.ts';
@@ -153,14 +152,11 @@ export function createBot(world: Surroundings) {
     return { debug: () => undefined, info: write('info'), warn: write('warn'), error: write('error') };
   }
 
-  let consoles: ViewContext['consoles'];
-
   async function start(): Promise<void> {
     const process: Process = { shutdownHooks: [] };
     current = process;
     try {
       const config = loadConfig(createEnvironment(setup, settings.removedOcps));
-      consoles = config.consoles;
       process.app = await startMoveout({
         config,
         channel: CHANNEL,
@@ -188,7 +184,6 @@ export function createBot(world: Surroundings) {
     getEngine: () => current?.app?.engine,
     /** Returns the engine's stores and state, for the invariants to inspect. */
     getContext: () => current?.app?.context,
-    getConsoles: () => consoles ?? {},
     runHourlyCheck: () => void current?.runHourlyCheck?.(),
   };
 }

@@ -42,7 +42,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   const versions: Record<string, string | undefined> = { hz: setup.sourceVersion, sh: setup.targetVersion };
   /** When a cluster list with each record was served, by `<OCP> <record ID>`. */
   const listingTimes = new Map<string, number[]>();
-  const calls: { readonly at: number; readonly ocp: OcpName; readonly request: OcpHttpRequest }[] = [];
+  const calls: { readonly at: number; readonly request: OcpHttpRequest }[] = [];
   const initialStates = ocps.getStates();
   let waitingUntil = 0;
 
@@ -123,7 +123,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   return {
     /** Sends a request to an OCP, and fails as the real transport does. */
     async send(ocp: OcpName, request: OcpHttpRequest, timeoutMs: number): Promise<RawResponse> {
-      calls.push({ at: now(), ocp, request });
+      calls.push({ at: now(), request });
       const backend = ocps.backends.get(ocp);
       const fault = faults
         .list('ocp')
@@ -150,13 +150,6 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
     listCalls: (since: number) =>
       calls.filter(({ at }) => at >= since).map(({ request: { method, path } }) => `${method} ${path}`),
     countCalls: () => calls.length,
-    /** Counts the calls of one scope that an OCP has received after `since`. */
-    countRecentCalls: (name: OcpName, scope: keyof typeof OCP_SCOPES, since: number) =>
-      calls
-        .slice(calls.findLastIndex(({ at }) => at <= since) + 1)
-        .filter(
-          ({ ocp, request: { method, path } }) => ocp === name && OCP_SCOPES[scope].test(`${method} ${path}`),
-        ).length,
   };
 }
 

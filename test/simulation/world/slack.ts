@@ -31,7 +31,6 @@ const FULL_MEMBER = {
 export interface Message {
   readonly requestId: string | undefined;
   readonly isCard: boolean;
-  readonly isBroadcast: boolean;
   text: string;
   /** As JSON. */
   blocks: string;
@@ -50,7 +49,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
   const hasFault = (mode: StartedFault<'slack'>['mode']) =>
     faults.list('slack').some((fault) => fault.mode === mode);
 
-  function post({ channel = '', thread_ts, reply_broadcast, text = '', blocks = '' }: Arguments) {
+  function post({ channel = '', thread_ts, text = '', blocks = '' }: Arguments) {
     const isCard = channel === CHANNEL && thread_ts === undefined;
     const parent = messages[Number(thread_ts)];
     if (parent?.isDeleted) return { error: 'message_not_found' };
@@ -58,7 +57,6 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
     const message = {
       requestId,
       isCard,
-      isBroadcast: reply_broadcast === 'true',
       text,
       blocks,
       isDeleted: false,
