@@ -1,6 +1,7 @@
 /** A scenario is plain JSON: a setup, and steps that each start some seconds after a milestone. */
 
 import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 
 /** Everything that determines one run of the simulation. */
 export interface Scenario {
@@ -41,6 +42,8 @@ export const CALENDARS = {
 /** What the requester enters in the form, and when the request is approved. */
 export interface RequestSetup {
   readonly migrations: readonly (keyof typeof MIGRATIONS)[];
+  /** The clusters move from sh to hz. Only stories use this, because the invariants assume the other direction. */
+  readonly isWayBack?: boolean;
   readonly hasNoTarget?: boolean;
   readonly hasCanary?: boolean;
   /** The requester unchecks the box that lets Moveout start first backups. */
@@ -59,10 +62,14 @@ export interface RequestSetup {
   readonly approvedAfterMinutes?: number;
 }
 
-/** The world before the first step. All requests migrate from hz to sh. */
+/** The world before the first step. */
 export interface Setup {
   /** They are submitted together, and name different migrations. */
   readonly requests: readonly RequestSetup[];
+  /** What hz begins with, instead of the example clusters that the requests name. */
+  readonly inventory?: Inventory;
+  /** By default, an OCP responds at once, a takeover takes seconds, and a backup 90 seconds. */
+  readonly durations?: Readonly<Partial<Record<'callMs' | 'precheckMs' | 'takeoverMs' | 'backupMs', number>>>;
   readonly calendar?: keyof typeof CALENDARS;
   /** Before V4.3.5, hosts are deleted in a separate call. Before V4.3.2, tenants' strategies have no API. */
   readonly sourceVersion?: '4.3.3' | '4.2.2' | undefined;

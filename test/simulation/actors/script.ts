@@ -62,7 +62,8 @@ function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined 
   return milestones[event.type];
 }
 
-async function performAction(world: World, action: Action, requestId: string): Promise<unknown> {
+/** Makes something happen now. Clicks and changes to messages apply to the request with this ID. */
+export async function performAction(world: World, action: Action, requestId: string): Promise<unknown> {
   const { bot, ocps, faults, journal, slack } = world;
   journal.add('step', { action });
   switch (action.do) {

@@ -6,14 +6,14 @@ import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type { BackupSupport } from '../../../src/domain/follow-up/backup-strategy.ts';
 import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
-import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { getOcpName, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { Calendar } from '../../../src/domain/schedule/calendar.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
-import type { Engine } from '../../../src/ports/engine.ts';
+import type { Engine, RequestSubmission } from '../../../src/ports/engine.ts';
 import { ignoreOperationalError } from '../../../src/ports/errors.ts';
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
-import { MIGRATIONS, OCP_BY_ROLE, type RequestSetup, type UserName } from '../scenario.ts';
+import { MIGRATIONS, type RequestSetup, type UserName } from '../scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from '../world/changes.ts';
 import { PlantedError } from '../world/faults.ts';
@@ -32,13 +32,32 @@ export function getStatus({ bot }: World, request: MigrationRequest): RequestSta
 
 /** Submits the form, and returns the request's ID. Nothing may be broken yet. */
 export async function submitForm(world: World, form: RequestSetup): Promise<string> {
+  const submission = await fillForm(world, form);
+  const submit = async () => world.bot.getEngine()?.submitRequest(submission);
+  // Slack may deliver a submission twice.
+  const result = await submit().then(submit);
+  if (result === undefined || 'busy' in result) throw new Error('The request was not opened.');
+  return result.opened.request.id;
+}
+
+/**
+ * Returns what a new form would submit.
+ *
+ * @param migrations The cluster keys of each migration, for a world that has its own inventory.
+ */
+export async function fillForm(
+  world: World,
+  form: RequestSetup,
+  migrations: readonly (readonly string[])[] = form.migrations.map((name) => MIGRATIONS[name]),
+): Promise<RequestSubmission> {
   const engine = world.bot.getEngine();
   const calendar = world.bot.getContext()?.schedulePolicy.calendar;
   if (engine === undefined || calendar === undefined) throw new Error('Moveout has not started.');
-  const target = form.hasNoTarget ? undefined : 'sh';
-  const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
+  const viewId = [...form.migrations, ...world.storage.listRequests().map(({ id }) => id)].join();
+  const { source, target } = getRoute(form);
+  const keys = migrations.flat();
   const { timezone, offPeak = [] } = calendar;
-  const { backupSupport } = await engine.fetchTargetRequirements('sh', []);
+  const { backupSupport } = await engine.fetchTargetRequirements(target ?? 'sh', []);
   const spec: RequestSpec = {
     requester: REQUESTER,
     reason: 'OCP hz is being retired',
@@ -46,10 +65,10 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
     requiredApprovals: form.needsTwoApprovals ? 2 : 1,
     start: chooseStart(world, calendar, form),
     hours: { timezone, offPeak },
-    source: 'hz',
+    source,
     target,
     migrations: await Promise.all(
-      form.migrations.map((name) => planMigration(engine, MIGRATIONS[name], form, backupSupport)),
+      migrations.map((together) => planMigration(engine, together, form, backupSupport)),
     ),
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
@@ -62,11 +81,12 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
     key: ENCRYPTION_KEY,
     ...(target && enterInputs(world, keys, target, credential.id)),
   };
-  const submit = () => engine.submitRequest({ viewId: form.migrations.join(), spec, secrets });
-  // Slack may deliver a submission twice.
-  const result = await submit().then(submit);
-  if ('busy' in result) throw new Error('The requests of a scenario must name different migrations.');
-  return result.opened.request.id;
+  return { viewId, spec, secrets };
+}
+
+function getRoute({ isWayBack, hasNoTarget }: RequestSetup) {
+  const [source, target] = isWayBack ? (['sh', 'hz'] as const) : (['hz', 'sh'] as const);
+  return { source, target: hasNoTarget ? undefined : target };
 }
 
 function chooseStart(
@@ -81,16 +101,16 @@ function chooseStart(
 function planMigration(
   engine: Engine,
   together: readonly string[],
-  { hasNoTarget, keepsHost }: RequestSetup,
+  form: RequestSetup,
   backupSupport: BackupSupport,
 ): Promise<ClusterSpec[]> {
-  const target = hasNoTarget ? undefined : 'sh';
+  const { source, target } = getRoute(form);
   const planCluster = async (key: string) => {
-    const selected = await engine.fetchSelectedFacts('hz', [key], false);
+    const selected = await engine.fetchSelectedFacts(source, [key], false);
     const [facts] = 'migrations' in selected ? selected.migrations.flat() : [];
-    if (facts === undefined) throw new Error(`OCP hz does not list ${key}.`);
+    if (facts === undefined) throw new Error(`OCP ${source} does not list ${key}.`);
     const hostIds = facts.cluster.hosts
-      .filter((host) => !isOffline(host) && (!keepsHost || host.address !== getEndpoint(key).address))
+      .filter((host) => !isOffline(host) && (!form.keepsHost || host.address !== getEndpoint(key).address))
       .map((host) => host.id);
     return createClusterSpec(facts, hostIds, { together, target, backupSupport });
   };
@@ -159,7 +179,7 @@ function reenterInputs(
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return undefined;
   const keys = takeover.clusterSpecs.map(getClusterKey);
-  return enterInputs(world, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
+  return enterInputs(world, keys, getOcpName(request.spec, takeover.role), WORKING_CREDENTIAL.id);
 }
 
 /** Runs `/moveout status hz`, unless hz has been removed from the settings. */

@@ -11,7 +11,7 @@ import type { LogFields, Logger, PasswordProvider } from '../../../src/ports/run
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../../../src/simulators/ocp/operations/credentials.ts';
 import { CALENDARS, type OcpName, type Setup, START_TIME } from '../scenario.ts';
-import { HOUR, now, SECOND, sleep } from '../virtual-time.ts';
+import { HOUR, MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from './changes.ts';
 import { type Faults, PlantedError } from './faults.ts';
 import type { Journal } from './journal.ts';
@@ -55,6 +55,7 @@ export function createBot(world: Surroundings) {
     crashCountdown: 0,
   };
   const clock = { now: () => new Date(Date.parse(START_TIME) + now() + settings.clockOffsetMs) };
+  const passwordCommand = { run: async (clusterKey: string) => getPassword(world, clusterKey) };
   let current: Process | undefined;
 
   function kill(downMs = RESTART_DELAY_MS): void {
@@ -84,7 +85,9 @@ export function createBot(world: Surroundings) {
 
   function connect(process: Process): Pick<AppOptions, 'slack' | 'createOcpTransport' | 'connectStorage'> {
     const backend: StorageBackend = {
-      ...storage.backend,
+      location: storage.backend.location,
+      read: (path) => storage.backend.read(path),
+      list: (folder) => storage.backend.list(folder),
       write: (path, content) => call(process, LATENCY_MS.storage, () => storage.backend.write(path, content)),
       remove: (path) => call(process, LATENCY_MS.storage, () => storage.backend.remove(path)),
     };
@@ -111,7 +114,7 @@ export function createBot(world: Surroundings) {
           async acquire() {
             while (!storage.isReachable()) await sleep(SECOND);
           },
-          isHeld: storage.isLeaseHeld,
+          isHeld: () => storage.isLeaseHeld(),
           release: async () => undefined,
         },
         close: async () => undefined,
@@ -129,8 +132,7 @@ export function createBot(world: Surroundings) {
           ? Promise.reject(new PlantedError())
           : ocp.fetchTask(id),
     });
-    const readPassword: PasswordProvider = async (_ocp, cluster) =>
-      getPassword(world, getClusterKey(cluster));
+    const readPassword: PasswordProvider = (_ocp, cluster) => passwordCommand.run(getClusterKey(cluster));
     return { ...pool, ocps: pool.ocps.map(withBug), ...(setup.hasPasswordCommand && { readPassword }) };
   };
 
@@ -145,10 +147,12 @@ export function createBot(world: Surroundings) {
   }
 
   function createLog(process: Process): Logger {
-    const write = (level: string) => (message: string, fields?: LogFields) => {
-      if (process === current)
-        journal.add('log', { level, text: `${message} ${JSON.stringify(fields ?? {})}` });
-    };
+    const write =
+      (level: string) =>
+      (message: string, fields: LogFields = {}) => {
+        if (process === current)
+          journal.add('log', { level, text: `${message} ${JSON.stringify(fields)}`, fields });
+      };
     return { debug: () => undefined, info: write('info'), warn: write('warn'), error: write('error') };
   }
 
@@ -178,8 +182,17 @@ export function createBot(world: Surroundings) {
   return {
     settings,
     clock,
+    passwordCommand,
     start,
     kill,
+    /** Lets minutes or days pass. The longer the wait, the fewer ticks it has, down to one a minute. */
+    async runFor(durationMs: number): Promise<void> {
+      const tickMs = Math.min(Math.max(durationMs / 60, SECOND), MINUTE);
+      settings.tickMs = tickMs;
+      await sleep(durationMs - tickMs);
+      settings.tickMs = SECOND;
+      await sleep(tickMs);
+    },
     /** Returns what a Slack listener would call, or `undefined` while no process is ready. */
     getEngine: () => current?.app?.engine,
     /** Returns the engine's stores and state, for the invariants to inspect. */

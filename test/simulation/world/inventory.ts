@@ -31,7 +31,7 @@ export function getEndpoint(key: string) {
 /** Creates the inventory of each OCP that the scenario has. */
 export function createInventories(setup: Setup): Map<OcpName, Inventory> {
   const keys = listClusterKeys(setup);
-  const source = selectClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
+  const source = setup.inventory ?? selectClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
   const proxied = listClusterKeys({ requests: setup.requests.filter(({ isProxied }) => isProxied) });
   const clusters = source.clusters.map((cluster) =>
     proxied.includes(getClusterKey(cluster)) ? withProxy(cluster) : cluster,

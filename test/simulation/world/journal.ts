@@ -1,6 +1,7 @@
 /** The record of everything that happened in a run. Invariants judge it, and the trace prints it. */
 import type { ActionKind, RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { LogFields } from '../../../src/ports/runtime.ts';
 import type { ReplyTopic } from '../../../src/slack/messages/reply.ts';
 import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
@@ -68,7 +69,7 @@ interface EntryFields {
   /** An OCP has accepted what someone did in its console. */
   console: Required<Omit<ConsoleUse, 'do'>> & { readonly before: OcpStates };
   process: { readonly state: 'killed' | 'ready' };
-  log: { readonly level: string; readonly text: string };
+  log: { readonly level: string; readonly text: string; readonly fields: LogFields };
   /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */
   phase: { readonly name: 'healed' | 'morning' };
 }

@@ -44,6 +44,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   const listingTimes = new Map<string, number[]>();
   const calls: { readonly at: number; readonly request: OcpHttpRequest }[] = [];
   const initialStates = ocps.getStates();
+  const { callMs = 0, precheckMs = callMs, takeoverMs } = setup.durations ?? {};
   let waitingUntil = 0;
 
   async function execute(backend: OcpBackend, request: OcpHttpRequest): Promise<RawResponse> {
@@ -55,6 +56,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         times.push(now());
         listingTimes.set(record, times);
       }
+    if (takeoverMs !== undefined && request.path.endsWith('/takeOver')) ocps.delayNextSubtask(takeoverMs);
     return createInProcessTransport(backend).send(request, Number.POSITIVE_INFINITY);
   }
 
@@ -130,7 +132,10 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         .find((candidate) => candidate.ocp === ocp && isHit(candidate, request));
       if (backend === undefined || fault?.mode === 'refused') throw new RequestNotSentError('Not sent.');
       const write = request.method === 'POST' && fault?.mode !== 'throttled' && recordWrite(ocp, request);
-      const response = await serve(backend, request, fault);
+      const durationMs = OCP_SCOPES.precheck.test(request.path) ? precheckMs : callMs;
+      const isInTime = durationMs <= timeoutMs;
+      if (isInTime && durationMs > 0) await sleep(durationMs);
+      const response = isInTime ? await serve(backend, request, fault) : undefined;
       if (response === undefined) {
         waitingUntil = Math.max(waitingUntil, now() + timeoutMs);
         await sleep(timeoutMs);

@@ -31,7 +31,7 @@ export async function openOcps(setup: Setup) {
       file: name,
       adapter: new Memory(),
       inventory: async () => ({ ...inventory, behavior: { failsBackups: setup.hasFailingBackups } }),
-      backupDurationMs: BACKUP_MS,
+      backupDurationMs: setup.durations?.backupMs ?? BACKUP_MS,
       subtaskDurationMs: takeSubtaskDuration,
       clock: { now: () => new Date(Date.parse(START_TIME) + now()) },
       getPeers: () => [...backends.values()].filter((peer) => peer.name !== name).map(toPeer),

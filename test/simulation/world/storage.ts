@@ -75,6 +75,8 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
   return {
     backend,
     files: files as ReadonlyMap<string, string>,
+    /** Writes a file behind Moveout's back. */
+    plant: (path: string, content: string) => memory.write(path, content),
     /** Deletes a file behind Moveout's back. */
     erase: (path: string) => memory.remove(path),
     /** Lists the requests as they are stored, in the order of their submission. */
