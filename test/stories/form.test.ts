@@ -1,6 +1,6 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
 import { assert, describe, expect, it } from 'vitest';
-import { ENCRYPTION_KEY } from '../support/app-harness.ts';
+import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import { delay, type Responder, reject, type Variation } from './ocp-variation.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';

@@ -48,6 +48,9 @@ export const patch =
       : response;
   };
 
+/** Makes a precheck fail with this objection. */
+export const object = (message: string) => patch(() => ({ result: { valid: false, messages: [message] } }));
+
 export const replaceRows = (replace: (rows: ApiData[]) => ApiData[]) =>
   patch((data) => {
     const contents = replace(data.contents);

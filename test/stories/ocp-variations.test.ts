@@ -7,6 +7,7 @@ import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import {
   type ApiData,
   delay,
+  object,
   patch,
   patchRows,
   type Responder,
@@ -29,7 +30,6 @@ const rejectProxyro = reject(400, 'OBE11406', 'Wrong proxyro account.');
 const afterMoveOut = (respond: Responder) => when(({ since }) => since('moveOut') > 15, respond);
 const rightAfterTakeover = (respond: Responder) =>
   when(({ since }) => since('takeOver') >= 0 && since('takeOver') < 100, respond);
-const object = (message: string) => patch(() => ({ result: { valid: false, messages: [message] } }));
 const supplyProxyro: Responder = ({ body, forward }) => forward({ ...body, proxyroPassword: PASSWORD });
 const patchSubtasks = (changes: ApiData) =>
   patch(({ subtasks }) => ({ subtasks: subtasks.map((subtask: ApiData) => ({ ...subtask, ...changes })) }));

@@ -2,17 +2,18 @@
 import { assert } from 'vitest';
 import type { ActionKind } from '../../src/domain/request/events.ts';
 import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
-import type { OcpName, Setup } from '../simulation/scenario.ts';
+import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
+import type { Setup } from '../simulation/scenario.ts';
 import { MINUTE, now, runInVirtualTime, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { APPROVER, REQUESTER } from '../simulation/world/slack.ts';
-import { createWorld, type World } from '../simulation/world/world.ts';
-import { ENCRYPTION_KEY } from '../support/app-harness.ts';
+import { createWorld } from '../simulation/world/world.ts';
 import { flattenBlocks } from '../support/slack/block-text.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { applyVariation, type Variation } from './ocp-variation.ts';
 import { startWithSlackClient } from './slack-client.ts';
+import { createStory, type StoryDriver } from './story.ts';
 
 /** The password of both accounts of every example cluster. */
 export const PASSWORD = 'example-sys';
@@ -35,15 +36,9 @@ export function runTrial(conditions: Conditions, script: (trial: Trial) => Promi
   });
 }
 
-function getOcp({ ocps }: World, name: OcpName) {
-  const backend = ocps.backends.get(name);
-  assert(backend);
-  return backend;
-}
-
 /** Gives a tenant of `payments` a strategy that shares the cluster's storage, and removes the target's idle hosts. */
-async function arrangeOcps(world: World, isTargetEmpty = false): Promise<void> {
-  await getOcp(world, 'hz').updateState((state) => ({
+async function arrangeOcps({ hz, sh }: StoryDriver, isTargetEmpty = false): Promise<void> {
+  await hz.updateState((state) => ({
     ...state,
     backups: state.backups.flatMap((backup) =>
       backup.clusterName === 'payments' ? [backup, { ...backup, tenantName: 'checkout' }] : [backup],
@@ -53,25 +48,18 @@ async function arrangeOcps(world: World, isTargetEmpty = false): Promise<void> {
   const host = { id: 1, name: 'meta', innerIpAddress: '10.9.0.1', status: 'ONLINE', services };
   const cluster = { id: 1, name: 'metadb', obClusterId: 9, type: 'PRIMARY', status: 'RUNNING', zones: [] };
   const inventory = isTargetEmpty ? { hosts: [] } : { hosts: [host], clusters: [cluster] };
-  await getOcp(world, 'sh').updateState((state) => ({ ...state, ...inventory }));
+  await sh.updateState((state) => ({ ...state, ...inventory }));
 }
 
 async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }: Conditions) {
   const requests = [{ migrations: ['payments'] }] as const;
   const world = await createWorld({ requests, isExportedInConsole: true, isPermissive: true, ...setup });
-  await arrangeOcps(world, isTargetEmpty);
+  const story = createStory(world);
+  const { getStatus } = story;
+  await arrangeOcps(story, isTargetEmpty);
   const variation = applyVariation(world, ocp);
   const slack = await startWithSlackClient(world, slackLatencyMs);
 
-  /** Returns the status of the newest request. */
-  function getStatus() {
-    const { requestId } =
-      world.journal.list('event').findLast(({ event }) => event.type === 'requested') ?? {};
-    const request = world.storage.listRequests().find(({ id }) => id === requestId);
-    const status = request && world.bot.getEngine()?.getStatus(request);
-    assert(status, 'No request was created.');
-    return status;
-  }
   const getCardBlocks = () => filterObjects(JSON.parse(world.slack.findCard(getStatus().id)?.blocks ?? '[]'));
 
   /** Fills in the required fields that are still empty. */
@@ -131,8 +119,11 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
     const deadline = now() + 30 * MINUTE;
     const isAtRest = ({ endedAt, problems } = getStatus()) =>
       endedAt || problems.some(({ state }) => state !== 'delayed');
+    // Polling OCP every second would take most of a trial's time.
+    world.bot.settings.tickMs = 5 * SECOND;
     while (now() < deadline && !isAtRest()) await sleep(5 * SECOND);
-    await sleep(5 * SECOND);
+    world.bot.settings.tickMs = SECOND;
+    await sleep(10 * SECOND);
     return getStatus();
   }
 
@@ -143,12 +134,9 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   }
 
   return {
-    world,
+    ...story,
     slack,
     variation,
-    hz: getOcp(world, 'hz'),
-    sh: getOcp(world, 'sh'),
-    getStatus,
     readCard: () => flattenBlocks(getCardBlocks()),
     openForm,
     fill,

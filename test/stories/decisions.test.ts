@@ -1,0 +1,131 @@
+/** Submissions, approvals and clicks that are repeated, late or simultaneous. */
+
+import { expect, it, vi } from 'vitest';
+import { StorageError } from '../../src/ports/errors.ts';
+import { PAYMENTS } from '../fixtures/requests.ts';
+import { fillForm } from '../simulation/actors/slack-user.ts';
+import type { Action } from '../simulation/scenario.ts';
+import { HOUR, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
+import { breakOcp, expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
+
+it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
+  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
+    const { submitRequest, fetchPreselection } = story.getEngine();
+    const form = await fillForm(story.world, { migrations: ['payments'] });
+    const results = await Promise.all([form, form, { ...form, viewId: 'other' }].map(submitRequest));
+    const request = story.getRequest();
+    expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
+    expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
+    expect((await fetchPreselection('hz')).batch).toMatchObject([[{ name: 'billing' }]]);
+  }));
+
+it('leaves no secret behind if the request cannot be stored', () =>
+  runStory({}, async (story) => {
+    const { requestStore, secretStore } = story.getContext();
+    vi.spyOn(requestStore, 'open').mockRejectedValue(new StorageError('The disk is full.'));
+    await expect(story.submit()).rejects.toThrow(StorageError);
+    expect(await secretStore.listIds()).toEqual([]);
+  }));
+
+it('counts a repeated approval once, reminds the other approver, and then expires', () =>
+  runStory({}, async (story) => {
+    const form = await fillForm(story.world, { migrations: ['payments'], needsTwoApprovals: true });
+    await story
+      .getEngine()
+      .submitRequest({ ...form, spec: { ...form.spec, approvers: [APPROVER, NOMINEE] } });
+    await Promise.all([story.attempt('approve'), story.attempt('approve')]);
+    await story.waitMinutes(58);
+    expect(story.getStatus()).toMatchObject({ phase: 'awaiting-approval', approvedBy: [APPROVER] });
+    expect(story.world.journal.list('post').at(-1)?.notified).toEqual([NOMINEE]);
+    await story.waitMinutes(5);
+    expect([story.getStatus().phase, story.listOperations(), await story.loadSecrets()]).toEqual([
+      'expired',
+      [],
+      {},
+    ]);
+  }));
+
+it('stores both of two simultaneous approvals', () =>
+  runStory({}, async (story) => {
+    await story.submit({ needsTwoApprovals: true });
+    await Promise.all([story.attempt('approve'), story.attempt('approve', { user: NOMINEE })]);
+    await expectState(story, 'migrated');
+    expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
+  }));
+
+it.each<[string, Action, string]>([
+  ['the deadline has just passed', { do: 'set-clock', bySeconds: 3_600 }, 'action-unavailable'],
+  [
+    'the requester has left',
+    { do: 'slack', mode: 'requester-deactivated', ...UNTIL_REPAIRED },
+    'requester-deactivated',
+  ],
+])('denies an approval if %s', (_, action, denial) =>
+  runStory({}, async (story) => {
+    await story.submit();
+    // A tick would let the request expire before the click is decided.
+    story.world.bot.settings.tickMs = HOUR;
+    await sleep(5 * SECOND);
+    await story.cause(action);
+    expect(await story.attempt('approve')).toBe(denial);
+  }),
+);
+
+it("allows only a rejection while the requester's account is unknown, and does not log its reason", () =>
+  runStory({}, async (story) => {
+    await story.submit();
+    vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
+    expect(await story.attempt('approve')).toBe('requester-unknown');
+    expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
+    expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
+  }));
+
+it('accepts and audits only the first of two conflicting decisions', () =>
+  runStory({}, async (story) => {
+    await stallOnRejectedTakeover(story);
+    expect(await Promise.all([story.attempt('retry'), story.attempt('roll-back')])).toEqual([
+      undefined,
+      'stale-card',
+    ]);
+    await expectState(story, 'migrated');
+    expect(story.listLogged('decision')).toMatchObject([
+      { user: REQUESTER, action: 'request' },
+      { user: APPROVER, action: 'approve' },
+      { user: APPROVER, action: 'retry', clusters: PAYMENTS, request: story.getRequest().id },
+    ]);
+  }));
+
+it('opens no confirmation for a stranger, or for an action that is not offered', () =>
+  runStory({}, async (story) => {
+    await story.submit();
+    const { prepareAction } = story.getEngine();
+    expect(await prepareAction(story.getRequest(), USER_IDS.stranger, 'cancel')).toEqual({
+      denial: 'not-in-channel',
+    });
+    expect(await prepareAction(story.getRequest(), APPROVER, 'retry')).toEqual({
+      denial: 'action-unavailable',
+    });
+  }));
+
+it('sends no move-out if a cancellation is stored right before its intent', () =>
+  runStory({}, async (story) => {
+    const { requestStore } = story.getContext();
+    const { append } = requestStore;
+    vi.spyOn(requestStore, 'append').mockImplementation(async (request, events) => {
+      if (events.some(({ type }) => type === 'operation-intended')) await story.attempt('cancel');
+      return append(request, events);
+    });
+    await story.request();
+    await expectState(story, 'not-migrated');
+    expect(story.listOperations()).toEqual([]);
+  }));
+
+it('continues without an unreachable OCP only if the confirmation named it', () =>
+  runStory({ hasThirdOcp: true }, async (story) => {
+    await stallOnRejectedTakeover(story);
+    await story.cause(breakOcp('bj', 'refused'));
+    expect(await story.attempt('retry')).toBe('stale-card');
+    await story.click('retry');
+    await expectState(story, 'migrated');
+  }));

@@ -1,0 +1,175 @@
+/** Slow OCPs, batches and requests that run side by side, within one night. */
+
+import { expect, it } from 'vitest';
+import { type Action, OCP_SCOPES } from '../simulation/scenario.ts';
+import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { APPROVER } from '../simulation/world/slack.ts';
+import { measureMigrations } from '../tools/migration-benchmark.ts';
+import { reject, type Variation } from './ocp-variation.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, type StorySetup } from './story.ts';
+
+it.each<[string, StorySetup]>([
+  ['takeovers take 29 minutes', { durations: { takeoverMs: 29 * MINUTE, precheckMs: MINUTE } }],
+  [
+    'each call takes two seconds',
+    { durations: { callMs: 2 * SECOND, precheckMs: MINUTE }, sourceVersion: '4.3.3' },
+  ],
+])('alerts no one if prechecks take a minute, %s, and Moveout restarts', (_, setup) =>
+  runStory({ clusters: ['orders', 'payments'], ...setup }, async (story) => {
+    await story.request();
+    await expectState(story, 'open, open', { afterMinutes: 6 });
+    await story.restart(10 * SECOND);
+    // One long wait would tick only once a minute, which the watchdog would take for a delay.
+    for (let count = 0; count < 5; count += 1) await story.waitMinutes(20);
+    expect(story.getState()).toBe('migrated, migrated');
+    expect(story.listMentions('alert')).toEqual([]);
+  }),
+);
+
+it('pauses once after the canary, and then migrates one cluster at a time', () =>
+  runStory({ clusters: ['payments', 'logistics', 'loyalty'] }, async (story) => {
+    await story.request({ hasCanary: true });
+    await expectState(story, 'migrated, open, open');
+    expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
+    await story.click('resume');
+    await expectState(story, 'migrated, migrated, migrated');
+    expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH, ...ONE_OF_EACH]);
+  }));
+
+it('finishes a migration after the off-peak hours, and leaves the next for the following night', () =>
+  runStory(
+    {
+      clusters: ['payments', 'logistics'],
+      calendar: 'off-peak-ends',
+      durations: { takeoverMs: 29 * MINUTE },
+    },
+    async (story) => {
+      await story.request();
+      await expectState(story, 'migrated, open', { afterMinutes: 40 });
+      expect(story.getStatus().startsAt).toBe('2026-11-03T22:00:00.000Z');
+      expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
+      await story.waitHours(22);
+      expect(story.getStatus().clusters[1]).toMatchObject({
+        phase: 'migrated',
+        startedAt: expect.stringContaining('T22:0'),
+      });
+    },
+  ));
+
+it('finishes the running migration of a canceled batch, and frees the other clusters at once', () =>
+  runStory({ clusters: ['logistics', 'payments'], durations: { takeoverMs: 10 * MINUTE } }, async (story) => {
+    const batch = await story.request();
+    await story.waitMinutes(2);
+    await story.click('cancel');
+    await story.request({ migrations: ['payments'] });
+    await expectState(story, 'migrated', { afterMinutes: 20 });
+    expect(story.getState(batch)).toBe('migrated, not-migrated');
+  }));
+
+it('recovers two stalled requests independently', () =>
+  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
+    story.vary({ takeOver: refuse });
+    const first = await story.request({ migrations: ['payments'] });
+    await story.request({ migrations: ['billing'] });
+    await expectState(story, 'rejected');
+    await story.restart();
+    await story.repair();
+    await story.click('retry');
+    await expectState(story, 'migrated');
+    expect(story.getState(first)).toBe('rejected');
+  }));
+
+it('accepts an empty source once two requests have together deleted its last hosts', () =>
+  runStory({ clusters: ['payments', 'billing'], isSourceBare: true }, async (story) => {
+    const [first] = await Promise.all([
+      story.submit({ migrations: ['payments'] }),
+      story.submit({ migrations: ['billing'] }),
+    ]);
+    await Promise.all([story.click('approve', first), story.click('approve')]);
+    await expectState(story, 'migrated', { afterMinutes: 9 });
+    expect(story.getState(first)).toBe('migrated');
+  }));
+
+it.each([undefined, '4.3.3'] as const)(
+  'moves the last cluster out across a restart (source version: %s)',
+  (sourceVersion) =>
+    runStory({ isSourceBare: true, sourceVersion }, async (story) => {
+      story.on('move-out-accepted', { do: 'restart', seconds: 120 });
+      await story.request({ hasNoTarget: true });
+      await expectState(story, 'moved-out', { afterMinutes: 30 });
+      expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([['unmanaged'], 'no']);
+    }),
+);
+
+it.each<[string, Action]>([
+  ['a second OCP takes its cluster over', { do: 'console', ocp: 'sh', action: 'second-takeover' }],
+  ['the source goes down', breakOcp('hz', 'refused')],
+])('alerts again about a failed move-out when %s', (_, action) =>
+  runStory({ isPermissive: true }, async (story) => {
+    await story.cause({ do: 'fail-task', ocp: 'hz' });
+    await story.request();
+    await expectState(story, 'task-failed');
+    expect(story.listMentions('alert')).toHaveLength(1);
+    await story.repair();
+    await story.cause(action);
+    await story.waitMinutes(9);
+    expect(story.listMentions('alert').length).toBeGreaterThan(1);
+  }),
+);
+
+it.each<[string, Variation, string]>([
+  ['precheck', { PreCheck: refuse }, 'blocked, blocked'],
+  [
+    'move-out',
+    { moveOut: () => reject(400, 'OBE19999', `Task ${now()} is running.`)() },
+    'rejected, rejected',
+  ],
+])('repeats a rejected %s for two hours, with one alert for the batch', (_, variation, state) =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    story.vary(variation);
+    await story.request();
+    await expectState(story, state, { afterMinutes: 14 });
+    expect(story.listMentions('alert')).toHaveLength(1);
+    await expectState(story, state, { afterMinutes: 104 });
+    await expectState(story, 'not-migrated, not-migrated', { afterMinutes: 15 });
+  }),
+);
+
+it('starts a blocked migration by itself once the cluster is no longer busy', () =>
+  runStory({}, async (story) => {
+    story.on('approved', breakOcp('hz', 'busy'));
+    await story.request();
+    await expectState(story, 'blocked');
+    await story.repair();
+    await expectState(story, 'migrated', { afterMinutes: 12 });
+  }));
+
+it('watches all waiting clusters with one call to each OCP a minute', () =>
+  runStory({ clusters: ['payments', 'orders', 'billing'] }, async (story) => {
+    await story.request({ startsInMinutes: 60 });
+    await story.waitMinutes(2.5);
+    const since = now();
+    await sleep(10 * MINUTE);
+    expect(story.world.network.listCalls(since)).toHaveLength(20);
+  }));
+
+it('migrates a cluster with at most 60 calls, of which 20 are lists and 2 are prechecks', async () => {
+  const [result] = await measureMigrations([0]);
+  const count = (pattern: RegExp) => result?.calls.filter((call) => pattern.test(call)).length;
+  expect(count(/./)).toBeLessThanOrEqual(60);
+  expect(count(OCP_SCOPES.lists)).toBeLessThanOrEqual(20);
+  expect(count(OCP_SCOPES.precheck)).toBe(2);
+});
+
+it('migrates two clusters that share a host, each through its own port', () =>
+  runStory({ clusters: ['loyalty', 'coupons'] }, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated, migrated');
+    expect(story.listFollowUps()).not.toContain('shared-host');
+  }));
+
+it('gives up at once on a cluster that OCP rejects as its metadata cluster', () =>
+  runStory({ clusters: ['ocp_meta'] }, async (story) => {
+    await story.request({ hasNoTarget: true });
+    await expectState(story, 'not-migrated');
+  }));

@@ -1,0 +1,195 @@
+/** Failures of the network, the storage, Slack and Moveout itself. None of them repeats an operation. */
+
+import { describe, expect, it, vi } from 'vitest';
+import type { ProblemCode } from '../../src/domain/status/problem.ts';
+import { WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
+import type { Action, Milestone } from '../simulation/scenario.ts';
+import { HOUR, MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { PlantedError } from '../simulation/world/faults.ts';
+import { REQUESTER } from '../simulation/world/slack.ts';
+import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from './story.ts';
+
+describe.each([
+  ['move-out-sent', 'hz'],
+  ['takeover-sent', 'sh'],
+] as const)('at %s', (milestone, ocp) => {
+  it.each(['lost-response', 'late', 'duplicated'] as const)('finds the task after a %s call', (mode) =>
+    runStory({}, async (story) => {
+      story.on(milestone, breakOcp(ocp, mode, 'writes'));
+      await story.request();
+      await expectState(story, 'migrated', { afterMinutes: 8 });
+      expect(story.listOperations()).toEqual(ONE_OF_EACH);
+    }),
+  );
+
+  it.each<[string, Action]>([
+    ['a gateway error', breakOcp(ocp, 'gateway', 'writes')],
+    ['a crash', { do: 'restart', seconds: 10 }],
+  ])('leaves it to an operator to resend after %s', (_, action) =>
+    runStory({}, async (story) => {
+      story.on(milestone, action);
+      await story.request();
+      await story.waitMinutes(1);
+      await story.repair();
+      await expectState(story, 'outcome-unknown', { afterMinutes: 15 });
+      await story.click('resend');
+      await expectState(story, 'migrated');
+    }),
+  );
+});
+
+it.each<[string, Milestone, Action, ProblemCode]>([
+  ['the source refuses writes', 'approved', breakOcp('hz', 'refused', 'writes'), 'ocp-unreachable'],
+  ['the target throttles writes', 'moved-out', breakOcp('sh', 'throttled', 'writes'), 'ocp-unreachable'],
+  ['the target is down', 'moved-out', breakOcp('sh', 'timeout'), 'ocp-unreachable'],
+  ['a third OCP is down', 'approved', breakOcp('bj', 'refused'), 'ocp-unreachable'],
+  [
+    'the disk is full at the start',
+    'approved',
+    { do: 'storage', mode: 'full', ...UNTIL_REPAIRED },
+    'storage-failed',
+  ],
+  [
+    'the disk is full after the move-out',
+    'hosts-deleted',
+    { do: 'storage', mode: 'full', ...UNTIL_REPAIRED },
+    'no-progress',
+  ],
+  ['Moveout has a bug', 'approved', { do: 'bug', mode: 'engine', ...UNTIL_REPAIRED }, 'internal-error'],
+])('alerts while %s, and then continues by itself', (_, milestone, fault, code) =>
+  runStory({ hasThirdOcp: true, hasInternalErrors: fault.do === 'bug' }, async (story) => {
+    const { internalErrors } = story.getContext();
+    story.on(milestone, fault);
+    await story.request();
+    await story.waitMinutes(10);
+    expect(story.getStatus().problems).toMatchObject([{ code }]);
+    expect(story.listMentions('alert')).not.toEqual([]);
+    expect(story.listOperations()).not.toContain('sh takeOver');
+    expect(internalErrors.isRecent()).toBe(fault.do === 'bug');
+    await story.repair();
+    await expectState(story, 'migrated', { afterMinutes: 15 });
+    expect([story.listOperations(), story.getStatus().problems, internalErrors.isRecent()]).toEqual([
+      ONE_OF_EACH,
+      [],
+      false,
+    ]);
+  }),
+);
+
+it('moves nothing out until the requester has received the credentials', () =>
+  runStory({}, async (story) => {
+    await story.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
+    await story.request();
+    await story.waitMinutes(10);
+    expect(story.listOperations()).toEqual([]);
+    await story.repair();
+    await expectState(story, 'migrated', { afterMinutes: 15 });
+    expect(story.world.journal.list('file')).toMatchObject([{ user: REQUESTER }]);
+  }));
+
+it('calls no OCP without the lease, and continues once it has the lease again', () =>
+  runStory({}, async (story) => {
+    await story.request({ startsInMinutes: 2 });
+    await story.waitMinutes(1);
+    const isLeaseHeld = vi.spyOn(story.world.storage, 'isLeaseHeld').mockReturnValue(false);
+    const since = now();
+    await story.waitMinutes(3);
+    expect(story.world.network.listCalls(since)).toEqual([]);
+    isLeaseHeld.mockRestore();
+    await expectState(story, 'migrated');
+  }));
+
+it('acts on an approval that was stored without an acknowledgment', () =>
+  runStory({}, async (story) => {
+    await story.submit();
+    await story.waitMinutes(1);
+    const { requestStore } = story.getContext();
+    const { append } = requestStore;
+    vi.spyOn(requestStore, 'append').mockImplementationOnce(async (request, events) => {
+      await append(request, events);
+      throw new WriteOutcomeUnknownError(undefined);
+    });
+    await expect(story.attempt('approve')).rejects.toThrow(WriteOutcomeUnknownError);
+    await expectState(story, 'migrated');
+  }));
+
+describe('after downtime', () => {
+  it.each<[string, Action]>([
+    ['Moveout was down for 16 minutes', { do: 'restart', seconds: 960 }],
+    ['the heartbeat is lost', { do: 'restart', seconds: 10, losesHeartbeat: true }],
+    ['the clock jumps past the start', { do: 'set-clock', bySeconds: 1_200 }],
+    ['the clock is set back', { do: 'set-clock', bySeconds: -1_200 }],
+  ])('waits for Resume if %s', (_, action) =>
+    runStory({}, async (story) => {
+      await story.request({ startsInMinutes: 5 });
+      await sleep(5 * SECOND);
+      await story.cause(action);
+      await story.waitMinutes(30);
+      expect([story.getStatus().pause?.reason, story.listOperations()]).toEqual(['downtime', []]);
+      await story.click('resume');
+      await expectState(story, 'migrated');
+    }),
+  );
+
+  it('does not pause for an hour before the approval, or for 13 minutes after it', () =>
+    runStory({}, async (story) => {
+      await story.submit({ startsInMinutes: 70 });
+      await story.restart(HOUR);
+      await story.click('approve');
+      await story.restart(13 * MINUTE);
+      await expectState(story, 'migrated');
+    }));
+
+  it('takes an unmanaged cluster over, and starts no other', () =>
+    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+      story.on('moved-out', { do: 'restart', seconds: 3_600 });
+      await story.request();
+      await expectState(story, 'migrated, open', { afterMinutes: 75 });
+    }));
+
+  it('adds the downtime to the pause after a canary', () =>
+    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+      await story.request({ hasCanary: true });
+      await expectState(story, 'migrated, open');
+      await story.restart(HOUR);
+      expect(story.getStatus().pauses).toMatchObject([{ reason: 'downtime' }, { reason: 'canary' }]);
+    }));
+});
+
+it.each<Action>([
+  { do: 'slack', mode: 'down', ...UNTIL_REPAIRED },
+  { do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED },
+  { do: 'storage', mode: 'full', ...UNTIL_REPAIRED },
+])('archives a canceled request only once its thread is known to be complete ($do: $mode)', (fault) =>
+  runStory({}, async (story) => {
+    await story.submit();
+    await story.click('cancel');
+    await story.cause(fault);
+    await story.waitMinutes(5);
+    expect(story.isArchived()).toBe(false);
+    await story.repair();
+    await story.waitMinutes(10);
+    expect(story.isArchived()).toBe(true);
+  }),
+);
+
+it('alerts once while the card cannot be rendered, and then gives the all-clear', () =>
+  runStory({ hasInternalErrors: true }, async (story) => {
+    await story.request({ startsInMinutes: 60 });
+    await story.waitMinutes(1);
+    const earlierCount = story.listMentions().length;
+    const getStatus = vi.spyOn(story.getEngine(), 'getStatus').mockImplementation(() => {
+      throw new PlantedError();
+    });
+    await story.waitMinutes(10);
+    expect(story.listMentions()).toHaveLength(earlierCount + 1);
+    expect(
+      story
+        .listLogged('internal error')
+        .map(({ times }) => times)
+        .slice(0, 4),
+    ).toEqual([1, 2, 4, 8]);
+    getStatus.mockRestore();
+    await story.waitMinutes(10);
+    expect(story.listMentions()).toHaveLength(earlierCount + 2);
+  }));

@@ -1,0 +1,187 @@
+/** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
+
+import { describe, expect, it } from 'vitest';
+import { object, patch, patchRows, type Variation } from './ocp-variation.ts';
+import {
+  breakOcp,
+  expectState,
+  ONE_OF_EACH,
+  refuse,
+  runStory,
+  type StoryDriver,
+  stallOnRejectedTakeover,
+} from './story.ts';
+
+const listSourceHosts = ({ hz }: StoryDriver) =>
+  hz
+    .state()
+    .hosts.map(({ name }) => name)
+    .filter((name) => name.startsWith('payments'));
+
+it.each([
+  ['hz', 'retry', 'migrated', ['hz moveOut', 'hz retry', 'sh takeOver']],
+  ['hz', 'skip', 'migrated', ['hz moveOut', 'hz skip', 'sh takeOver']],
+  ['hz', 'roll-back', 'rolled-back', ['hz moveOut', 'hz rollback']],
+  ['sh', 'retry', 'migrated', [...ONE_OF_EACH, 'sh retry']],
+  ['sh', 'roll-back', 'rolled-back', [...ONE_OF_EACH, 'sh rollback', 'hz takeOver']],
+] as const)('recovers from a failed task in %s with %s', (ocp, button, outcome, operations) =>
+  runStory({}, async (story) => {
+    await story.cause({ do: 'fail-task', ocp });
+    await story.request();
+    await expectState(story, 'task-failed');
+    expect(await story.getEngine().fetchTaskReport(story.getRequest())).toMatchObject({
+      ocp,
+      task: { state: 'failed' },
+    });
+    await story.repair();
+    await story.click(button);
+    await expectState(story, outcome);
+    expect(story.listOperations()).toEqual(operations);
+  }),
+);
+
+it('aborts a takeover that OCP cannot roll back, and returns the cluster', () =>
+  runStory({ clusters: ['logistics'] }, async (story) => {
+    await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
+    await story.request();
+    await expectState(story, 'task-failed');
+    await story.click('roll-back');
+    await expectState(story, 'rolled-back');
+    expect(story.listOperations()).toEqual([...ONE_OF_EACH, 'sh abort', 'hz takeOver']);
+  }));
+
+it('returns a primary with its standby, and pauses the rest of the batch', () =>
+  runStory({ clusters: ['orders', 'payments'] }, async (story) => {
+    await stallOnRejectedTakeover(story);
+    await story.click('roll-back');
+    await expectState(story, 'rolled-back, open', { afterMinutes: 10 });
+    expect(story.listOperations()).toEqual(['hz moveOut', 'hz moveOut', 'hz takeOver', 'hz takeOver']);
+  }));
+
+it('rolls forward if the source rejects the cluster too', () =>
+  runStory({}, async (story) => {
+    await stallOnRejectedTakeover(story);
+    story.vary({ 'hz .*takeOver': refuse });
+    await story.click('roll-back');
+    await expectState(story, 'rejected');
+    await story.click('roll-forward');
+    await expectState(story, 'migrated');
+  }));
+
+it.each([
+  ['sh', 'migrated'],
+  ['hz', 'rolled-back'],
+  ['bj', 'moved-externally'],
+] as const)('sends no takeover after someone has taken the cluster over in %s', (ocp, state) =>
+  runStory({ hasThirdOcp: true }, async (story) => {
+    await stallOnRejectedTakeover(story);
+    await story.useConsole(ocp, 'takeover');
+    expect(await story.attempt('retry')).toBeDefined();
+    await expectState(story, state);
+    expect(story.listOperations()).toEqual(['hz moveOut']);
+  }),
+);
+
+it('remembers across a restart that an OCP which is now down had taken the cluster over', () =>
+  runStory({ hasThirdOcp: true, isPermissive: true }, async (story) => {
+    story.on('moved-out', breakOcp('sh', 'refused', 'precheck'));
+    await story.request();
+    await story.waitMinutes(1);
+    await story.useConsole('bj', 'takeover');
+    await story.repair();
+    await story.cause(breakOcp('bj', 'refused'));
+    await story.restart();
+    await story.waitMinutes(15);
+    expect(story.listOperations()).toEqual(['hz moveOut']);
+  }));
+
+it('alerts about a move-out in the console before the start, and deletes the hosts before the takeover', () =>
+  runStory({}, async (story) => {
+    await story.request({ startsInMinutes: 600 });
+    await story.useConsole('hz', 'move-out');
+    await expectState(story, 'moved-externally');
+    expect(story.listMentions('alert')).not.toEqual([]);
+    await story.click('retry');
+    await expectState(story, 'migrated');
+    expect(story.listOperations()).toEqual(['hz batchDelete', 'sh takeOver']);
+  }));
+
+it.each<[string, Variation, string[]]>([
+  [
+    'the source lists a namesake on other hosts',
+    { 'hz .*ob/clusters': patchRows(() => ({ zones: [{ name: 'zone1', servers: [{ ip: '10.99.0.1' }] }] })) },
+    [],
+  ],
+  ['the precheck reaches another cluster', { PreCheck: patch(() => ({ obClusterId: 7 })) }, []],
+  [
+    'the precheck objects only to the source',
+    { PreCheck: object('The cluster is managed by another OCP.') },
+    ['hz moveOut'],
+  ],
+  [
+    'the precheck objects to the source and more',
+    { PreCheck: object('The cluster is managed by another OCP. A disk is full.') },
+    [],
+  ],
+])('stops in time if %s', (_, variation, operations) =>
+  runStory({}, async (story) => {
+    await story.submit();
+    story.vary(variation);
+    await story.click('approve');
+    await story.waitMinutes(10);
+    expect([story.getStatus().phase, story.listOperations()]).toEqual(['needs-attention', operations]);
+  }),
+);
+
+describe('a source that deletes hosts in a separate call', () => {
+  it.each(['host-shared', 'host-shared-in-target'] as const)('keeps a host after the change %s', (change) =>
+    runStory({ sourceVersion: '4.3.3' }, async (story) => {
+      story.on('move-out-accepted', { do: 'change', change });
+      await story.request();
+      await expectState(story, 'migrated');
+      expect(listSourceHosts(story)).toEqual(['payments-c1']);
+    }),
+  );
+
+  it.each([
+    breakOcp('hz', 'gateway', 'hosts'),
+    breakOcp('hz', 'empty', 'hosts'),
+    breakOcp('hz', 'throttled', 'delete-hosts'),
+  ])('delays the takeover until the hosts are gone ($scope: $mode)', (fault) =>
+    runStory({ sourceVersion: '4.3.3' }, async (story) => {
+      story.on('move-out-accepted', fault);
+      await story.request();
+      await story.waitMinutes(20);
+      expect(story.getStatus()).toMatchObject({ phase: 'needs-attention', severity: 'critical' });
+      await story.repair();
+      await expectState(story, 'migrated', { afterMinutes: 10 });
+      expect(story.listOperations()).toEqual(['hz moveOut', 'hz batchDelete', 'sh takeOver']);
+      expect(listSourceHosts(story)).toEqual([]);
+    }),
+  );
+});
+
+it('deletes a host that was offline in the form and is back during the move-out', () =>
+  runStory({}, async (story) => {
+    await story.cause({ do: 'change', change: 'host-down' });
+    await story.cause({ do: 'repair', ocp: 'sh' });
+    story.on('move-out-accepted', { do: 'repair', ocp: 'hz' });
+    await story.request();
+    await expectState(story, 'migrated');
+    expect(listSourceHosts(story)).toEqual([]);
+  }));
+
+it('moves the right cluster after a reinstalled source has given its ID to another', () =>
+  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
+    await story.submit({ migrations: ['payments'] });
+    await story.hz.updateState((state) => ({
+      ...state,
+      clusters: state.clusters.map((cluster, index) => ({
+        ...cluster,
+        id: state.clusters.at(index - 1)?.id ?? 0,
+      })),
+    }));
+    await story.click('approve');
+    await expectState(story, 'migrated');
+    expect(story.sh.state().clusters).toMatchObject([{ name: 'payments' }]);
+  }));
