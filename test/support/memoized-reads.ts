@@ -1,9 +1,5 @@
-/**
- * Tests poll through hours of simulated time, and most polls read what has not changed. These wrappers run the real
- * code once for each distinct state, instead of once for each poll.
- */
+/** Most polls read what has not changed, so the real client runs only once for each state of an OCP. */
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import type { SecretStore, StorageBackend } from '../../src/ports/storage.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 
 /** Returns the simulator's client, which repeats its last result of a frequent read until the OCP's state changes. */
@@ -35,17 +31,4 @@ function freezeDeeply<Value>(value: Value): Value {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
     Object.values(Object.freeze(value)).forEach(freezeDeeply);
   return value;
-}
-
-/** Wraps a secret store so that it decrypts each stored file only once. */
-export function memoizeSecretReads(store: SecretStore, backend: StorageBackend): SecretStore {
-  const plaintexts = new Map<string, string | undefined>();
-  return {
-    ...store,
-    async get(id) {
-      const key = `${id} ${(await backend.read(`sealed/${id}`))?.toString('base64')}`;
-      if (!plaintexts.has(key)) plaintexts.set(key, await store.get(id));
-      return plaintexts.get(key);
-    },
-  };
 }

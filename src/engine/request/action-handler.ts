@@ -124,11 +124,7 @@ async function checkRequester(
 }
 
 /** Returns the names of the OCPs that may manage the cluster by now, and do not respond in time. */
-export async function findUnreachableOcps(
-  engine: EngineContext,
-  request: MigrationRequest,
-  kind: ActionKind,
-) {
+async function findUnreachableOcps(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
   if (!needsOcpCheck(request, kind)) return [];
 
   const locationsByIndex = await fetchCurrentLocations(engine, request, kind);

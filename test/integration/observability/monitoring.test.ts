@@ -2,32 +2,35 @@
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { assertNoStalledRequests, startMonitoring } from '../../../src/app/health-checks.ts';
+import type { Clock } from '../../../src/ports/runtime.ts';
+import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
-import { createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
-import { NO_RESPONSE } from '../../support/fault-injector.ts';
-import { createMemoryBackend } from '../../support/memory-backend.ts';
-import { stallOnRejectedTakeover } from '../../support/scenarios.ts';
+import { runStory, type StoryDriver, stallOnRejectedTakeover } from '../../stories/story.ts';
 
-let harness: EngineHarness;
 let monitor: Awaited<ReturnType<typeof startMonitoring>>;
-let backend: ReturnType<typeof createMemoryBackend>;
+let backend: StorageBackend;
 let url: string;
 let isLeader: boolean;
 const isHeld = vi.fn(() => isLeader);
 
-beforeEach(async () => {
-  backend = createMemoryBackend();
-  harness = await createEngineHarness({ backend });
+/** Runs a story, and then serves the state in which it has ended. */
+async function serveAfter(
+  script?: (story: StoryDriver) => Promise<unknown>,
+  { cacheMs = 0, metricsHost = '127.0.0.1' } = {},
+) {
+  const { story, engine } = await runStory({}, async (story) => {
+    await script?.(story);
+    const context = story.getContext();
+    return {
+      story,
+      engine: { ...context, clock: freeze(context.clock), monotonicClock: freeze(context.monotonicClock) },
+    };
+  });
+  backend = story.world.storage.backend;
   isLeader = true;
   isHeld.mockClear();
-  await restartMonitor();
-});
-
-async function restartMonitor({ cacheMs = 0, metricsHost = '127.0.0.1' } = {}): Promise<void> {
-  await monitor?.close();
-  const engine = harness.engine();
   const info = vi.fn();
   monitor = await startMonitoring(
     { metricsPort: 0, metricsHost },
@@ -42,12 +45,20 @@ async function restartMonitor({ cacheMs = 0, metricsHost = '127.0.0.1' } = {}): 
     isCritical: true,
     run: () => assertNoStalledRequests(engine, new Set()),
   });
+  return story.world.storage.listRequests()[0]?.id;
 }
 
-afterEach(async () => {
-  await monitor.close();
-  await harness.close();
-});
+function freeze(clock: Clock): Clock {
+  const time = clock.now();
+  return { now: () => time };
+}
+
+const requestAndWait = (form?: Parameters<StoryDriver['request']>[0]) => async (story: StoryDriver) => {
+  await story.request(form);
+  await story.waitMinutes(2);
+};
+
+afterEach(() => monitor.close());
 
 const fetchText = async (path: string) => (await fetch(`${url}${path}`)).text();
 
@@ -57,7 +68,7 @@ async function fetchGauges(): Promise<string[]> {
 }
 
 it('reports a stalled, unmanaged cluster in the same way everywhere', async () => {
-  const id = await stallOnRejectedTakeover(harness);
+  const id = await serveAfter(stallOnRejectedTakeover);
   expect(JSON.parse(await fetchText('/status'))).toMatchObject({
     requests: [
       {
@@ -82,15 +93,16 @@ it('reports a stalled, unmanaged cluster in the same way everywhere', async () =
 });
 
 it("reveals no user, reason, host, address or OCP's words", async () => {
-  await stallOnRejectedTakeover(harness);
+  await serveAfter(stallOnRejectedTakeover);
   for (const path of ['/status', '/healthz'])
-    expect(await fetchText(path)).not.toMatch(/U0[A-Z]|"test"|payments-a1|10\.20\.|directories/);
+    expect(await fetchText(path)).not.toMatch(/U0[A-Z]|retired|payments-a1|10\.20\.|Not today/);
 });
 
 it('stays healthy during the normal minutes between move-out and takeover', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  harness.beforeNextCall('ocp.moveOut', () => harness.faults.inject('sh.precheckTakeover', NO_RESPONSE, 99));
-  await harness.run(id, ({ migrations }) => migrations[0]?.history.movedOutAt !== undefined);
+  await serveAfter(async (story) => {
+    story.on('takeover-sent', { do: 'slow-subtask', seconds: 300 });
+    await requestAndWait()(story);
+  });
   expect(await fetchGauges()).toEqual([
     'moveout_requests{phase="running"} 1',
     'moveout_unmanaged_clusters{state="migrating"} 1',
@@ -99,9 +111,7 @@ it('stays healthy during the normal minutes between move-out and takeover', asyn
 });
 
 it('counts a move-out without a target as a follow-up, not as an alert', async () => {
-  const id = await harness.submitMoveOut('payments');
-  await harness.approve(id);
-  await harness.run(id);
+  const id = await serveAfter(requestAndWait({ hasNoTarget: true }));
   expect(JSON.parse(await fetchText('/status'))).toEqual({
     hasSkippedRecords: false,
     requests: [],
@@ -115,8 +125,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
 });
 
 it('counts a credential import as a follow-up, not as an alert', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  await harness.run(id);
+  const id = await serveAfter(requestAndWait());
   expect(JSON.parse(await fetchText('/status')).followUps).toContainEqual({
     kind: 'credential-import',
     cluster: 'payments:1001',
@@ -127,14 +136,12 @@ it('counts a credential import as a follow-up, not as an alert', async () => {
 });
 
 it('counts a request that waits for next week as scheduled, not as running', async () => {
-  const at = new Date(harness.now().getTime() + 7 * 86_400_000).toISOString();
-  const id = await harness.submitMoveOut('payments', { start: { kind: 'at', at } });
-  await harness.approve(id);
-  await harness.tick(id);
+  await serveAfter(requestAndWait({ startsInMinutes: 7 * 24 * 60 }));
   expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 1']);
 });
 
 it('responds to /status with 503, and reports no gauges, unless it is the leader', async () => {
+  await serveAfter();
   expect(await fetchText('/metrics')).toContain('\nmoveout_status_incomplete 0');
   isLeader = false;
   expect(await fetchText('/metrics')).not.toMatch(/^moveout_/m);
@@ -142,15 +149,16 @@ it('responds to /status with 503, and reports no gauges, unless it is the leader
 });
 
 it.each(['active', 'clusters'])('says that it has skipped a record in %s/', async (folder) => {
-  await backend.write(`${folder}/MO-AAAAAA.json`, '{');
-  await harness.restart();
-  await restartMonitor();
+  await serveAfter(async (story) => {
+    await story.world.storage.plant(`${folder}/MO-AAAAAA.json`, '{');
+    await story.restart();
+  });
   expect(await fetchGauges()).toEqual(['moveout_status_incomplete 1']);
   expect(JSON.parse(await fetchText('/status')).hasSkippedRecords).toBe(true);
 });
 
 it.each(['works', 'fails'])('does not use the storage for repeated requests while it %s', async (state) => {
-  await restartMonitor({ cacheMs: Number.POSITIVE_INFINITY });
+  await serveAfter(undefined, { cacheMs: Number.POSITIVE_INFINITY });
   const spies = (['list', 'read', 'write'] as const).map((method) => vi.spyOn(backend, method));
   if (state === 'fails') for (const spy of spies) spy.mockRejectedValue(new StorageUnavailableError('Down.'));
   const paths = ['/metrics', '/status', '/healthz', '/livez', '/other'];
@@ -161,6 +169,7 @@ it.each(['works', 'fails'])('does not use the storage for repeated requests whil
 });
 
 it('starts no further read while the storage hangs, and reads again afterward', async () => {
+  await serveAfter();
   let resume = (_: string[]) => {};
   const list = vi.spyOn(backend, 'list').mockReturnValue(new Promise((resolve) => (resume = resolve)));
   const responses = ['/metrics', '/status', '/metrics'].map(fetchText);
@@ -174,6 +183,7 @@ it('starts no further read while the storage hangs, and reads again afterward', 
 });
 
 it('starts no further storage check while one is running', async () => {
+  await serveAfter();
   const write = vi.spyOn(backend, 'write');
   const [check] = monitor.checks;
   await Promise.allSettled([check?.run(), check?.run()]);
@@ -181,15 +191,18 @@ it('starts no further storage check while one is running', async () => {
 });
 
 it('lists the open requests once per scrape, and reads no archived one', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  await harness.run(id);
-  await harness.engine().requestStore.archive(id);
+  await serveAfter(async (story) => {
+    await story.submit();
+    await story.click('cancel');
+    await story.waitMinutes(5);
+  });
   const [list, read] = [vi.spyOn(backend, 'list'), vi.spyOn(backend, 'read')];
-  expect(await fetchGauges()).toContain('moveout_follow_ups{kind="credential-import"} 1');
+  await fetchGauges();
   expect([...list.mock.calls, ...read.mock.calls]).toEqual([['active']]);
 });
 
 it('serves only the first of several pipelined requests', async () => {
+  await serveAfter();
   const socket = connect(Number(new URL(url).port), '127.0.0.1');
   const request = 'GET /metrics HTTP/1.1\r\nHost: moveout\r\n';
   socket.write(`${request}\r\n${request}Connection: close\r\n\r\n`);
@@ -201,6 +214,6 @@ const hasIpv6 = Object.values(networkInterfaces())
   .some((entry) => entry?.address === '::1');
 
 it.runIf(hasIpv6)('logs a usable URL for an IPv6 address', async () => {
-  await restartMonitor({ metricsHost: '::1' });
+  await serveAfter(undefined, { metricsHost: '::1' });
   expect(await fetchText('/livez')).toBe('alive\n');
 });

@@ -1,19 +1,20 @@
 /** Checks that the inventory in docs/examples works as docs/tutorial.md describes it. */
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadInventory } from '../../../src/simulators/ocp/state/inventory.ts';
-import { createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
+import { fillForm } from '../../simulation/actors/slack-user.ts';
+import { expectState, runStory } from '../../stories/story.ts';
 
 async function migrate(cluster: string, password: string) {
   const inventory = await loadInventory('docs/examples/inventory.json');
-  const harness = await createEngineHarness({ inventory });
-  onTestFinished(() => harness.close());
-  const id = await harness.submitApprovedMigration([cluster], {
-    'root@sys': { [cluster]: password },
-    'proxyro@sys': { [cluster]: password },
+  return runStory({ inventory }, async (story) => {
+    const form = await fillForm(story.world, { migrations: [] }, [[cluster]]);
+    const passwords = { [cluster]: password };
+    const secrets = { ...form.secrets, 'root@sys': passwords, 'proxyro@sys': passwords };
+    await story.getEngine().submitRequest({ ...form, secrets });
+    await story.click('approve');
+    await expectState(story, 'migrated');
+    return story;
   });
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-  expect(await harness.fetchClusterStatus(harness.sh, cluster)).toBe('RUNNING');
-  return harness;
 }
 
 it('migrates `accounts` with its backup strategy', async () => {

@@ -1,7 +1,7 @@
 import type { App } from '@slack/bolt';
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { registerFormListeners } from '../../../../src/slack/form/listeners.ts';
 import { populateForm } from '../../../../src/slack/form/loader.ts';
 import {
@@ -14,27 +14,35 @@ import { FORM_CALLBACK_ID, renderForm } from '../../../../src/slack/form/view.ts
 import { SEVERITY_ICONS } from '../../../../src/slack/messages/icons.ts';
 import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
 import { buildInventory } from '../../../fixtures/large-inventory.ts';
-import { ADA, createEngineHarness } from '../../../support/engine-harness.ts';
-import { alterResponse, NO_RESPONSE } from '../../../support/fault-injector.ts';
+import { ADA } from '../../../fixtures/requests.ts';
+import { reject, replaceRows, type Variation } from '../../../stories/ocp-variation.ts';
+import { runStory, type StoryDriver } from '../../../stories/story.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 import { createSlackContext } from '../../../support/slack-context.ts';
 
-/** Loads the modal for `count` clusters that were named in the command or picked, and returns its last field. */
-async function loadLastField(count: number, source: 'named' | 'picked'): Promise<string | undefined> {
-  const names = Array.from({ length: count }, (_, index) => `c${index}`);
-  const harness = await createEngineHarness({ inventory: buildInventory(names) });
-  const shown: ModalView[] = [];
-  const views = { update: async ({ view }: { view: ModalView }) => shown.push(view) };
-  const slack = createSlackContext(harness.engine(), {
-    clients: { interactive: { views } },
+/** Connects the form to a story's engine. `update` receives each view. */
+function connectForm(story: StoryDriver) {
+  const update = vi.fn(async (_: { view: ModalView }) => ({}));
+  const slack = createSlackContext(story.getContext(), {
+    clients: { interactive: { views: { update } } },
     modalSessions: createModalSessionStore(),
     requiredApprovals: 1,
+    channel: 'C0ONCALL',
+    fetchCardLink: async () => undefined,
   });
+  return { slack, update };
+}
+
+/** Loads the modal for `count` clusters that were named in the command or picked, and returns its last field. */
+function loadLastField(count: number, source: 'named' | 'picked'): Promise<string | undefined> {
+  const names = Array.from({ length: count }, (_, index) => `c${index}`);
   const selection =
     source === 'named' ? names.join(' ') : { ocp: 'hz', clusters: names.map((name) => `${name}:1`) };
-  await populateForm(slack, 'V1', { userId: ADA, selection, values: { target: MANUAL_TAKEOVER } });
-  await harness.close();
-  return shown.at(-1)?.blocks.at(-1)?.block_id;
+  return runStory({ inventory: buildInventory(names) }, async (story) => {
+    const { slack, update } = connectForm(story);
+    await populateForm(slack, 'V1', { userId: ADA, selection, values: { target: MANUAL_TAKEOVER } });
+    return update.mock.lastCall?.[0].view.blocks.at(-1)?.block_id;
+  });
 }
 
 it.each(['named', 'picked'] as const)(
@@ -45,89 +53,79 @@ it.each(['named', 'picked'] as const)(
   },
 );
 
-const listCredentials = (credentials?: readonly object[]) =>
-  alterResponse<object>((options) => ({ ...options, credentials }));
-
-it.each([
+it.each<[string, Variation, boolean]>([
   [
     'warns about a rollback if the source lists no SSH credential',
-    listCredentials([]),
-    [{ code: 'rollback-needs-credential', ocp: 'hz' }],
+    { 'hz .*credentials': replaceRows(() => []) },
+    true,
   ],
-  ['does not warn if the source lists an SSH credential', listCredentials([{ id: 1, name: 'ssh' }]), []],
-  ['does not warn if the source withholds its SSH credentials', listCredentials(), []],
-  ["opens the form without a warning if the source's host options cannot be read", NO_RESPONSE, []],
-])('%s', async (_, fault, warnings) => {
-  const harness = await createEngineHarness({ inventory: buildInventory(['shop']) });
-  harness.faults.inject('ocp.fetchHostOptions', fault);
-  const slack = createSlackContext(harness.engine(), {
-    clients: { interactive: { views: { update: async () => ({}) } } },
-    modalSessions: createModalSessionStore(),
-    requiredApprovals: 1,
-  });
-  await populateForm(slack, 'V1', { userId: ADA, selection: 'shop' });
-  await harness.close();
-  expect(toRequestSpec(slack.modalSessions.get('V1') as FormModel).migrations).toMatchObject([
-    [{ warnings }],
-  ]);
-});
+  ['does not warn if the source lists an SSH credential', {}, false],
+  [
+    'does not warn if the source withholds its SSH credentials',
+    { 'hz .*credentials': reject(403, 'IAM11000', 'No permission.') },
+    false,
+  ],
+  ["does not warn if the source's host options cannot be read", { 'hz .*hostTypes': () => '<html>' }, false],
+])('%s', (_, variation, isWarned) =>
+  runStory({}, async (story) => {
+    story.vary(variation);
+    const { slack } = connectForm(story);
+    await populateForm(slack, 'V1', { userId: ADA, selection: 'payments' });
+    const [cluster] = toRequestSpec(slack.modalSessions.get('V1') as FormModel).migrations.flat();
+    expect(cluster?.warnings.some(({ code }) => code === 'rollback-needs-credential')).toBe(isWarned);
+  }),
+);
 
-/** Connects the form to an OCP whose only cluster is `shop:1`. */
-async function createShopContext() {
-  const harness = await createEngineHarness({ inventory: buildInventory(['shop']) });
-  onTestFinished(() => harness.close());
-  const update = vi.fn(async (_: { view: ModalView }) => ({}));
-  const slack = createSlackContext(harness.engine(), {
-    clients: { interactive: { views: { update } } },
-    modalSessions: createModalSessionStore(),
-    requiredApprovals: 1,
-    channel: 'C0ONCALL',
-    fetchCardLink: async () => undefined,
-  });
-  return { harness, slack, update };
-}
+it('shows an error notice if Slack rejects a view', () =>
+  runStory({}, async (story) => {
+    const { slack, update } = connectForm(story);
+    update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
+    await populateForm(slack, 'V1', { userId: ADA, selection: { ocp: 'hz' } });
+    expect(JSON.stringify(update.mock.lastCall)).toContain(SEVERITY_ICONS.error);
+  }));
 
-it('shows an error notice if Slack rejects a view', async () => {
-  const { slack, update } = await createShopContext();
-  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
-  await populateForm(slack, 'V1', { userId: ADA, selection: { ocp: 'hz' } });
-  expect(JSON.stringify(update.mock.lastCall)).toContain(SEVERITY_ICONS.error);
-});
+it('lists a selected cluster that has left the OCP as skipped, even if no other can move', () =>
+  runStory({}, async (story) => {
+    const { slack, update } = connectForm(story);
+    const draft = { userId: ADA, selection: { ocp: 'hz', clusters: ['gone:7', 'payments:1001'] } };
+    await populateForm(slack, 'V1', draft);
+    const { spec, status } = toRequestPreview(slack.modalSessions.get('V1') as FormModel);
+    expect(spec.excluded).toEqual([
+      { name: 'gone', obClusterId: 7, reason: { cause: { code: 'not-listed', ocp: 'hz' } } },
+    ]);
+    expect(status.requestableClusters).toEqual([]);
 
-it('lists a selected cluster that has left the OCP as skipped, even if no other can move', async () => {
-  const { harness, slack, update } = await createShopContext();
-  const draft = { userId: ADA, selection: { ocp: 'hz', clusters: ['gone:7', 'shop:1'] } };
-  await populateForm(slack, 'V1', draft);
-  const { spec, status } = toRequestPreview(slack.modalSessions.get('V1') as FormModel);
-  expect(spec.excluded).toEqual([
-    { name: 'gone', obClusterId: 7, reason: { cause: { code: 'not-listed', ocp: 'hz' } } },
-  ]);
-  expect(status.requestableClusters).toEqual([]);
-
-  await harness.submitMoveOut('shop');
-  await populateForm(slack, 'V1', draft);
-  expect(JSON.stringify(update.mock.lastCall)).toContain('`gone`');
-});
+    await story.submit();
+    await populateForm(slack, 'V1', draft);
+    expect(JSON.stringify(update.mock.lastCall)).toContain('`gone`');
+  }));
 
 it.each([
   [5, false],
   [50, true],
 ])(
   'checks a start in 10 minutes when it is submitted %i minutes later (rejected: %s)',
-  async (minutes, isRejected) => {
-    const { harness, slack } = await createShopContext();
-    const start = { kind: 'at', at: new Date(harness.now().getTime() + 600_000).toISOString() } as const;
-    await populateForm(slack, 'V1', { userId: ADA, selection: 'shop', values: { start } });
-    harness.advanceClock(minutes * 60_000);
-    const listeners = new Map<unknown, (event: object) => Promise<void>>();
-    registerFormListeners({ action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App, slack);
-    const ack = vi.fn();
-    const view = {
-      ...renderForm(slack.modalSessions.get('V1') as FormModel).view,
-      id: 'V1',
-      state: { values: {} },
-    };
-    await listeners.get(FORM_CALLBACK_ID)?.({ ack, body: { user: { id: ADA } }, view });
-    expect(Object.hasOwn(ack.mock.lastCall?.[0].errors, FIELDS.startAt)).toBe(isRejected);
-  },
+  (minutes, isRejected) =>
+    runStory({}, async (story) => {
+      const { slack } = connectForm(story);
+      const start = {
+        kind: 'at',
+        at: new Date(slack.clock.now().getTime() + 600_000).toISOString(),
+      } as const;
+      await populateForm(slack, 'V1', { userId: ADA, selection: 'payments', values: { start } });
+      await story.waitMinutes(minutes);
+      const listeners = new Map<unknown, (event: object) => Promise<void>>();
+      registerFormListeners(
+        { action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App,
+        slack,
+      );
+      const ack = vi.fn();
+      const view = {
+        ...renderForm(slack.modalSessions.get('V1') as FormModel).view,
+        id: 'V1',
+        state: { values: {} },
+      };
+      await listeners.get(FORM_CALLBACK_ID)?.({ ack, body: { user: { id: ADA } }, view });
+      expect(Object.hasOwn(ack.mock.lastCall?.[0].errors, FIELDS.startAt)).toBe(isRejected);
+    }),
 );
