@@ -1,0 +1,175 @@
+import { describe } from 'vitest';
+import { CLUSTER_SCOPE } from '../../../../src/domain/follow-up/backup-scope.ts';
+import type {
+  BackupActivity,
+  BackupReport,
+  BackupStrategy,
+} from '../../../../src/domain/follow-up/backup-strategy.ts';
+import type { TrackedStrategy } from '../../../../src/domain/follow-up/cluster-record.ts';
+import {
+  accepted,
+  approving,
+  buildTask,
+  chosen,
+  FAILURE,
+  managing,
+  NOT_SENT,
+  type OcpState,
+  type PlannerCase,
+  RETRIES,
+  rejected,
+  TAKEN_OVER,
+  testPlans,
+  UNANSWERED,
+} from '../../../fixtures/planner.ts';
+import { atMinute, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+
+const TENANT: BackupStrategy = {
+  scope: 'pay',
+  summary: 'daily',
+  settings: { key: 'saved' },
+  isKeyMissing: false,
+};
+const WHOLE_CLUSTER = { ...TENANT, scope: CLUSTER_SCOPE };
+const FINISHES = ['update-strategies', 'backups-recreated'];
+
+/** The cluster is in the target, and had these strategies in the source. */
+function arrivedWith(...strategies: (BackupStrategy & TrackedStrategy)[]): PlannerCase {
+  return {
+    ...TAKEN_OVER,
+    savedStrategies: strategies,
+    trackedClusters: [{ ...TRACKED_CLUSTER, strategies }],
+  };
+}
+
+const reporting = (backups: Partial<BackupReport>): OcpState => ({ ...TAKEN_OVER.sh, backups });
+const SETTING_UP = accepted({ strategy: { set: { taskId: 20 } } });
+
+describe('a backup strategy', () => {
+  const BOTH = arrivedWith(WHOLE_CLUSTER, TENANT);
+  testPlans([
+    [
+      'of a tenant is recreated first',
+      BOTH,
+      { kind: 'create-strategy', ocp: 'sh', clusterId: 5, strategy: TENANT },
+    ],
+    [
+      'is skipped if it exists',
+      { ...BOTH, sh: reporting({ strategies: [TENANT] }) },
+      { strategy: WHOLE_CLUSTER },
+    ],
+    [
+      'is skipped if its settings do not match the record',
+      {
+        ...BOTH,
+        savedStrategies: [
+          { ...TENANT, summary: 'weekly' },
+          { ...TENANT, scope: 'other' },
+        ],
+      },
+      ...FINISHES,
+    ],
+    [
+      'is not sent while the existing ones are unknown',
+      { ...BOTH, sh: { ...BOTH.sh, failing: ['backups'] } },
+      RETRIES,
+    ],
+    [
+      'is not repeated once it is set',
+      [BOTH, accepted({ strategy: { set: {} } })],
+      { strategy: WHOLE_CLUSTER },
+    ],
+    [
+      'is not repeated after a rejection',
+      [arrivedWith(TENANT), accepted({ strategy: { rejected: 'No' } })],
+      { changes: { pay: { rejection: 'No' } } },
+      'backups-recreated',
+    ],
+    ['is not repeated at once after a lost response', [BOTH, UNANSWERED], RETRIES],
+    [
+      'is repeated if a later read does not show it',
+      [BOTH, UNANSWERED, { atSecond: 2 }],
+      { strategy: TENANT },
+    ],
+    ['of the cluster waits for the setup of a tenant', [BOTH, SETTING_UP, { atSecond: 299 }], RETRIES],
+    [
+      'of the cluster waits for five minutes at most',
+      [BOTH, SETTING_UP, { atSecond: 300 }],
+      { strategy: WHOLE_CLUSTER },
+    ],
+    [
+      'is given up after five minutes',
+      [arrivedWith(TENANT), { ...UNANSWERED, atSecond: 300 }],
+      { changes: { pay: { obstacle: 'not-ready' } } },
+      'backups-recreated',
+    ],
+  ]);
+});
+
+describe('a first backup', () => {
+  const spec = {
+    ...approving({ backups: { recreated: ['pay'], manual: [], firstBackups: ['pay'] } }),
+    startsFirstBackups: true,
+  } as const;
+  const listing = (
+    strategy: BackupStrategy,
+    activity: BackupActivity | 'unreadable' = { isRunning: false },
+  ) =>
+    reporting({
+      strategies: [WHOLE_CLUSTER, strategy],
+      firstBackups: [{ scope: 'pay', tenantId: 30, activity }],
+    });
+  const MISSING = { ...arrivedWith(TENANT), spec };
+  const DUE = { ...MISSING, sh: listing(TENANT) };
+  const MASKED = listing({ ...TENANT, settings: {}, isKeyMissing: true, storageId: 40 });
+  const firstBackup = { requestedAt: atMinute(30).toISOString() };
+  testPlans([
+    [
+      'is started after its intent is stored',
+      DUE,
+      { kind: 'update-strategies', changes: { pay: { firstBackup } } },
+      { kind: 'start-backup', ocp: 'sh', tenantId: 30, strategy: TENANT },
+    ],
+    ['needs the approval', { ...DUE, spec: { ...spec, startsFirstBackups: undefined } }, ...FINISHES],
+    ['needs the approval for its tenant', { ...DUE, spec: { startsFirstBackups: true } }, ...FINISHES],
+    [
+      'is not started after a rollback',
+      { ...DUE, events: [chosen('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
+      ...FINISHES,
+    ],
+    [
+      'is never requested twice',
+      { ...arrivedWith({ ...TENANT, firstBackup }), spec, sh: DUE.sh, atSecond: 900 },
+      ...FINISHES,
+    ],
+    ['is not started while one runs', { ...DUE, sh: listing(TENANT, { isRunning: true }) }, ...FINISHES],
+    ['waits while the backups are unreadable', { ...DUE, sh: listing(TENANT, 'unreadable') }, RETRIES],
+    ['waits until its strategy is listed', [MISSING, accepted({ strategy: { set: {} } })], RETRIES],
+    [
+      'does not wait for a strategy that cannot be created',
+      [MISSING, accepted({ strategy: { obstacle: 'separate-log-storage' } })],
+      ...FINISHES,
+    ],
+    [
+      'waits for the setup of its strategy',
+      [MISSING, { ...SETTING_UP, sh: { ...DUE.sh, tasks: [buildTask(20, 'running')] } }],
+      RETRIES,
+    ],
+    [
+      'uses the saved key for a recreated strategy',
+      [MISSING, { ...SETTING_UP, sh: MASKED }],
+      'update-strategies',
+      { strategy: { ...TENANT, storageId: 40 } },
+    ],
+    ['does not use the saved key for another strategy', { ...DUE, sh: MASKED }, ...FINISHES],
+    ['is withdrawn if it was not sent', [DUE, NOT_SENT], { changes: { pay: { firstBackup: undefined } } }],
+    ['backs off if it was not sent', [DUE, NOT_SENT, { atSecond: 15 }], RETRIES],
+    ['is sent after the backoff', [DUE, NOT_SENT, { atSecond: 16 }], 'update-strategies', 'start-backup'],
+    [
+      'keeps its intent after a lost response',
+      [DUE, { ...UNANSWERED, sh: listing(TENANT, { isRunning: true }) }],
+      ...FINISHES,
+    ],
+    ['records a rejection', [DUE, rejected()], { changes: { pay: { firstBackup: { rejection: FAILURE } } } }],
+  ]);
+});

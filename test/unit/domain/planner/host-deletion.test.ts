@@ -1,0 +1,104 @@
+import { describe, expect } from 'vitest';
+import {
+  approving,
+  DOWN,
+  EMPTY,
+  FAILURE,
+  HOST,
+  HOSTS_DELETED,
+  IDLE_HOST,
+  MOVED_OUT,
+  NOT_SENT,
+  REPLICA,
+  REPLICA_SPEC,
+  RETRIES,
+  rejected,
+  SHARED_HOST,
+  stalls,
+  testPlans,
+} from '../../../fixtures/planner.ts';
+import { buildRequest } from '../../../fixtures/requests.ts';
+
+describe('the deletion of hosts', () => {
+  const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };
+  const LAST_HOST_LEFT = { ...MOVED_OUT, hz: { ...EMPTY, hosts: [IDLE_HOST] } };
+  const DELETES = ['host-deletion-requested', { kind: 'delete-hosts', ocp: 'hz', hosts: [{ id: 11 }] }];
+  const ACCEPTANCE = expect.toSatisfy(
+    ({ type, rejection }) => type === 'host-deletion-answered' && !rejection,
+  );
+  const pendingIn = (source: string) => [
+    { ...buildRequest([], { source, migrations: [[REPLICA_SPEC]] }), id: 'MO-OTHER1' },
+  ];
+  testPlans([
+    ['is requested for an approved host that is left', HOST_LEFT, ...DELETES],
+    ['is complete once the host is gone', MOVED_OUT, { type: 'hosts-deleted', remainingHosts: [] }],
+    [
+      'needs no source if none was approved',
+      { ...MOVED_OUT, hz: DOWN, spec: approving({ hostsToDelete: [] }) },
+      'hosts-deleted',
+    ],
+    ['spares a host that another OCP uses', { ...HOST_LEFT, bj: { hosts: [SHARED_HOST] } }, 'hosts-retained'],
+    ['does not wait for a third OCP', { ...HOST_LEFT, bj: DOWN }, ...DELETES],
+    ['waits for the hosts of the target', { ...HOST_LEFT, sh: { failing: ['hosts'] } }, RETRIES],
+    [
+      'waits until the source confirms the release',
+      { ...MOVED_OUT, hz: { hosts: [IDLE_HOST], failing: ['clusters'] } },
+      RETRIES,
+    ],
+    [
+      'distrusts an empty cluster list while a host runs the cluster',
+      [{ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST, ...REPLICA.hosts] } }, { atSecond: 600 }],
+      stalls('hosts-not-deleted', 'empty-cluster-list'),
+    ],
+    ['trusts a list of other clusters', { ...MOVED_OUT, hz: { hosts: [HOST] }, sh: EMPTY }, ...DELETES],
+    [
+      'distrusts an empty host list',
+      [HOST_LEFT, { hz: EMPTY }, { atSecond: 600 }],
+      stalls('hosts-not-deleted', 'empty-host-list'),
+    ],
+    [
+      'expects an empty list after the last host',
+      [LAST_HOST_LEFT, { hz: EMPTY, otherRequests: pendingIn('bj') }],
+      'hosts-deleted',
+    ],
+    [
+      'expects the hosts of a pending request to remain',
+      [LAST_HOST_LEFT, { hz: EMPTY, otherRequests: pendingIn('hz') }],
+      RETRIES,
+    ],
+    [
+      'allows for the hosts that another request deletes',
+      {
+        ...MOVED_OUT,
+        hz: { ...EMPTY, hosts: [IDLE_HOST, ...REPLICA.hosts] },
+        otherRequests: pendingIn('hz'),
+      },
+      { hasOnlyTheseHosts: true },
+      'delete-hosts',
+    ],
+    [
+      'notices a host that is back',
+      { ...HOSTS_DELETED, hz: { ...EMPTY, hosts: [HOST] } },
+      'hosts-reappeared',
+    ],
+    [
+      'is not repeated within a minute of the request',
+      [HOST_LEFT, { atSecond: 10 }, { atSecond: 69 }],
+      RETRIES,
+    ],
+    ['is repeated after a minute', [HOST_LEFT, {}, { atSecond: 60 }], ...DELETES],
+    ['is withdrawn if it was not sent', [HOST_LEFT, NOT_SENT], 'host-deletion-deferred'],
+    ['backs off if it was not sent', [HOST_LEFT, NOT_SENT, {}], RETRIES],
+    ['records a rejection', [HOST_LEFT, rejected()], { type: 'host-deletion-answered', rejection: FAILURE }],
+    [
+      'records a rejection despite an empty list',
+      [HOST_LEFT, { ...rejected(), hz: EMPTY }],
+      { rejection: FAILURE },
+    ],
+    [
+      'ignores the rejection of a duplicate',
+      [HOST_LEFT, { ...rejected(), hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
+      ACCEPTANCE,
+    ],
+  ]);
+});

@@ -1,0 +1,363 @@
+import { describe, expect, it } from 'vitest';
+import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
+import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
+import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
+import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
+import {
+  APPROVED,
+  answer,
+  buildContext,
+  buildTask,
+  chosen,
+  DOWN,
+  EMPTY,
+  FAILURE,
+  type Given,
+  HOST,
+  HOSTS_DELETED,
+  IDLE_HOST,
+  MOVE_OUT_SENT,
+  MOVING_OUT,
+  managing,
+  movingOut,
+  PAIR,
+  type PlannerCase,
+  POLLS,
+  PREPARED,
+  RETRIES,
+  runPlanner,
+  STAYS_STALLED,
+  stalled,
+  stalls,
+  TAKEOVER_SENT,
+  TAKES_OVER,
+  TAKING_OVER,
+  takingOver,
+  testPlans,
+  withEvents,
+} from '../../../fixtures/planner.ts';
+import { atMinute, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+
+describe('an open operation', () => {
+  const MOVE_OUT_DONE = withEvents(MOVING_OUT, { type: 'operation-succeeded' });
+  const TAKEOVER_DONE = withEvents(TAKING_OVER, { type: 'operation-succeeded' });
+  testPlans([
+    ['adopts a new task', { ...TAKEOVER_SENT, sh: takingOver('running') }, { taskId: 9, clusterId: 5 }],
+    ['ignores an older task', { ...MOVE_OUT_SENT, hz: movingOut('failed', { id: 7 }) }, RETRIES],
+    ['ignores a task of another kind', { ...TAKEOVER_SENT, sh: movingOut('running') }, RETRIES],
+    ['ignores a task in another OCP', { ...TAKEOVER_SENT, hz: takingOver('running') }, RETRIES],
+    ['polls a running task despite a surprise', { ...MOVING_OUT, sh: managing() }, POLLS],
+    ['succeeds with its task', [MOVING_OUT, { hz: movingOut('succeeded') }], 'operation-succeeded'],
+    [
+      'ignores the task of another cluster',
+      { ...MOVING_OUT, hz: movingOut('succeeded', { clusterId: 90 }) },
+      RETRIES,
+    ],
+    ['does not guess at an unknown task state', { ...MOVING_OUT, hz: movingOut('unknown') }, RETRIES],
+    [
+      'is closed if its task was aborted',
+      [MOVING_OUT, { hz: movingOut('aborted') }],
+      { type: 'operation-rolled-back', location: 'source' },
+    ],
+    [
+      'stalls if the read of its task keeps failing',
+      [{ ...MOVING_OUT, hz: { failing: ['task'] } }, { atSecond: 300 }],
+      stalled('unreachable', { ...FAILURE, ocp: 'hz' }),
+    ],
+    [
+      'goes by the list if OCP has no such task',
+      [{ ...MOVING_OUT, hz: {}, sh: EMPTY }, { atSecond: 60 }],
+      'operation-succeeded',
+    ],
+    [
+      'is slow to infer a rollback from an empty list',
+      [{ ...TAKING_OVER, sh: EMPTY }, { atSecond: 60 }],
+      RETRIES,
+    ],
+    [
+      'infers nothing from a busy cluster',
+      [{ ...TAKING_OVER, sh: managing({ status: 'OPERATING' }) }, { atSecond: 60 }],
+      RETRIES,
+    ],
+    [
+      'infers nothing while the target hides the cluster',
+      [{ ...TAKING_OVER, sh: { hosts: [HOST] } }, { atSecond: 60 }],
+      RETRIES,
+    ],
+    [
+      'ignores the hosts that a rollback has left',
+      { ...TAKING_OVER, sh: { hosts: [HOST], tasks: [buildTask(9, 'rolled-back')] } },
+      'operation-rolled-back',
+    ],
+    ['is confirmed by an empty source', { ...MOVE_OUT_DONE, hz: EMPTY }, 'operation-confirmed'],
+    [
+      'is not confirmed while the source lists the cluster',
+      [{ ...MOVE_OUT_DONE, hz: managing() }, { atSecond: 300 }],
+      stalled('listing-mismatch'),
+    ],
+    [
+      'is confirmed if the source has taken the cluster over again',
+      [{ ...MOVE_OUT_DONE, hz: managing({ id: 4 }) }, {}],
+      'operation-confirmed',
+    ],
+    [
+      'is confirmed by the ID that the target returned',
+      { ...TAKEOVER_DONE, sh: managing({ id: 5, obClusterId: 0 }) },
+      'operation-confirmed',
+    ],
+    [
+      'is confirmed if the cluster is already leaving the target',
+      { ...TAKEOVER_DONE, sh: movingOut('running') },
+      'operation-confirmed',
+    ],
+    [
+      'is not confirmed while the target is busy',
+      [{ ...TAKEOVER_DONE, sh: managing({ status: 'OPERATING' }) }, { atSecond: 120 }],
+      stalls('listing-mismatch', 'cluster-busy'),
+    ],
+  ]);
+});
+
+describe('an unmanaged cluster', () => {
+  const SIGHTED = { ...HOSTS_DELETED, bj: managing() };
+  const HIDDEN = { ...HOSTS_DELETED, sh: { hosts: [HOST] } };
+  testPlans([
+    [
+      'is taken over even if only the target responds',
+      { ...HOSTS_DELETED, hz: DOWN, bj: DOWN },
+      ...TAKES_OVER,
+    ],
+    [
+      'stalls on the target after two minutes',
+      [{ ...HOSTS_DELETED, hz: DOWN, sh: DOWN }, { atSecond: 120 }],
+      stalled('unreachable', { ...FAILURE, ocp: 'sh' }),
+    ],
+    [
+      'is sighted in a third OCP even if the target is down',
+      { ...SIGHTED, sh: DOWN },
+      { type: 'sightings-changed', sightings: [{ ocp: 'bj' }] },
+    ],
+    [
+      'stalls if a third OCP has it for a minute',
+      [SIGHTED, { atSecond: 60 }],
+      stalls('moved-externally', 'taken-over-elsewhere'),
+    ],
+    [
+      'waits for an OCP that was seen with it, even a removed one',
+      [SIGHTED, { bj: DOWN, ocps: ['hz', 'sh'] }, { atSecond: 120 }],
+      stalls('unreachable', 'sighting-unresolved'),
+    ],
+    ['waits while that OCP lists nothing', [SIGHTED, { bj: EMPTY }], RETRIES],
+    ['is taken over once that OCP is seen without it', [SIGHTED, { bj: {} }, {}], ...TAKES_OVER],
+    [
+      'is taken over if an operator waives that OCP',
+      [SIGHTED, { bj: DOWN, events: [chosen('retry', { waivedOcps: ['bj'] })] }],
+      ...TAKES_OVER,
+    ],
+    [
+      'still waits after a decision without a waiver',
+      [SIGHTED, { bj: DOWN, events: [chosen('retry')] }],
+      RETRIES,
+    ],
+    [
+      'waits for a takeover in a third OCP',
+      [{ ...HOSTS_DELETED, bj: takingOver('running') }, {}, { atSecond: 120 }],
+      stalls('unreachable', 'cluster-busy'),
+    ],
+    ['waits for a manual takeover in the target', { ...HOSTS_DELETED, sh: takingOver('running') }, 'wait'],
+    [
+      'adopts a manual takeover that has failed',
+      { ...HOSTS_DELETED, sh: takingOver('failed') },
+      { intent: TAKEOVER_OPERATION },
+      'operation-accepted',
+    ],
+    [
+      'waits while the source shows a trace of it',
+      { ...HOSTS_DELETED, hz: managing({ status: 'NEW_STATUS' }) },
+      RETRIES,
+    ],
+    [
+      'leaves old hosts in the target to the precheck',
+      { ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } },
+      ...TAKES_OVER,
+    ],
+    ['may be hidden in the target after a stall', withEvents(HIDDEN, stalled('unreachable')), STAYS_STALLED],
+    [
+      'is not taken back while the target may hide it',
+      [withEvents({ ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } }, chosen('roll-back')), {}],
+      RETRIES,
+    ],
+    [
+      'may go anywhere without a target',
+      { ...SIGHTED, spec: { target: undefined } },
+      { outcome: 'moved-out' },
+    ],
+  ]);
+});
+
+describe('a change in a console', () => {
+  const RETURNED = withEvents(APPROVED, chosen('roll-back'), { type: 'backups-recreated' });
+  testPlans([
+    ['does not count within a minute', [{ hz: {} }, { atSecond: 59 }], RETRIES],
+    ['counts after a minute', [{ ...APPROVED, sh: managing() }, { atSecond: 60 }], stalled('managed-twice')],
+    [
+      'needs its own minute for each cluster',
+      [
+        { ...PAIR, hz: managing() },
+        { hz: {}, atSecond: 60 },
+      ],
+      RETRIES,
+    ],
+    [
+      'needs five minutes if the list is empty',
+      [{ hz: { ...EMPTY, hosts: [IDLE_HOST] } }, { atSecond: 299 }],
+      RETRIES,
+    ],
+    ['shows in a new ID', { hz: managing({ id: 4 }) }, 'cluster-returned'],
+    [
+      'is named if it aborted a move-out',
+      { ...RETURNED, hz: movingOut('aborted') },
+      { reason: { cause: { code: 'move-out-aborted' } } },
+    ],
+    [
+      'is named if it left a stale record',
+      { ...RETURNED, sh: takingOver('aborted') },
+      { reason: { cause: { code: 'stale-record' } } },
+    ],
+  ]);
+});
+
+describe('the observation for the status', () => {
+  const START = atMinute(30).toISOString();
+  const SLOW = {
+    ...MOVING_OUT,
+    hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING' }] }),
+  };
+  it.each<[string, Given, object]>([
+    [
+      'has the location and the database state',
+      APPROVED,
+      {
+        locations: { [PAYMENTS]: 'source' },
+        databaseStates: { [PAYMENTS]: 'RUNNING' },
+        missingClusters: [],
+        isUnconfirmed: false,
+        watchedSince: undefined,
+      },
+    ],
+    ['forgets the location with a move-out', PREPARED, { locations: undefined }],
+    [
+      'does not warn of an unconfirmed move',
+      [{ hz: {}, bj: managing() }, {}, { atSecond: 30 }],
+      {
+        locations: { [PAYMENTS]: 'unknown' },
+        missingClusters: [PAYMENTS],
+        thirdOcps: { [PAYMENTS]: 'bj' },
+        isUnconfirmed: true,
+        delay: { isLasting: false, failure: { ocp: 'hz' } },
+      },
+    ],
+    [
+      'keeps a confirmed move during an outage',
+      [{ ...MOVING_OUT, sh: managing() }, { atSecond: 60 }, { sh: DOWN }],
+      { locations: { [PAYMENTS]: 'both' } },
+    ],
+    [
+      'does not warn of a brief outage',
+      [{ hz: DOWN }, { atSecond: 29 }],
+      { delay: { isLasting: false }, underControlAt: START, missingClusters: [] },
+    ],
+    [
+      'warns of an outage after 30 seconds',
+      [{ ...MOVING_OUT, hz: DOWN }, { atSecond: 30 }],
+      {
+        delay: { isLasting: true, since: START },
+        inconclusiveOcps: ['hz'],
+        watchedSince: START,
+        underControlAt: undefined,
+      },
+    ],
+    [
+      'forgets an outage that is over',
+      [{ ...MOVING_OUT, hz: DOWN }, { hz: movingOut('running') }],
+      { delay: undefined, inconclusiveOcps: undefined, underControlAt: START, task: { id: 8 } },
+    ],
+    [
+      'names the OCP that does not show an operation',
+      TAKEOVER_SENT,
+      { delay: { failure: { cause: { code: 'operation-unlisted', ocp: 'sh' } } } },
+    ],
+    [
+      'skips the lists for a minute during a task',
+      [SLOW, { sh: DOWN, atSecond: 59 }],
+      { inconclusiveOcps: undefined, slowSubtask: undefined },
+    ],
+    [
+      'reads the lists after that minute',
+      [SLOW, { hz: DOWN, sh: DOWN, atSecond: 60 }],
+      { inconclusiveOcps: ['hz', 'sh'] },
+    ],
+    ['reports a subtask after 30 minutes', [SLOW, { atSecond: 1_800 }], { slowSubtask: { since: START } }],
+  ])('%s', (_, given, expected) => {
+    const { context } = runPlanner(given);
+    expect(toMigrationObservation(context.memory, context)).toMatchObject(expected);
+  });
+});
+
+describe('the observation before a rollback', () => {
+  const FAILED = withEvents({ ...TAKING_OVER, sh: takingOver('failed') }, stalled('task-failed'));
+
+  function observe(situation: PlannerCase, reads = new Map()): CurrentLocations {
+    try {
+      return observeForAction(buildContext(situation, {}, reads), 'roll-back').current;
+    } catch (error) {
+      if (!(error instanceof IncompleteSnapshotError)) throw error;
+      for (const query of error.queries) {
+        expect(query).toMatchObject({ timeoutMs: 10_000 });
+        reads.set(getQueryKey(query), answer(situation, query));
+      }
+      return observe(situation, reads);
+    }
+  }
+
+  it.each<[string, PlannerCase, Partial<CurrentLocations>]>([
+    [
+      'names the unreachable OCPs except the source',
+      { ...FAILED, hz: DOWN, bj: DOWN },
+      { unreachableOcps: ['bj'], isOperationOcpUnreachable: false, isUnconfirmed: false },
+    ],
+    [
+      'says that the OCP of the task is unreachable',
+      { ...FAILED, sh: DOWN },
+      { isOperationOcpUnreachable: true },
+    ],
+    [
+      'is unconfirmed during a manual task',
+      { ...FAILED, hz: takingOver('running') },
+      { isUnconfirmed: true },
+    ],
+    [
+      'is confirmed during its own task',
+      { ...TAKING_OVER, hz: takingOver('failed'), bj: DOWN },
+      { isUnconfirmed: false, unreachableOcps: [] },
+    ],
+    ['is unconfirmed after a surprise', { ...FAILED, bj: managing() }, { isUnconfirmed: true }],
+    [
+      'keeps the order of unlisted clusters',
+      withEvents({ ...PAIR, hz: {} }, stalled('rejected')),
+      { clusters: ['replica:1001', PAYMENTS] },
+    ],
+    [
+      'puts the current standby first',
+      { ...PAIR, hz: managing({ type: 'STANDBY' }) },
+      { clusters: [PAYMENTS, 'replica:1001'] },
+    ],
+    [
+      'changes the order if OCP asked for the primary first',
+      withEvents({ ...PAIR, hz: {} }, stalled('rejected', { kind: 'primary-first' })),
+      { clusters: [PAYMENTS, 'replica:1001'] },
+    ],
+  ])('%s', (_, situation, expected) => {
+    expect(observe(situation)).toMatchObject(expected);
+  });
+});

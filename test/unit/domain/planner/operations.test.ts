@@ -1,0 +1,210 @@
+import { describe } from 'vitest';
+import {
+  accepted,
+  approving,
+  buildTask,
+  chosen,
+  DOWN,
+  FAILURE,
+  HOST,
+  HOSTS_DELETED,
+  MOVED_OUT,
+  MOVES_OUT,
+  MOVING_OUT,
+  managing,
+  movingOut,
+  NOT_SENT,
+  OFFLINE_HOST,
+  objecting,
+  PREPARED,
+  REFRESHES,
+  REPLICA,
+  RETRIES,
+  rejected,
+  SHARED_HOST,
+  STANDBY_MOVED_OUT,
+  STARTED,
+  STAYS_STALLED,
+  stalled,
+  stalls,
+  TAKEOVER_PARAMS,
+  TAKES_OVER,
+  takingOver,
+  testPlans,
+  UNANSWERED,
+  withEvents,
+} from '../../../fixtures/planner.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+
+describe('a move-out', () => {
+  testPlans([
+    [
+      'is sent after the backups and the intent are stored',
+      { ...PREPARED, hz: { ...managing(), tasks: [buildTask(7, 'succeeded')] } },
+      'save-backups',
+      {
+        intent: MOVE_OUT_OPERATION,
+        lastTaskId: 7,
+        hostsToDelete: [{ name: HOST.name }],
+        hasOnlyTheseHosts: undefined,
+      },
+      { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
+    ],
+    [
+      'uses the current ID of the cluster',
+      [{ ...PREPARED, hz: managing({ id: 4 }) }, {}],
+      'save-backups',
+      'operation-intended',
+      { clusterId: 4 },
+    ],
+    [
+      'skips and keeps an unchecked offline host',
+      {
+        ...PREPARED,
+        hz: managing({ hosts: [OFFLINE_HOST, ...REPLICA.hosts] }),
+        spec: approving({
+          hostsToDelete: [],
+          retainedHosts: [{ ...HOST, deleteIfOnline: true }, ...REPLICA.hosts],
+        }),
+      },
+      'save-backups',
+      'operation-intended',
+      { params: { deleteHostIds: [], skipHostIds: [11] } },
+    ],
+    [
+      'of a primary follows its standby without another precheck',
+      { ...STANDBY_MOVED_OUT, sh: objecting() },
+      ...MOVES_OUT,
+    ],
+    [
+      'of a primary retains a host that is now in use',
+      { ...STANDBY_MOVED_OUT, bj: { hosts: [SHARED_HOST] } },
+      'hosts-retained',
+    ],
+    [
+      'of a primary waits for its details',
+      [{ ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { cluster: undefined } } }, { atSecond: 120 }],
+      stalls('unreachable', 'not-listed'),
+    ],
+    [
+      'is tracked by its task',
+      [PREPARED, accepted({ task: { id: 8 } })],
+      { type: 'operation-accepted', taskId: 8 },
+    ],
+    ['is not repeated after a lost response', [PREPARED, UNANSWERED, { atSecond: 299 }], RETRIES],
+    [
+      'stalls after five minutes without a trace',
+      [PREPARED, UNANSWERED, { atSecond: 300 }],
+      stalled('outcome-unknown'),
+    ],
+    ['is withdrawn if it was not sent', [PREPARED, NOT_SENT], 'operation-deferred'],
+    ['stalls if it is rejected', [PREPARED, rejected()], { type: 'operation-rejected', failure: FAILURE }],
+    [
+      'is tracked if only a duplicate was rejected',
+      [PREPARED, { ...rejected(), hz: movingOut('running') }],
+      'operation-accepted',
+    ],
+    ['does not count as rejected if the cluster is gone', [PREPARED, { ...rejected(), hz: {} }], RETRIES],
+    [
+      'does not count as rejected while the source is down',
+      [PREPARED, { ...rejected({ kind: 'not-found' }), hz: DOWN }],
+      RETRIES,
+    ],
+    [
+      'counts as rejected once the source confirms it',
+      [PREPARED, { ...rejected(), hz: DOWN }, { hz: managing(), sh: DOWN }],
+      'operation-rejected',
+    ],
+    [
+      'counts as rejected at once for a known reason',
+      [PREPARED, { ...rejected({ kind: 'permission-denied' }), hz: DOWN }],
+      'operation-rejected',
+    ],
+    [
+      'of a metadata cluster ends the migration',
+      [PREPARED, rejected({ kind: 'metadata-cluster' })],
+      'operation-rejected',
+      { type: 'ended', outcome: 'not-migrated' },
+    ],
+    [
+      'of a metadata cluster does not abandon its standby',
+      [STANDBY_MOVED_OUT, rejected({ kind: 'metadata-cluster' })],
+      'operation-rejected',
+    ],
+  ]);
+});
+
+describe('a takeover', () => {
+  const THROTTLED = [HOSTS_DELETED, { response: { ...NOT_SENT.response, retryAfterMs: 10_000 } }];
+  const secrets = {
+    'root@sys': { [PAYMENTS]: 'root' },
+    'proxyro@sys': { [PAYMENTS]: 'proxyro' },
+    hosts: { sh: { credentialId: 3 } },
+  };
+  testPlans([
+    [
+      'is sent after its intent is stored',
+      { ...HOSTS_DELETED, sh: { tasks: [buildTask(6, 'failed')] } },
+      { intent: TAKEOVER_OPERATION, lastTaskId: 0, credentialId: 3 },
+      { kind: 'takeover', ocp: 'sh', params: TAKEOVER_PARAMS },
+    ],
+    [
+      'excludes the task of an aborted one',
+      { ...HOSTS_DELETED, sh: takingOver('aborted') },
+      { lastTaskId: 9 },
+      'takeover',
+    ],
+    [
+      'goes to the source in a rollback',
+      withEvents(MOVED_OUT, chosen('roll-back')),
+      'operation-intended',
+      { kind: 'takeover', ocp: 'hz' },
+    ],
+    ['stalls on a failed precheck', { ...HOSTS_DELETED, sh: objecting() }, stalled('rejected', FAILURE)],
+    ['needs new reads after a slow precheck', { ...HOSTS_DELETED, readSeconds: 3 }, REFRESHES],
+    ['needs new reads only once', { ...HOSTS_DELETED, readSeconds: 3, isRefreshed: true }, ...TAKES_OVER],
+    [
+      'reports the secrets that were rejected',
+      [HOSTS_DELETED, { ...rejected(), sh: DOWN }],
+      { kind: 'discard-secret', sent: { secrets } },
+      'operation-rejected',
+    ],
+    ['waits as long as OCP asks', [...THROTTLED, { atSecond: 10 }], RETRIES],
+    ['is sent again after that wait', [...THROTTLED, { atSecond: 11 }], ...TAKES_OVER],
+    [
+      'waits twice as long the next time',
+      [...THROTTLED, { atSecond: 11 }, NOT_SENT, { atSecond: 31 }],
+      RETRIES,
+    ],
+    ['does not wait after a decision', [...THROTTLED, { events: [chosen('retry')] }], ...TAKES_OVER],
+    ['does not resume during the wait', [...THROTTLED, { events: [stalled('unreachable')] }], STAYS_STALLED],
+    [
+      'stalls if it cannot be sent for two minutes',
+      [...THROTTLED, { atSecond: 120 }, NOT_SENT, {}],
+      stalled('unreachable', { ocp: 'sh' }),
+    ],
+  ]);
+});
+
+describe('a stall on an outage', () => {
+  const UNREACHABLE = withEvents(HOSTS_DELETED, stalled('unreachable'));
+  testPlans([
+    ['ends with a new attempt', UNREACHABLE, 'stall-cleared', 'refresh'],
+    [
+      'ends when the task is readable',
+      withEvents(MOVING_OUT, stalled('unreachable')),
+      'stall-cleared',
+      'refresh',
+    ],
+    [
+      'lasts while the next step still fails',
+      [{ ...UNREACHABLE, sh: { failing: ['precheck'] } }, { atSecond: 300 }],
+      STAYS_STALLED,
+    ],
+    [
+      'lasts until the credentials are delivered',
+      withEvents(STARTED, stalled('unreachable')),
+      'deliver-credentials',
+    ],
+  ]);
+});

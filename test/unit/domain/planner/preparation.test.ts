@@ -1,0 +1,178 @@
+import { describe } from 'vitest';
+import type { Failure } from '../../../../src/domain/migration/failure.ts';
+import { buildExampleHost } from '../../../fixtures/clusters.ts';
+import {
+  APPROVED,
+  accepted,
+  approving,
+  CLUSTER,
+  DOWN,
+  EMPTY,
+  FAILURE,
+  HOST,
+  HOSTS_DELETED,
+  managing,
+  movingOut,
+  objecting,
+  PAIR,
+  type PlannerCase,
+  PREPARED,
+  REFRESHES,
+  REPLICA,
+  RETRIES,
+  rejected,
+  STARTED,
+  STAYS_STALLED,
+  stalled,
+  stalls,
+  testPlans,
+  UNANSWERED,
+  withEvents,
+} from '../../../fixtures/planner.ts';
+import { atMinute, PAYMENTS } from '../../../fixtures/requests.ts';
+
+describe('a migration that has not started', () => {
+  const SCHEDULED: PlannerCase = {
+    ...APPROVED,
+    lane: 'active',
+    spec: { start: { kind: 'at', at: atMinute(40).toISOString() } },
+  };
+  const PAUSED: PlannerCase = { ...APPROVED, isPaused: true };
+  testPlans([
+    ['starts once it is approved', APPROVED, 'started'],
+    [
+      'does nothing while an approval is missing',
+      { ...APPROVED, spec: { requiredApprovals: 2 }, lane: 'waiting' },
+    ],
+    ['is left alone by the other lanes', { ...APPROVED, lane: 'waiting' }],
+    ['announces its start time', SCHEDULED, 'scheduled'],
+    ['waits for its start time', [SCHEDULED, {}], { waitMs: 600_000 }],
+    ['starts at its start time', { ...SCHEDULED, atSecond: 600 }, 'started'],
+    [
+      'ends if its start was missed',
+      { ...SCHEDULED, atSecond: 9_000 },
+      { type: 'ended', outcome: 'not-migrated', reason: { cause: { code: 'start-missed' } } },
+    ],
+    [
+      'does not end unless the source confirms that it has the cluster',
+      { ...SCHEDULED, atSecond: 9_000, hz: DOWN },
+      RETRIES,
+    ],
+    ['does not start during a pause', { ...PAUSED, lane: 'active' }],
+    ['is observed once a minute during a pause', PAUSED, { waitMs: 60_000 }],
+    ['ignores an outage during a pause', { ...PAUSED, hz: DOWN }, { waitMs: 60_000 }],
+    [
+      'stalls during a pause if the source lists nothing',
+      [{ ...PAUSED, hz: EMPTY }, { atSecond: 300 }],
+      stalls('unreachable', 'empty-lists'),
+    ],
+    ['looks again soon if its cluster is missing', { ...PAUSED, hz: {} }, { waitMs: 15_000 }],
+    [
+      'notices a manual move during a pause',
+      [{ ...PAUSED, hz: {} }, { atSecond: 60 }],
+      stalled('moved-externally'),
+    ],
+  ]);
+});
+
+describe('the preparation of a move-out', () => {
+  const PROXIED = { ...APPROVED, hz: managing({ proxyClusters: ['odp'] }) };
+  const PROXIES_UNREAD = { ...APPROVED, hz: managing({ proxyClusters: undefined }) };
+  testPlans([
+    [
+      'puts the current standby first',
+      {
+        ...PAIR,
+        hz: {
+          clusters: [
+            { ...REPLICA, type: 'PRIMARY' },
+            { ...CLUSTER, type: 'STANDBY' },
+          ],
+        },
+      },
+      { clusters: [PAYMENTS, 'replica:1001'] },
+    ],
+    ['is blocked by a preflight check', { hz: movingOut('failed') }, stalls('blocked', 'other-task-failed')],
+    [
+      'is blocked if the cluster has no details',
+      { hz: { ...managing(), overrides: { cluster: undefined } } },
+      stalls('blocked', 'not-listed'),
+    ],
+    [
+      'is blocked by a failed precheck, even after the start',
+      { ...PREPARED, sh: objecting() },
+      stalled('blocked', FAILURE),
+    ],
+    [
+      'is blocked by a new host',
+      { hz: managing({ hosts: [HOST, buildExampleHost(20)] }) },
+      stalls('blocked', 'hosts-added'),
+    ],
+    ['is blocked by a new OBProxy', PROXIED, stalls('blocked', 'proxy-linked')],
+    ['accepts an approved OBProxy', { ...PROXIED, spec: { proxied: [PAYMENTS] } }, 'started'],
+    ['ignores OBProxies without a target', { ...PROXIED, spec: { target: undefined } }, 'started'],
+    ['accepts unreadable OBProxies that the approvers knew of', PROXIES_UNREAD, 'started'],
+    [
+      'waits for OBProxies that have become unreadable',
+      [{ ...PROXIES_UNREAD, spec: approving({ proxyClusters: [] }) }, { atSecond: 300 }],
+      stalls('unreachable', 'proxies-unreported'),
+    ],
+    [
+      'waits for unreadable backups',
+      [{ hz: { ...managing(), backups: { unreadable: ['pay'] } } }, { atSecond: 300 }],
+      stalls('unreachable', 'backups-unreported'),
+    ],
+    ['waits for a third OCP that may use a host', { ...APPROVED, bj: DOWN }, RETRIES],
+    [
+      'retains such a host without a target',
+      { ...STARTED, bj: DOWN, spec: { target: undefined } },
+      'hosts-retained',
+    ],
+    ['delivers the credentials first', STARTED, { kind: 'deliver-credentials', ocp: 'hz' }],
+    [
+      'records the delivery',
+      [STARTED, accepted({ file: 'a.zip' })],
+      { type: 'credentials-delivered', file: 'a.zip' },
+    ],
+    ['is blocked by a rejected delivery', [STARTED, rejected()], stalled('blocked', FAILURE)],
+    ['retries an unanswered delivery', [STARTED, UNANSWERED], RETRIES],
+    [
+      'delivers nothing after an export in the console',
+      { ...STARTED, spec: { exportedInConsole: true } },
+      REFRESHES,
+    ],
+    ['reads everything again before the move-out', { ...PREPARED, isRefreshed: false }, REFRESHES],
+  ]);
+});
+
+describe('a blocked migration', () => {
+  const blockedBy = (failure: Failure) => withEvents(APPROVED, stalled('blocked', failure));
+  const BLOCKED = blockedBy({ cause: { code: 'proxy-linked', cluster: PAYMENTS } });
+  const FAILED_LOGIN: Failure = { kind: 'wrong-password', certainty: 'definite' };
+  const DUE = { atSecond: 600 };
+  testPlans([
+    ['is not checked for ten minutes', [BLOCKED, { atSecond: 599 }], STAYS_STALLED],
+    ['continues once its checks pass', [{ ...BLOCKED, lane: 'blocked' }, DUE], 'stall-cleared', 'refresh'],
+    [
+      'is also checked after a rejected move-out',
+      [PREPARED, rejected(), {}, DUE],
+      'stall-cleared',
+      'refresh',
+    ],
+    ['is not checked after a rejected takeover', [HOSTS_DELETED, rejected(), {}, DUE], STAYS_STALLED],
+    ['never repeats a failed login', [blockedBy(FAILED_LOGIN), DUE], STAYS_STALLED],
+    ['stays blocked if a read fails', [BLOCKED, { ...DUE, bj: DOWN }], STAYS_STALLED],
+    [
+      'does not report the same blocker twice',
+      [BLOCKED, { ...DUE, hz: managing({ proxyClusters: ['odp'] }) }],
+      STAYS_STALLED,
+    ],
+    ['reports another blocker', [BLOCKED, { ...DUE, sh: objecting() }], stalled('blocked', FAILURE)],
+    [
+      'reports a failed login after a missing password',
+      [blockedBy({ kind: 'wrong-password' }), { ...DUE, sh: objecting(FAILED_LOGIN) }],
+      'stalled',
+    ],
+    ['ends after two hours', { ...blockedBy(FAILURE), atSecond: 7_200 }, { type: 'ended', reason: FAILURE }],
+  ]);
+});

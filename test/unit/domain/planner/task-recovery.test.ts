@@ -1,0 +1,143 @@
+import { describe, expect } from 'vitest';
+import {
+  accepted,
+  buildTask,
+  chosen,
+  DOWN,
+  FAILURE,
+  HOST,
+  MOVING_OUT,
+  managing,
+  movingOut,
+  NOT_SENT,
+  type OcpState,
+  OFFLINE_HOST,
+  objecting,
+  POLLS,
+  REFRESHES,
+  RETRIES,
+  rejected,
+  STAYS_STALLED,
+  stalled,
+  TAKING_OVER,
+  takingOver,
+  testPlans,
+  UNANSWERED,
+  withEvents,
+} from '../../../fixtures/planner.ts';
+
+const SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: HOST.address };
+const subtasks = [SUBTASK, { ...SUBTASK, id: 2, status: 'SUCCESSFUL' }];
+
+describe('the report of a failed task', () => {
+  const LOG: OcpState = { overrides: { 'subtask-failure': { ...FAILURE, kind: 'clock-skew' } } };
+  const HOST_CHECK = takingOver('failed', {
+    subtasks: [{ ...SUBTASK, failureKind: 'host-check-failed', prohibitSkip: true }],
+  });
+  testPlans([
+    [
+      'has the failed subtasks and the log',
+      { ...MOVING_OUT, hz: { ...movingOut('failed', { subtasks }), ...LOG } },
+      {
+        ...stalled('task-failed', FAILURE),
+        task: {
+          isGone: undefined,
+          subtasks: [{ host: HOST.name, isOffline: undefined, prohibitSkip: undefined }],
+        },
+      },
+    ],
+    [
+      'marks an offline host',
+      { ...MOVING_OUT, hz: { ...movingOut('failed', { subtasks }), ...managing({ hosts: [OFFLINE_HOST] }) } },
+      { task: { subtasks: [{ isOffline: true }] } },
+    ],
+    [
+      'says that the cluster has left anyway',
+      { ...MOVING_OUT, hz: { tasks: [buildTask(8, 'failed')] } },
+      { task: { isGone: true } },
+    ],
+    [
+      'omits the log of a takeover, which may contain passwords',
+      { ...TAKING_OVER, sh: { ...takingOver('failed', { subtasks }), ...LOG } },
+      { failure: expect.not.objectContaining(FAILURE) },
+    ],
+    [
+      'blames the clocks if the host check does',
+      { ...TAKING_OVER, sh: { ...HOST_CHECK, ...LOG } },
+      stalled('task-failed', { kind: 'clock-skew', certainty: 'probable' }),
+    ],
+    [
+      'is made even if the details are unreadable',
+      { ...TAKING_OVER, sh: { ...HOST_CHECK, failing: ['cluster', 'subtask-failure'] } },
+      { failure: { kind: 'host-check-failed' }, task: { subtasks: [{ prohibitSkip: true }] } },
+    ],
+  ]);
+});
+
+describe('the recovery of a failed task', () => {
+  const FAILED = withEvents(
+    { ...TAKING_OVER, sh: takingOver('failed', { subtasks }) },
+    stalled('task-failed'),
+  );
+  const RETRY = withEvents(FAILED, chosen('retry'));
+  const SKIP = withEvents(FAILED, chosen('skip', { skip: [1, 2] }));
+  const ROLLBACK = withEvents(FAILED, chosen('roll-back'));
+  const ABORT = { ...ROLLBACK, sh: takingOver('failed', { prohibitRollback: true }) };
+  const SENT = 'task-recovery-sent';
+  testPlans([
+    ['waits for an operator', FAILED, STAYS_STALLED],
+    [
+      'retries it',
+      RETRY,
+      SENT,
+      { kind: 'recover-task', ocp: 'sh', taskId: 9, action: 'retry', subtaskIds: [] },
+    ],
+    [
+      'retries a task that is only listed',
+      {
+        ...RETRY,
+        sh: {
+          ...FAILED.sh,
+          tasks: [buildTask(10, 'succeeded'), buildTask(9, 'failed')],
+          overrides: { task: undefined },
+        },
+      },
+      SENT,
+      { taskId: 9 },
+    ],
+    ['skips only subtasks that are still failed', SKIP, SENT, { action: 'skip', subtaskIds: [1] }],
+    ['rolls it back without a precheck', { ...ROLLBACK, hz: objecting() }, SENT, { action: 'roll-back' }],
+    [
+      'retries a failed rollback',
+      { ...ROLLBACK, sh: takingOver('failed', { isRollback: true }) },
+      SENT,
+      { action: 'retry' },
+    ],
+    ['aborts a takeover that cannot be rolled back', ABORT, SENT, { action: 'abort' }],
+    [
+      'never aborts a move-out',
+      withEvents({ ...MOVING_OUT, hz: movingOut('failed', { prohibitRollback: true }) }, chosen('roll-back')),
+      SENT,
+      { action: 'roll-back' },
+    ],
+    [
+      'does not abort if the source objects',
+      { ...ABORT, hz: objecting() },
+      SENT,
+      stalled('task-failed', FAILURE),
+    ],
+    ['does not abort if the source is down', { ...ABORT, hz: DOWN }, SENT, 'stalled'],
+    ['needs new reads after a slow precheck', { ...ABORT, readSeconds: 3 }, REFRESHES],
+    [
+      'keeps the choice if it was not sent',
+      [SKIP, NOT_SENT],
+      { type: 'operation-deferred', pendingAction: 'retry', skip: [1, 2] },
+    ],
+    ['backs off if it was not sent', [RETRY, NOT_SENT, {}], RETRIES],
+    ['gives OCP ten seconds to restart the task', [RETRY, accepted(), { atSecond: 9 }], POLLS],
+    ['is sent only once', [RETRY, UNANSWERED, { atSecond: 10 }], stalled('task-failed')],
+    ['stalls if it is rejected', [RETRY, rejected()], stalled('task-failed', FAILURE)],
+    ['stays stalled after a rejection', [RETRY, rejected(), {}], STAYS_STALLED],
+    ['ignores the rejection of a duplicate', [RETRY, { ...rejected(), sh: takingOver('running') }], POLLS],
+  ]);
+});
