@@ -96,7 +96,8 @@ function readInventory(
   // Hosts are deleted only while the source confirms that it has released their cluster.
   if (inconclusiveOcps?.includes(ocp)) throw new UnknownFactError(explanation);
   const hosts = read(snapshot, { kind: 'hosts', ocp });
-  // Clusters whose hosts were seen gone are left out, because those must first be recorded as reappeared.
+  // Once a cluster's hosts were seen gone, an unknown inventory no longer delays its takeover. Doubting the list
+  // because of such a host would therefore hide that it has reappeared.
   const awaited = listClustersForHostCheck(migration).filter(
     (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
   );

@@ -2,19 +2,19 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { getFailureDescription } from '../migration/failure.ts';
-import type { Observation } from '../migration/location.ts';
+import type { Task } from '../cluster/task.ts';
+import { type Failure, getFailureDescription } from '../migration/failure.ts';
+import type { Observation, ObservedTask } from '../migration/location.ts';
 import { inferTask, listSurprises } from '../migration/location.ts';
-import { mayHaveLeftSource } from '../migration/migration.ts';
+import { type Migration, mayHaveLeftSource, type TaskOperation } from '../migration/migration.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
 import { isSightingUnresolved, updateSightings } from '../migration/sightings.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
 import { attempt } from '../observation/snapshot.ts';
-import type { ClusterLocations, MigrationEvent } from '../request/events.ts';
-import { getOcpName } from '../request/request.ts';
+import type { ClusterLocations, MigrationEvent, Operation } from '../request/events.ts';
 import { getResponsibleOcp } from './delays.ts';
-import type { MigrationMemory } from './memory.ts';
-import { isConfirmed, trackCondition } from './memory.ts';
+import type { MigrationMemory, Timer } from './memory.ts';
+import { isConfirmed } from './memory.ts';
 import type { PlannerContext } from './plan.ts';
 import {
   askSourceAndTarget,
@@ -24,10 +24,18 @@ import {
   findLeftover,
   getDatabaseStates,
   isRecordListed,
+  listMissingClusters,
   listReturns,
   resolveReports,
 } from './reports.ts';
-import { readOperationTask, selectTask, toListedTask, toObservedTask, trackSubtask } from './tasks.ts';
+import {
+  hasCompetingTask,
+  readOperationTask,
+  selectTask,
+  toListedTask,
+  toObservedTask,
+  trackSubtask,
+} from './tasks.ts';
 
 /** An {@link Observation} with the details that the planner and a user's action need. */
 export interface DetailedObservation extends Observation {
@@ -38,7 +46,7 @@ export interface DetailedObservation extends Observation {
   /** The observation is unexpected and not yet confirmed, or someone is operating on the cluster in a console. */
   readonly isUnconfirmed?: boolean;
   /** What must be stored before anything else happens. */
-  readonly news: readonly MigrationEvent[];
+  readonly unstoredEvents: readonly MigrationEvent[];
 }
 
 interface ObservationResult {
@@ -52,17 +60,22 @@ interface ObservationResult {
  * later one has confirmed it.
  */
 export function observeMigration(context: PlannerContext): ObservationResult {
-  const { migration, request, isForAction } = context;
-  const { operation, stallReason } = migration;
-  if (operation.kind !== 'task') return debounce(context, locateClusters(context));
-
-  const ocp = getOcpName(request.spec, operation.intent.ocp);
+  const { operation } = context.migration;
+  if (operation.kind !== 'task') return observeLists(context);
   const result = attempt(() => readOperationTask(context, operation));
-  const current = 'value' in result ? result.value : undefined;
-  const task = current && toObservedTask(context, operation, current);
-  const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
-  const unlocated = {
-    observation: { locations: {}, reports: [], news: trackSightings(context, []).events },
+  if ('value' in result) return observeTask(context, operation, result.value);
+  if (context.isForAction) return observeListsWithTask(context, operation, undefined);
+  return observeTaskOutage(context, result.failure);
+}
+
+function observeLists(context: PlannerContext): ObservationResult {
+  return debounce(context, locateClusters(context));
+}
+
+/** Reads no cluster list, and forgets what the last ones showed. */
+function skipLists(context: PlannerContext): ObservationResult {
+  return {
+    observation: { locations: {}, reports: [], unstoredEvents: trackSightings(context, []).events },
     memory: {
       locations: {},
       thirdOcps: undefined,
@@ -71,42 +84,61 @@ export function observeMigration(context: PlannerContext): ObservationResult {
       surprises: undefined,
     },
   };
-  // While the migration is stalled, someone may take the cluster over elsewhere, so all OCPs are asked.
-  const isStalled = stallReason !== undefined;
-  if (!isForAction && 'failure' in result) {
-    const { observation, memory }: ObservationResult =
-      isStalled || areListsDue(context) ? debounce(context, locateClusters(context)) : unlocated;
-    const explanation = { ...getFailureDescription(result.failure), ocp };
-    const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
-    return {
-      observation: { ...observation, task: undefined, explanation, inconclusiveOcps },
-      memory: { ...memory, inconclusiveOcps },
-    };
-  }
+}
+
+/** The OCP has responded. `ocpTask` is `undefined` if it does not show the task. */
+function observeTask(
+  context: PlannerContext,
+  operation: TaskOperation,
+  ocpTask: Task | undefined,
+): ObservationResult {
+  if (ocpTask === undefined) return observeListsWithTask(context, operation, undefined);
+  const task = toObservedTask(context, operation, ocpTask);
   const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-  if (!isForAction && isProgressing && !isStalled && !areListsDue(context))
-    return {
-      observation: { ...unlocated.observation, task },
-      memory: { ...unlocated.memory, ...taskMemory },
-    };
-  // A success counts even while its event cannot be stored.
-  const informed =
-    task?.kind === 'succeeded'
-      ? {
-          ...context,
-          migration: { ...migration, operation: { kind: 'succeeded', intent: operation.intent } as const },
-        }
-      : context;
-  const located = locateClusters(informed);
-  // If OCP does not show the task, the cluster lists stand in for it.
-  const standIn =
-    located.observation.task ?? inferTask(operation.id, operation.intent, located.observation.isListed);
-  const { observation, memory } = debounce(informed, {
-    observation: { ...located.observation, task: task ?? standIn },
-    memory: { ...located.memory, ...taskMemory },
-  });
-  // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
-  return { observation: isProgressing ? { ...observation, task } : observation, memory };
+  const { observation, memory } =
+    isProgressing && !needsLists(context)
+      ? skipLists(context)
+      : observeListsWithTask(context, operation, task);
+  return {
+    // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
+    observation: isProgressing ? { ...observation, task } : observation,
+    memory: { ...memory, task: ocpTask, runningSubtask: trackSubtask(context, ocpTask) },
+  };
+}
+
+/** The read of the task has failed, so its state is unknown, whatever the lists show. */
+function observeTaskOutage(context: PlannerContext, failure: Failure): ObservationResult {
+  const { observation, memory } = needsLists(context) ? observeLists(context) : skipLists(context);
+  const ocp = getResponsibleOcp(context);
+  const explanation = { ...getFailureDescription(failure), ocp };
+  const inconclusiveOcps = [...new Set([ocp, ...(observation.inconclusiveOcps ?? [])])];
+  return {
+    observation: { ...observation, task: undefined, explanation, inconclusiveOcps },
+    memory: { ...memory, inconclusiveOcps },
+  };
+}
+
+/** Reads the cluster lists during a task. Without `knownTask`, they also decide what state the task is in. */
+function observeListsWithTask(
+  input: PlannerContext,
+  { id, intent }: TaskOperation,
+  knownTask: ObservedTask | undefined,
+): ObservationResult {
+  const context = knownTask?.kind === 'succeeded' ? applySuccess(input, intent) : input;
+  const { observation, memory } = locateClusters(context);
+  const task = knownTask ?? observation.task ?? inferTask(id, intent, observation.isListed);
+  return debounce(context, { observation: { ...observation, task }, memory });
+}
+
+/** Anticipates the event of a success. While storage is down, the cluster would otherwise be expected in its old place. */
+function applySuccess(context: PlannerContext, intent: Operation): PlannerContext {
+  return { ...context, migration: { ...context.migration, operation: { kind: 'succeeded', intent } } };
+}
+
+function needsLists(context: PlannerContext): boolean {
+  // While the migration is stalled, someone may take the cluster over elsewhere, which only the lists would show.
+  const isStalled = context.migration.stallReason !== undefined;
+  return context.isForAction || isStalled || areListsDue(context);
 }
 
 /** A task says nothing about other clusters and OCPs, so the lists are read as often as for a waiting migration. */
@@ -117,43 +149,55 @@ function areListsDue({ memory, timeouts, now }: PlannerContext): boolean {
 
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
 function debounce(context: PlannerContext, { observation, memory }: ObservationResult): ObservationResult {
-  const { migration, snapshot, timeouts, now } = context;
-  const { knownLocations, operation } = migration;
-  const { locations, task, reports } = observation;
-  const surprises = listSurprises(migration, observation).map((key) =>
-    trackCondition(
-      key,
-      now,
-      context.memory.surprises?.find(({ condition }) => condition === key),
-    ),
+  const { migration, snapshot, timeouts } = context;
+  const surprises = trackSurprises(context, observation);
+  const isListEmpty = hasUnexpectedEmptyList(migration, observation);
+  const areConfirmed = surprises.every((timer) =>
+    isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty }),
   );
+  const debounced = areConfirmed ? observation : toUnconfirmed(context, observation);
+  return {
+    observation: debounced,
+    memory: { ...memory, locations: keepMoves(context, debounced.locations), surprises },
+  };
+}
+
+function trackSurprises({ migration, memory, now }: PlannerContext, observation: Observation): Timer[] {
+  return listSurprises(migration, observation).map(
+    (condition) =>
+      memory.surprises?.find((timer) => timer.condition === condition) ?? { condition, since: now },
+  );
+}
+
+function hasUnexpectedEmptyList(
+  { knownLocations, operation }: Migration,
+  { task, reports }: DetailedObservation,
+): boolean {
   // A move-out that has succeeded explains an empty list, unless its success was inferred from that very list.
-  const released =
+  const releasedCluster =
     operation.kind === 'succeeded' && operation.intent.kind === 'move-out'
       ? operation.intent.cluster
       : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
     (task?.isInferred && task.intent.ocp === role) ||
-    (knownLocations[key] === (role ?? 'other') && key !== released);
-  const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
-  if (surprises.every((timer) => isConfirmed(timer, snapshot.startedAt, { timeouts, isListEmpty })))
-    return { observation, memory: { ...memory, locations: keepMoves(context, locations), surprises } };
+    (knownLocations[key] === (role ?? 'other') && key !== releasedCluster);
+  return reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
+}
 
-  const unknown = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
-  const surprising = reports.find(
+/** Removes what the table would act on, and names the OCP whose report is unexpected. */
+function toUnconfirmed(context: PlannerContext, observation: DetailedObservation): DetailedObservation {
+  const { clusters, knownLocations } = context.migration;
+  const unexpectedReport = observation.reports.find(
     ({ key, role = 'other', presence }) => isManaging(presence) === (knownLocations[key] !== role),
   );
-  const ocp = surprising?.ocp ?? getResponsibleOcp(context);
+  const ocp = unexpectedReport?.ocp ?? getResponsibleOcp(context);
   return {
-    observation: {
-      ...observation,
-      locations: unknown,
-      isListed: undefined,
-      task: undefined,
-      isUnconfirmed: true,
-      explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
-    },
-    memory: { ...memory, locations: keepMoves(context, unknown), surprises },
+    ...observation,
+    locations: Object.fromEntries(clusters.map((key) => [key, 'unknown' as const])),
+    isListed: undefined,
+    task: undefined,
+    isUnconfirmed: true,
+    explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
   };
 }
 
@@ -167,18 +211,58 @@ function keepMoves({ migration, memory }: PlannerContext, locations: ClusterLoca
 
 /** Combines what the OCPs report. */
 function locateClusters(context: PlannerContext): ObservationResult {
-  const { migration, memory } = context;
-  const { operation } = migration;
-  const inRequest = askSourceAndTarget(context);
-  function needsThirdOcps(clusterSpec: ClusterSpec) {
-    const location = resolveReports(migration, inRequest, getClusterKey(clusterSpec));
-    return (
-      context.isForAction || location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration))
-    );
-  }
-  const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
+  const { migration, memory, now } = context;
+  const sourceAndTarget = askSourceAndTarget(context);
+  const thirdOcpReports = askThirdOcps(context, listSoughtClusters(context, sourceAndTarget));
+  const reports = [...sourceAndTarget, ...thirdOcpReports];
   const { sightings, contested, events } = trackSightings(context, reports);
-  // An empty list may show that a cluster has left its recorded location. The sighting then still holds up a takeover.
+  const locations = resolveLocations(migration, reports, contested);
+  const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
+  const managedElsewhere = thirdOcpReports.filter(({ presence }) => isManaging(presence));
+  const tasks = sourceAndTarget.flatMap((report) => toListedTask(report) ?? []);
+  return {
+    observation: {
+      reports,
+      locations,
+      inconclusiveOcps,
+      explanation,
+      task: selectTask(migration, locations, tasks),
+      isListed: isRecordListed(migration, sourceAndTarget),
+      busyState: findBusyState(migration, sourceAndTarget),
+      areAllInSource: reports.every(({ role, presence }) => role !== 'source' || isManaging(presence)),
+      thirdOcp: managedElsewhere[0] && { ocp: managedElsewhere[0].ocp, cluster: managedElsewhere[0].key },
+      leftover: findLeftover(sourceAndTarget),
+      isUnconfirmed: hasCompetingTask(migration, tasks),
+      unstoredEvents: [...events, ...listReturns(migration, sourceAndTarget)],
+    },
+    memory: {
+      sightings,
+      inconclusiveOcps,
+      missingClusters: listMissingClusters(migration, sourceAndTarget),
+      thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
+      databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
+      locatedAt: now,
+    },
+  };
+}
+
+/** Lists the clusters to look for in third OCPs: those that may be in neither the source nor the target. */
+function listSoughtClusters({ migration, isForAction }: PlannerContext, reports: readonly PresenceReport[]) {
+  function needsThirdOcps(clusterSpec: ClusterSpec) {
+    const location = resolveReports(migration, reports, getClusterKey(clusterSpec));
+    return location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration));
+  }
+  return isForAction ? migration.clusterSpecs : migration.clusterSpecs.filter(needsThirdOcps);
+}
+
+/** Returns each cluster's location. One that no OCP lists is unknown while a sighting of it is unresolved. */
+function resolveLocations(
+  migration: Migration,
+  reports: readonly PresenceReport[],
+  contested: readonly PresenceReport[],
+): ClusterLocations {
+  // A third OCP lists nothing once its last cluster has left. If that were doubted, nobody would be told that the
+  // cluster is unmanaged. Once the move is recorded, the sighting still holds up a takeover.
   const doubts = contested.filter(
     ({ key, presence }) => migration.knownLocations[key] === 'none' || !hasEmptyList(presence),
   );
@@ -186,45 +270,7 @@ function locateClusters(context: PlannerContext): ObservationResult {
     const location = resolveReports(migration, reports, key);
     return location === 'none' && doubts.some((report) => report.key === key) ? 'unknown' : location;
   };
-  const locations = Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
-  const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
-  const elsewhere = reports.filter(({ role, presence }) => role === undefined && isManaging(presence));
-  const tasks = inRequest.flatMap((report) => toListedTask(report) ?? []);
-  const observation = {
-    reports,
-    locations,
-    inconclusiveOcps,
-    explanation,
-    task: selectTask(migration, locations, tasks),
-    isListed: isRecordListed(migration, inRequest),
-    busyState: findBusyState(migration, inRequest),
-    areAllInSource: inRequest.every(({ role, presence }) => role !== 'source' || isManaging(presence)),
-    thirdOcp: elsewhere[0] && { ocp: elsewhere[0].ocp, cluster: elsewhere[0].key },
-    leftover: findLeftover(inRequest),
-    // Someone is running a task in the other OCP while Moveout's own task is still open.
-    isUnconfirmed:
-      operation.kind === 'task' &&
-      tasks.some(({ kind, intent }) => kind === 'running' && intent.ocp !== operation.intent.ocp),
-    news: [...events, ...listReturns(migration, inRequest)],
-  };
-  const thirdOcps = Object.fromEntries(elsewhere.map(({ key, ocp }) => [key, ocp]));
-  const missingClusters = inRequest
-    .filter(
-      ({ key, role, presence }) => migration.knownLocations[key] === role && isManaging(presence) === false,
-    )
-    .map(({ key }) => key);
-  const databaseStates = { ...memory.databaseStates, ...getDatabaseStates(inRequest) };
-  return {
-    observation,
-    memory: {
-      sightings,
-      inconclusiveOcps,
-      missingClusters,
-      thirdOcps,
-      databaseStates,
-      locatedAt: context.now,
-    },
-  };
+  return Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
 }
 
 /** Returns the sightings after these reports, the event that stores them, and the reports that leave one unresolved. */

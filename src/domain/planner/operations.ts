@@ -82,7 +82,7 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
   // During a slow precheck, someone may have taken the cluster over in a console.
   if (isOutdated(context)) return REFRESH;
   if ('failure' in params) return record({ type: 'stalled', reason: 'rejected', failure: params.failure });
-  // An earlier takeover may have left a record of the cluster behind.
+  // An earlier takeover may have left a record behind, whose task could be mistaken for that of this takeover.
   const leftover = read(snapshot, { kind: 'clusters', ocp }).find(
     (listed) => getClusterKey(listed) === operation.cluster,
   );

@@ -5,7 +5,7 @@
 
 import type { NextStep } from '../migration/effects.ts';
 import type { Failure } from '../migration/failure.ts';
-import { isPending } from '../migration/migration.ts';
+import { isPending, type Migration } from '../migration/migration.ts';
 import { decideNextStep } from '../migration/state-machine.ts';
 import { isUnderControl, isWatched } from '../migration/watchdog.ts';
 import { IncompleteSnapshotError, UnknownFactError } from '../observation/snapshot.ts';
@@ -24,27 +24,41 @@ import { needsConfirmation, planReaction } from './reactions.ts';
 import { describeFailedTask, planTaskRecovery } from './task-recovery.ts';
 import type { Lane } from './turns.ts';
 import { findLane, planSchedule, planWaiting } from './turns.ts';
+import type { WriteResult } from './write.ts';
 
 /** Plans the next commands for a migration, or how long it waits. The result has the migration's whole memory. */
 export function planMigration(input: PlannerContext, lane: Lane): Plan {
-  const memory = forgetOutdated(input);
-  // Another lane's snapshot may be older than the rejected write.
-  const canConfirm = lane === 'active' && input.migration.stallReason === undefined;
-  const plan = planWith(input, memory, (context) => {
-    // The result of a write counts even if the migration has changed lanes with it.
-    const result = context.result ?? (canConfirm ? memory.rejection : undefined);
-    const reaction = result && planReaction(context, result);
-    if (reaction !== undefined) return reaction;
-    if (findLane(context) !== lane) return lane === 'active' ? planSchedule(context) : {};
-    const { observation, memory: observed } = observeMigration(context);
-    return planWith(context, observed, (informed) => planNextStep(informed, observation));
-  });
-  const { migration, now } = input;
-  const since = isWatched(migration, plan.memory?.locations) ? (memory.watchedSince ?? now) : undefined;
-  // A decision may end a stall during a slow read, long before the next plan.
-  const watchedSince = migration.stallReason === undefined ? since : now;
-  const due = lane !== 'active' && plan.waitMs !== undefined && { dueAt: now + plan.waitMs };
-  return { ...plan, memory: { ...plan.memory, ...due, watchedSince } };
+  const plan = planWith(
+    input,
+    forgetOutdated(input),
+    (context) => planAfterWrite(context, lane) ?? planInLane(context, lane),
+  );
+  const memory = { ...plan.memory, watchedSince: getWatchStart(input, plan) };
+  if (lane === 'active' || plan.waitMs === undefined) return { ...plan, memory };
+  return { ...plan, memory: { ...memory, dueAt: input.now + plan.waitMs } };
+}
+
+/** Reacts to the last write. Its intent may have moved the migration to another lane, which never sees the result. */
+function planAfterWrite(context: PlannerContext, lane: Lane): Plan | undefined {
+  const { result, migration, memory } = context;
+  if (result !== undefined) return planReaction(context, result);
+  // Another lane may have read the source before the move-out was sent. It would find no task, and confirm a
+  // rejection although the cluster is leaving.
+  const canConfirm = lane === 'active' && migration.stallReason === undefined;
+  return canConfirm && memory.rejection ? planReaction(context, memory.rejection) : undefined;
+}
+
+function planInLane(context: PlannerContext, lane: Lane): Plan {
+  if (findLane(context) !== lane) return lane === 'active' ? planSchedule(context) : {};
+  const { observation, memory } = observeMigration(context);
+  return planWith(context, memory, (updatedContext) => planNextStep(updatedContext, observation));
+}
+
+/** Returns the time from which the watchdog counts; `undefined` if it does not cover the migration. */
+function getWatchStart({ migration, memory, now }: PlannerContext, plan: Plan): number | undefined {
+  // A decision may end the stall during a slow read. Without a time, the watchdog would be off until the next plan.
+  if (migration.stallReason !== undefined) return now;
+  return isWatched(migration, plan.memory?.locations) ? (memory.watchedSince ?? now) : undefined;
 }
 
 /** Runs one stage of planning. What was learned before it is kept, even if the stage lacks a fact. */
@@ -65,7 +79,7 @@ function planWith(
 
 function planNextStep(context: PlannerContext, observation: DetailedObservation): Plan {
   const { migration, snapshot } = context;
-  if (observation.news.length > 0) return record(...observation.news);
+  if (observation.unstoredEvents.length > 0) return record(...observation.unstoredEvents);
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
   // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
@@ -77,8 +91,8 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
 
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  const plan = planWith(context, { hostWait, transition, ...progress }, (informed) =>
-    planStep(informed, step, input),
+  const plan = planWith(context, { hostWait, transition, ...progress }, (updatedContext) =>
+    planStep(updatedContext, step, input),
   );
   return { ...plan, basis: { ...observation, transition: step.transition } };
 }
@@ -112,7 +126,7 @@ function planOperation(context: PlannerContext, operation: Operation): Plan {
   const isSent = plan.commands?.some(
     (command) => command.kind === 'send' && command.write.kind === operation.kind,
   );
-  // What was observed before an operation says nothing about the time after it.
+  // The status would otherwise show the old location and the previous task while the operation runs.
   return isSent ? remember({ locations: undefined, task: undefined }, plan) : plan;
 }
 
@@ -150,22 +164,33 @@ function explainLag(context: PlannerContext): Failure {
 function forgetOutdated({ memory, migration, result }: PlannerContext): MigrationMemory {
   const before = memory.migration?.history;
   const { changeSeq, decisionSeq } = migration.history;
+  let current: MigrationMemory = { ...memory, migration };
+  if (before?.changeSeq !== changeSeq) current = forgetStepTimers(current);
+  if (before?.decisionSeq !== decisionSeq) current = applyDecision(current, migration);
+  if (result !== undefined) current = applyWriteResult(current, result);
+  return migration.operation.kind === 'sent' ? current : { ...current, rejection: undefined };
+}
+
+function forgetStepTimers(memory: MigrationMemory): MigrationMemory {
   return {
     ...memory,
-    ...(before?.changeSeq !== changeSeq && {
-      delay: undefined,
-      recheckTimerStartedAt: undefined,
-      backups: undefined,
-      dueAt: undefined,
-    }),
-    // An operator's decision is tried at once, and may have waived a sighting.
-    ...(before?.decisionSeq !== decisionSeq && {
-      backoff: undefined,
-      sightings: memory.sightings?.filter(({ ocp }) => !migration.waivedOcps?.includes(ocp)),
-    }),
-    ...(result !== undefined && result.outcome !== 'not-sent' && { backoff: undefined }),
-    ...(result !== undefined && { rejection: needsConfirmation(result) ? result : undefined }),
-    ...(migration.operation.kind !== 'sent' && { rejection: undefined }),
-    migration,
+    delay: undefined,
+    recheckTimerStartedAt: undefined,
+    backups: undefined,
+    dueAt: undefined,
+  };
+}
+
+/** An operator's decision is tried at once, and may have waived a sighting. */
+function applyDecision(memory: MigrationMemory, { waivedOcps }: Migration): MigrationMemory {
+  const sightings = memory.sightings?.filter(({ ocp }) => !waivedOcps?.includes(ocp));
+  return { ...memory, backoff: undefined, sightings };
+}
+
+function applyWriteResult(memory: MigrationMemory, result: WriteResult): MigrationMemory {
+  return {
+    ...memory,
+    backoff: result.outcome === 'not-sent' ? memory.backoff : undefined,
+    rejection: needsConfirmation(result) ? result : undefined,
   };
 }

@@ -36,7 +36,7 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
   const hosts = checked.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );
-  // With a target, an unknown host has already failed the preflight checks.
+  // A host whose use is unknown may run another cluster. With a target, the preflight checks have waited for it.
   const retention = retainHostsInUse(hosts) ?? retainUnknownHosts(hosts);
   if (retention !== undefined) return record(retention);
 
@@ -80,11 +80,11 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   if ('failure' in result) return waitFrom(now);
   if (!('failure' in result.value)) return planNewAttempt();
   const { failure } = result.value;
-  // An SSH credential that was rejected and deleted is now reported as missing, with the same kind.
+  // A rejected SSH credential is deleted and then reported as missing. Comparing the causes would report it twice.
   const isSame =
     failure.kind === previous?.kind &&
     (failure.kind !== undefined || failure.cause?.code === previous?.cause?.code);
-  // A failed login is always recorded, because that ends the retries.
+  // A failed login is always recorded. Otherwise the checks would repeat it, and could lock the account.
   return isSame && !isFailedLogin(failure)
     ? waitFrom(now)
     : record({ type: 'stalled', reason: 'blocked', failure });
@@ -144,7 +144,8 @@ function findTakeoverBlocker(
   if (addedHosts.length > 0) return { cause: { code: 'hosts-added', cluster, hosts: addedHosts } };
   const hasKnownProxies = clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(cluster);
   const proxies = listLinkedProxies([current]);
-  // If they were unreadable in the form too, the approvers were warned.
+  // An unreadable list could hide an OBProxy that nobody approved. If the form could not read it either, the
+  // approvers were warned, and waiting for it might never end.
   if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies)
     throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
   if (proxies?.length && !hasKnownProxies) return { cause: { code: 'proxy-linked', cluster } };

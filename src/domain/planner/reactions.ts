@@ -24,7 +24,7 @@ import type { Receipt, Write, WriteResult } from './write.ts';
 export function planReaction(context: PlannerContext, result: WriteResult): Plan | undefined {
   const { write, deferral } = result;
   if (write.kind === 'start-backup') return planAfterFirstBackup(context, write, result);
-  // These two have no stored intent, because repeating them is harmless.
+  // A delivery and a backup strategy have no stored intent to withdraw, because repeating them is harmless.
   if (write.kind === 'deliver-credentials') return planAfterDelivery(context, write.clusterSpec, result);
   if (deferral === undefined) return undefined;
   switch (result.outcome) {
@@ -111,7 +111,7 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
       failure: explainStaleRecord(records, getClusterSpec(migration, cluster), failure),
     },
   ];
-  // If its standby has already moved out, an operator must decide how to continue.
+  // A metadata cluster can never move out. If its standby already has, ending would leave that one unmanaged.
   if (
     failure.kind === 'metadata-cluster' &&
     Object.values(knownLocations).every((location) => location === 'source')

@@ -111,7 +111,7 @@ export function resolveReports(
   key: string,
 ): ClusterLocation {
   const own = reports.filter((report) => report.key === key);
-  // An OCP that still shows a trace of the cluster has not been decommissioned.
+  // An OCP that shows a trace of the cluster may manage it. Treating it as decommissioned would allow a second manager.
   const isDoubtful = ({ ocp, role, presence }: PresenceReport) =>
     role !== undefined &&
     presence.kind === 'unknown' &&
@@ -122,7 +122,7 @@ export function resolveReports(
     const report = own.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   };
-  // The source has finished the move-out, but still lists the record that it removed.
+  // After a move-out, the source may still list the record that it removed, which would pass for a managed cluster.
   const { operation } = migration;
   const isLagging =
     operation.kind === 'succeeded' &&
@@ -150,7 +150,7 @@ export function isRecordListed(
   const isManaged = presence && isManaging(presence);
   if (presence?.record === undefined || !isManaged) return isManaged;
   if (kind === 'takeover') {
-    // A cluster that someone is moving out again had arrived.
+    // If someone is already moving the cluster out again, a wait for a stable status would never end.
     if (hasStableStatus(presence.record) || presence.record.status === 'MOVINGOUT') return true;
     // While OCP is still operating on the cluster, the result of its task is not known.
     return operation.kind === 'task' ? undefined : false;
@@ -239,4 +239,14 @@ export function listReturns(
     const { id } = getClusterSpec({ clusterSpecs }, key);
     return presence.record.id === id ? [] : [{ type: 'cluster-returned', cluster: key }];
   });
+}
+
+/** Lists the keys of the clusters that are missing from their recorded location. */
+export function listMissingClusters(
+  { knownLocations }: Migration,
+  reports: readonly PresenceReport[],
+): string[] {
+  return reports
+    .filter(({ key, role, presence }) => knownLocations[key] === role && isManaging(presence) === false)
+    .map(({ key }) => key);
 }

@@ -53,7 +53,7 @@ export function toObservedTask(
 ): ObservedTask | undefined {
   const state = task.state === 'aborted' ? 'rolled-back' : task.state;
   if (state === 'unknown') return undefined;
-  // Right after a recovery action, OCP may still report the task as failed.
+  // Right after a recovery action, OCP may still report the task as failed, which would stall the migration again.
   const { recoverySentAt = Number.NEGATIVE_INFINITY } = memory;
   const isLagging =
     pendingAction === undefined && snapshot.startedAt - recoverySentAt < timeouts.recoveryGraceMs;
@@ -88,7 +88,7 @@ export function selectTask(
   tasks: readonly ObservedTask[],
 ): ObservedTask | undefined {
   const { operation, history } = migration;
-  // Before the first move-out, the preflight checks deal with tasks on the clusters.
+  // Before the first move-out, adopting someone else's task would bypass the preflight checks, which block on it.
   if (operation.kind === 'none')
     return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
   if (operation.kind === 'succeeded') return undefined;
@@ -97,4 +97,10 @@ export function selectTask(
     ({ id, intent }) =>
       id > history.lastTaskId && intent.kind === kind && intent.cluster === cluster && intent.ocp === ocp,
   );
+}
+
+/** Whether someone is running a task in the other OCP while Moveout's own task is still open. */
+export function hasCompetingTask({ operation }: Migration, tasks: readonly ObservedTask[]): boolean {
+  if (operation.kind !== 'task') return false;
+  return tasks.some(({ kind, intent }) => kind === 'running' && intent.ocp !== operation.intent.ocp);
 }

@@ -80,7 +80,8 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
     if (findStartTime(context) === 'never')
       return record({ ...ended, reason: { cause: { code: 'start-missed' } } });
   }
-  // A failed read alarms no one yet. A source that lists nothing may have lost its last cluster, so that does.
+  // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last
+  // cluster, which would stay unmanaged without an alert.
   const isSourceBlank = observation.reports.some(
     ({ role, presence }) =>
       role === 'source' && presence.kind === 'unknown' && presence.reason === 'empty-list',
