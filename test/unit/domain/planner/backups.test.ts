@@ -10,19 +10,22 @@ import {
   accepted,
   approving,
   buildTask,
+  CLUSTER,
   chosen,
   FAILURE,
   managing,
   NOT_SENT,
   type OcpState,
   type PlannerCase,
+  REPLICA,
+  REPLICA_SPEC,
   RETRIES,
   rejected,
   TAKEN_OVER,
   testPlans,
   UNANSWERED,
 } from '../../../fixtures/planner.ts';
-import { atMinute, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { atMinute, buildClusterSpec, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
 
 const TENANT: BackupStrategy = {
   scope: 'pay',
@@ -102,6 +105,29 @@ describe('a backup strategy', () => {
       [arrivedWith(TENANT), { ...UNANSWERED, atSecond: 300 }],
       { changes: { pay: { obstacle: 'not-ready' } } },
       'backups-recreated',
+    ],
+    [
+      'goes to its own cluster in a pair',
+      [
+        {
+          ...BOTH,
+          events: [],
+          spec: { migrations: [[buildClusterSpec(), REPLICA_SPEC]] },
+          sh: { clusters: [CLUSTER, REPLICA] },
+        },
+        { atSecond: 60 },
+      ],
+      { kind: 'create-strategy', clusterId: 1 },
+    ],
+    [
+      'is sent while the target is busy with the cluster',
+      { ...BOTH, sh: managing({ status: 'OPERATING' }) },
+      'create-strategy',
+    ],
+    [
+      'does not wait for a setup that cannot be observed',
+      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }],
+      { strategy: WHOLE_CLUSTER },
     ],
   ]);
 });

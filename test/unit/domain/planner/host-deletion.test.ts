@@ -1,4 +1,5 @@
 import { describe, expect } from 'vitest';
+import { buildExampleHost } from '../../../fixtures/clusters.ts';
 import {
   approving,
   DOWN,
@@ -8,20 +9,28 @@ import {
   HOSTS_DELETED,
   IDLE_HOST,
   MOVED_OUT,
+  managing,
   NOT_SENT,
   REPLICA,
   REPLICA_SPEC,
   RETRIES,
   rejected,
   SHARED_HOST,
+  STANDBY_MOVED_OUT,
   stalls,
   testPlans,
+  withEvents,
 } from '../../../fixtures/planner.ts';
-import { buildRequest } from '../../../fixtures/requests.ts';
+import { buildRequest, MOVE_OUT_EVENTS } from '../../../fixtures/requests.ts';
 
 describe('the deletion of hosts', () => {
   const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };
   const LAST_HOST_LEFT = { ...MOVED_OUT, hz: { ...EMPTY, hosts: [IDLE_HOST] } };
+  const ONE_OFFLINE = {
+    ...MOVED_OUT,
+    spec: approving({ retainedHosts: [{ ...buildExampleHost(20), deleteIfOnline: true }] }),
+    hz: { hosts: [IDLE_HOST, { ...buildExampleHost(20, [], 'OFFLINE'), services: [] }] },
+  };
   const DELETES = ['host-deletion-requested', { kind: 'delete-hosts', ocp: 'hz', hosts: [{ id: 11 }] }];
   const ACCEPTANCE = expect.toSatisfy(
     ({ type, rejection }) => type === 'host-deletion-answered' && !rejection,
@@ -37,7 +46,11 @@ describe('the deletion of hosts', () => {
       { ...MOVED_OUT, hz: DOWN, spec: approving({ hostsToDelete: [] }) },
       'hosts-deleted',
     ],
-    ['spares a host that another OCP uses', { ...HOST_LEFT, bj: { hosts: [SHARED_HOST] } }, 'hosts-retained'],
+    [
+      'spares a host that another OCP uses',
+      { ...ONE_OFFLINE, bj: { hosts: [SHARED_HOST] } },
+      'hosts-retained',
+    ],
     ['does not wait for a third OCP', { ...HOST_LEFT, bj: DOWN }, ...DELETES],
     ['waits for the hosts of the target', { ...HOST_LEFT, sh: { failing: ['hosts'] } }, RETRIES],
     [
@@ -86,7 +99,7 @@ describe('the deletion of hosts', () => {
       [HOST_LEFT, { atSecond: 10 }, { atSecond: 69 }],
       RETRIES,
     ],
-    ['is repeated after a minute', [HOST_LEFT, {}, { atSecond: 60 }], ...DELETES],
+    ['is repeated after a minute', [ONE_OFFLINE, {}, { atSecond: 60 }], ...DELETES],
     ['is withdrawn if it was not sent', [HOST_LEFT, NOT_SENT], 'host-deletion-deferred'],
     ['backs off if it was not sent', [HOST_LEFT, NOT_SENT, {}], RETRIES],
     ['records a rejection', [HOST_LEFT, rejected()], { type: 'host-deletion-answered', rejection: FAILURE }],
@@ -99,6 +112,22 @@ describe('the deletion of hosts', () => {
       'ignores the rejection of a duplicate',
       [HOST_LEFT, { ...rejected(), hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
       ACCEPTANCE,
+    ],
+    [
+      'distrusts an empty list unless the hosts of each cluster were requested',
+      withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY }, ...MOVE_OUT_EVENTS, {
+        type: 'host-deletion-requested',
+        hosts: [{ cluster: 'replica:1001', name: 'orders-12' }],
+        hasOnlyTheseHosts: true,
+      }),
+      RETRIES,
+    ],
+    [
+      'is not expected to empty a list that was already empty',
+      { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [] } } },
+      'save-backups',
+      { hasOnlyTheseHosts: undefined },
+      'move-out',
     ],
   ]);
 });

@@ -3,11 +3,13 @@ import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts
 import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
+import type { ActionKind } from '../../../../src/domain/request/events.ts';
 import {
   APPROVED,
   answer,
   buildContext,
   buildTask,
+  CLUSTER,
   chosen,
   DOWN,
   EMPTY,
@@ -20,10 +22,12 @@ import {
   MOVING_OUT,
   managing,
   movingOut,
+  OFFLINE_HOST,
   PAIR,
   type PlannerCase,
   POLLS,
   PREPARED,
+  REPLICA,
   RETRIES,
   runPlanner,
   STAYS_STALLED,
@@ -36,7 +40,7 @@ import {
   testPlans,
   withEvents,
 } from '../../../fixtures/planner.ts';
-import { atMinute, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+import { atMinute, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
 
 describe('an open operation', () => {
   const MOVE_OUT_DONE = withEvents(MOVING_OUT, { type: 'operation-succeeded' });
@@ -44,7 +48,11 @@ describe('an open operation', () => {
   testPlans([
     ['adopts a new task', { ...TAKEOVER_SENT, sh: takingOver('running') }, { taskId: 9, clusterId: 5 }],
     ['ignores an older task', { ...MOVE_OUT_SENT, hz: movingOut('failed', { id: 7 }) }, RETRIES],
-    ['ignores a task of another kind', { ...TAKEOVER_SENT, sh: movingOut('running') }, RETRIES],
+    [
+      'goes by the list if the task is of another kind',
+      [{ ...TAKEOVER_SENT, sh: movingOut('running') }, { atSecond: 60 }],
+      'operation-succeeded',
+    ],
     ['ignores a task in another OCP', { ...TAKEOVER_SENT, hz: takingOver('running') }, RETRIES],
     ['polls a running task despite a surprise', { ...MOVING_OUT, sh: managing() }, POLLS],
     ['succeeds with its task', [MOVING_OUT, { hz: movingOut('succeeded') }], 'operation-succeeded'],
@@ -115,11 +123,51 @@ describe('an open operation', () => {
       [{ ...TAKEOVER_DONE, sh: managing({ status: 'OPERATING' }) }, { atSecond: 120 }],
       stalls('listing-mismatch', 'cluster-busy'),
     ],
+    [
+      'ignores a listed task of the standby',
+      withEvents(
+        {
+          ...PAIR,
+          hz: { ...movingOut('running'), clusters: [CLUSTER, { ...REPLICA, status: 'MOVINGOUT' }] },
+        },
+        ...MOVE_OUT_EVENTS.slice(0, 1),
+      ),
+      RETRIES,
+    ],
+    [
+      'accepts its task if OCP returned no cluster ID',
+      withEvents(
+        { ...TAKEOVER_SENT, sh: takingOver('succeeded', { clusterId: 5 }) },
+        { type: 'operation-accepted', taskId: 9 },
+      ),
+      'operation-succeeded',
+    ],
+    [
+      'does not take a new ID for a success',
+      [{ ...MOVE_OUT_SENT, hz: managing({ id: 4 }) }, { atSecond: 60 }],
+      RETRIES,
+    ],
+    [
+      'is not confirmed by an unknown status',
+      { ...MOVE_OUT_DONE, hz: managing({ id: 4, status: 'NEW_STATUS' }) },
+      RETRIES,
+    ],
+    [
+      'is not superseded by a source that reaches no host',
+      { ...TAKING_OVER, sh: takingOver('failed'), hz: managing({ hosts: [OFFLINE_HOST] }) },
+      stalled('task-failed'),
+    ],
+    [
+      'reads the lists with each poll of a stall',
+      [withEvents({ ...TAKING_OVER, sh: DOWN }, stalled('unreachable')), { bj: managing() }],
+      'sightings-changed',
+    ],
   ]);
 });
 
 describe('an unmanaged cluster', () => {
   const SIGHTED = { ...HOSTS_DELETED, bj: managing() };
+  const IN_THIRD_OCP = [SIGHTED, { atSecond: 60 }];
   const HIDDEN = { ...HOSTS_DELETED, sh: { hosts: [HOST] } };
   testPlans([
     [
@@ -139,7 +187,7 @@ describe('an unmanaged cluster', () => {
     ],
     [
       'stalls if a third OCP has it for a minute',
-      [SIGHTED, { atSecond: 60 }],
+      IN_THIRD_OCP,
       stalls('moved-externally', 'taken-over-elsewhere'),
     ],
     [
@@ -173,8 +221,8 @@ describe('an unmanaged cluster', () => {
     ],
     [
       'waits while the source shows a trace of it',
-      { ...HOSTS_DELETED, hz: managing({ status: 'NEW_STATUS' }) },
-      RETRIES,
+      [{ ...HOSTS_DELETED, hz: managing({ status: 'NEW_STATUS' }) }, { atSecond: 120 }],
+      stalls('unreachable', 'task-missing'),
     ],
     [
       'leaves old hosts in the target to the precheck',
@@ -191,6 +239,21 @@ describe('an unmanaged cluster', () => {
       'may go anywhere without a target',
       { ...SIGHTED, spec: { target: undefined } },
       { outcome: 'moved-out' },
+    ],
+    [
+      'is taken back despite the hosts of a rolled-back takeover',
+      withEvents(
+        { ...TAKING_OVER, sh: { ...EMPTY, hosts: [HOST] } },
+        { type: 'operation-rolled-back', location: 'none' },
+        chosen('roll-back'),
+      ),
+      ...TAKES_OVER,
+    ],
+    ['stays in a third OCP that is down', [...IN_THIRD_OCP, { bj: DOWN }, { atSecond: 360 }], STAYS_STALLED],
+    [
+      'has left a third OCP that lists nothing for five minutes',
+      [...IN_THIRD_OCP, { bj: EMPTY }, { atSecond: 359 }, { atSecond: 360 }],
+      { locations: { [PAYMENTS]: 'none' } },
     ],
   ]);
 });
@@ -298,31 +361,41 @@ describe('the observation for the status', () => {
       { inconclusiveOcps: ['hz', 'sh'] },
     ],
     ['reports a subtask after 30 minutes', [SLOW, { atSecond: 1_800 }], { slowSubtask: { since: START } }],
+    [
+      'shows a successful move-out before it is stored',
+      { ...MOVING_OUT, hz: { ...EMPTY, tasks: [buildTask(8, 'succeeded')] } },
+      { locations: { [PAYMENTS]: 'none' }, thirdOcps: expect.not.objectContaining({ [PAYMENTS]: 'bj' }) },
+    ],
+    [
+      'distrusts a list that lags behind a move-out',
+      withEvents({ ...MOVING_OUT, hz: managing() }, { type: 'operation-succeeded' }),
+      { locations: { [PAYMENTS]: 'unknown' } },
+    ],
   ])('%s', (_, given, expected) => {
     const { context } = runPlanner(given);
     expect(toMigrationObservation(context.memory, context)).toMatchObject(expected);
   });
 });
 
-describe('the observation before a rollback', () => {
+describe('the observation before an action', () => {
   const FAILED = withEvents({ ...TAKING_OVER, sh: takingOver('failed') }, stalled('task-failed'));
 
-  function observe(situation: PlannerCase, reads = new Map()): CurrentLocations {
+  function observe(situation: PlannerCase, action: ActionKind, reads = new Map()): CurrentLocations {
     try {
-      return observeForAction(buildContext(situation, {}, reads), 'roll-back').current;
+      return observeForAction(buildContext(situation, {}, reads), action).current;
     } catch (error) {
       if (!(error instanceof IncompleteSnapshotError)) throw error;
       for (const query of error.queries) {
         expect(query).toMatchObject({ timeoutMs: 10_000 });
         reads.set(getQueryKey(query), answer(situation, query));
       }
-      return observe(situation, reads);
+      return observe(situation, action, reads);
     }
   }
 
   it.each<[string, PlannerCase, Partial<CurrentLocations>]>([
     [
-      'names the unreachable OCPs except the source',
+      'names the unreachable OCPs except the source in a rollback',
       { ...FAILED, hz: DOWN, bj: DOWN },
       { unreachableOcps: ['bj'], isOperationOcpUnreachable: false, isUnconfirmed: false },
     ],
@@ -358,6 +431,10 @@ describe('the observation before a rollback', () => {
       { clusters: [PAYMENTS, 'replica:1001'] },
     ],
   ])('%s', (_, situation, expected) => {
-    expect(observe(situation)).toMatchObject(expected);
+    expect(observe(situation, 'roll-back')).toMatchObject(expected);
+  });
+
+  it('never offers to continue to the target without the target', () => {
+    expect(observe({ ...FAILED, hz: DOWN, sh: DOWN }, 'roll-forward').unreachableOcps).toEqual(['hz']);
   });
 });

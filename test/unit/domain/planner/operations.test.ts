@@ -1,10 +1,12 @@
 import { describe } from 'vitest';
 import {
+  APPROVED,
   accepted,
   approving,
   buildTask,
   chosen,
   DOWN,
+  EMPTY,
   FAILURE,
   HOST,
   HOSTS_DELETED,
@@ -41,7 +43,7 @@ describe('a move-out', () => {
     [
       'is sent after the backups and the intent are stored',
       { ...PREPARED, hz: { ...managing(), tasks: [buildTask(7, 'succeeded')] } },
-      'save-backups',
+      { kind: 'save-backups', backups: { unreadable: [] } },
       {
         intent: MOVE_OUT_OPERATION,
         lastTaskId: 7,
@@ -73,7 +75,7 @@ describe('a move-out', () => {
     ],
     [
       'of a primary follows its standby without another precheck',
-      { ...STANDBY_MOVED_OUT, sh: objecting() },
+      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out') },
       ...MOVES_OUT,
     ],
     [
@@ -131,6 +133,25 @@ describe('a move-out', () => {
       [STANDBY_MOVED_OUT, rejected({ kind: 'metadata-cluster' })],
       'operation-rejected',
     ],
+    [
+      'does not count as rejected on the read of another lane',
+      [PREPARED, { ...rejected(), hz: DOWN }, { hz: managing(), lane: 'waiting' }],
+    ],
+    [
+      'does not count as rejected after a stall',
+      [PREPARED, { ...rejected(), hz: DOWN }, { atSecond: 300 }, { hz: managing() }],
+      'stall-cleared',
+      'refresh',
+    ],
+    [
+      'forgets the rejection once it has a task',
+      [
+        PREPARED,
+        { ...rejected(), hz: movingOut('running') },
+        { hz: { ...managing(), failing: ['task'] }, atSecond: 60 },
+      ],
+      RETRIES,
+    ],
   ]);
 });
 
@@ -156,11 +177,15 @@ describe('a takeover', () => {
     ],
     [
       'goes to the source in a rollback',
-      withEvents(MOVED_OUT, chosen('roll-back')),
+      withEvents({ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST] } }, chosen('roll-back')),
       'operation-intended',
       { kind: 'takeover', ocp: 'hz' },
     ],
-    ['stalls on a failed precheck', { ...HOSTS_DELETED, sh: objecting() }, stalled('rejected', FAILURE)],
+    [
+      'stalls on a failed precheck',
+      { ...HOSTS_DELETED, sh: objecting('before-takeover') },
+      stalled('rejected', FAILURE),
+    ],
     ['needs new reads after a slow precheck', { ...HOSTS_DELETED, readSeconds: 3 }, REFRESHES],
     ['needs new reads only once', { ...HOSTS_DELETED, readSeconds: 3, isRefreshed: true }, ...TAKES_OVER],
     [
@@ -182,6 +207,20 @@ describe('a takeover', () => {
       'stalls if it cannot be sent for two minutes',
       [...THROTTLED, { atSecond: 120 }, NOT_SENT, {}],
       stalled('unreachable', { ocp: 'sh' }),
+    ],
+    [
+      'needs no SSH credential for known hosts',
+      { ...HOSTS_DELETED, sh: { overrides: { precheck: { ...TAKEOVER_PARAMS, newHosts: undefined } } } },
+      ...TAKES_OVER,
+    ],
+    [
+      'has its own two minutes after an earlier delay',
+      [
+        { ...HOSTS_DELETED, sh: DOWN },
+        { sh: {}, atSecond: 119 },
+        { ...UNANSWERED, atSecond: 120 },
+      ],
+      RETRIES,
     ],
   ]);
 });
@@ -205,6 +244,12 @@ describe('a stall on an outage', () => {
       'lasts until the credentials are delivered',
       withEvents(STARTED, stalled('unreachable')),
       'deliver-credentials',
+    ],
+    [
+      'ends before the start despite old hosts in the target',
+      withEvents({ ...APPROVED, sh: { hosts: [HOST] } }, stalled('unreachable')),
+      'stall-cleared',
+      'refresh',
     ],
   ]);
 });

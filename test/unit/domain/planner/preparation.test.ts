@@ -1,5 +1,6 @@
-import { describe } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/migration/failure.ts';
+import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
 import { buildExampleHost } from '../../../fixtures/clusters.ts';
 import {
   APPROVED,
@@ -21,6 +22,7 @@ import {
   REPLICA,
   RETRIES,
   rejected,
+  runPlanner,
   STARTED,
   STAYS_STALLED,
   stalled,
@@ -39,7 +41,7 @@ describe('a migration that has not started', () => {
   };
   const PAUSED: PlannerCase = { ...APPROVED, isPaused: true };
   testPlans([
-    ['starts once it is approved', APPROVED, 'started'],
+    ['starts once it is approved', { ...APPROVED, spec: approving({ proxyClusters: [] }) }, 'started'],
     [
       'does nothing while an approval is missing',
       { ...APPROVED, spec: { requiredApprovals: 2 }, lane: 'waiting' },
@@ -69,10 +71,18 @@ describe('a migration that has not started', () => {
     ['looks again soon if its cluster is missing', { ...PAUSED, hz: {} }, { waitMs: 15_000 }],
     [
       'notices a manual move during a pause',
-      [{ ...PAUSED, hz: {} }, { atSecond: 60 }],
+      [{ ...PAIR, ...PAUSED }, { atSecond: 60 }],
       stalled('moved-externally'),
     ],
+    ['does nothing once it has ended', withEvents(APPROVED, { type: 'ended', outcome: 'not-migrated' })],
   ]);
+
+  it('is due again a minute after it was observed', () => {
+    const { context } = runPlanner(PAUSED);
+    expect(getTimeUntilWatch(context, 'waiting', {})).toBe(0);
+    expect(getTimeUntilWatch(context, 'waiting', [context.memory])).toBe(60_000);
+    expect(getTimeUntilWatch(context, 'blocked', {})).toBe(Number.POSITIVE_INFINITY);
+  });
 });
 
 describe('the preparation of a move-out', () => {
@@ -100,7 +110,7 @@ describe('the preparation of a move-out', () => {
     ],
     [
       'is blocked by a failed precheck, even after the start',
-      { ...PREPARED, sh: objecting() },
+      { ...PREPARED, sh: objecting('before-move-out') },
       stalled('blocked', FAILURE),
     ],
     [
@@ -142,6 +152,16 @@ describe('the preparation of a move-out', () => {
       REFRESHES,
     ],
     ['reads everything again before the move-out', { ...PREPARED, isRefreshed: false }, REFRESHES],
+    ['prechecks each cluster', { ...PAIR, sh: objecting('before-move-out') }, stalled('blocked')],
+    [
+      'keeps a standby that was moved manually',
+      [
+        { ...PAIR, hz: managing(), sh: { clusters: [REPLICA] } },
+        { atSecond: 60 },
+        { events: [{ type: 'stall-cleared' }] },
+      ],
+      { type: 'started', clusters: ['replica:1001', PAYMENTS] },
+    ],
   ]);
 });
 
@@ -167,10 +187,14 @@ describe('a blocked migration', () => {
       [BLOCKED, { ...DUE, hz: managing({ proxyClusters: ['odp'] }) }],
       STAYS_STALLED,
     ],
-    ['reports another blocker', [BLOCKED, { ...DUE, sh: objecting() }], stalled('blocked', FAILURE)],
+    [
+      'reports another blocker',
+      [BLOCKED, { ...DUE, sh: objecting('before-move-out') }],
+      stalled('blocked', FAILURE),
+    ],
     [
       'reports a failed login after a missing password',
-      [blockedBy({ kind: 'wrong-password' }), { ...DUE, sh: objecting(FAILED_LOGIN) }],
+      [blockedBy({ kind: 'wrong-password' }), { ...DUE, sh: objecting('before-move-out', FAILED_LOGIN) }],
       'stalled',
     ],
     ['ends after two hours', { ...blockedBy(FAILURE), atSecond: 7_200 }, { type: 'ended', reason: FAILURE }],

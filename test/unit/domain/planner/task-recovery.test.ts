@@ -6,6 +6,7 @@ import {
   DOWN,
   FAILURE,
   HOST,
+  MOVED_OUT,
   MOVING_OUT,
   managing,
   movingOut,
@@ -25,6 +26,7 @@ import {
   UNANSWERED,
   withEvents,
 } from '../../../fixtures/planner.ts';
+import { TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
 
 const SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: HOST.address };
 const subtasks = [SUBTASK, { ...SUBTASK, id: 2, status: 'SUCCESSFUL' }];
@@ -71,6 +73,11 @@ describe('the report of a failed task', () => {
       { ...TAKING_OVER, sh: { ...HOST_CHECK, failing: ['cluster', 'subtask-failure'] } },
       { failure: { kind: 'host-check-failed' }, task: { subtasks: [{ prohibitSkip: true }] } },
     ],
+    [
+      'does not say that a listed cluster has left',
+      { ...MOVING_OUT, hz: { ...movingOut('failed'), overrides: { cluster: undefined } } },
+      { task: { isGone: undefined } },
+    ],
   ]);
 });
 
@@ -106,7 +113,12 @@ describe('the recovery of a failed task', () => {
       { taskId: 9 },
     ],
     ['skips only subtasks that are still failed', SKIP, SENT, { action: 'skip', subtaskIds: [1] }],
-    ['rolls it back without a precheck', { ...ROLLBACK, hz: objecting() }, SENT, { action: 'roll-back' }],
+    [
+      'rolls it back without a precheck',
+      { ...ROLLBACK, hz: objecting('before-abort') },
+      SENT,
+      { action: 'roll-back' },
+    ],
     [
       'retries a failed rollback',
       { ...ROLLBACK, sh: takingOver('failed', { isRollback: true }) },
@@ -122,7 +134,7 @@ describe('the recovery of a failed task', () => {
     ],
     [
       'does not abort if the source objects',
-      { ...ABORT, hz: objecting() },
+      { ...ABORT, hz: objecting('before-abort') },
       SENT,
       stalled('task-failed', FAILURE),
     ],
@@ -139,5 +151,27 @@ describe('the recovery of a failed task', () => {
     ['stalls if it is rejected', [RETRY, rejected()], stalled('task-failed', FAILURE)],
     ['stays stalled after a rejection', [RETRY, rejected(), {}], STAYS_STALLED],
     ['ignores the rejection of a duplicate', [RETRY, { ...rejected(), sh: takingOver('running') }], POLLS],
+    ['believes a success at once', [RETRY, { sh: takingOver('succeeded') }], 'operation-succeeded'],
+    [
+      'stalls if it is rejected and the task is gone',
+      [RETRY, { ...rejected(), sh: {} }],
+      stalled('task-failed', FAILURE),
+    ],
+    [
+      'keeps the choice during a manual rollback',
+      { ...RETRY, sh: takingOver('running', { isRollback: true }) },
+      POLLS,
+    ],
+    [
+      'aborts a return without asking the source',
+      withEvents(
+        { ...MOVED_OUT, hz: { ...ABORT.sh, ...objecting('before-abort') } },
+        { type: 'operation-intended', intent: { ...TAKEOVER_OPERATION, ocp: 'source' }, lastTaskId: 0 },
+        { type: 'operation-accepted', taskId: 9 },
+        chosen('roll-forward'),
+      ),
+      SENT,
+      { ocp: 'hz', action: 'abort' },
+    ],
   ]);
 });
