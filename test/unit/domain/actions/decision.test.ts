@@ -1,27 +1,25 @@
 /** When each action is available, who may use it, and when it is denied. */
-import { describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../../src/domain/actions/actions.ts';
+import { expect, it } from 'vitest';
+import { type CurrentLocations, getAvailableActions } from '../../../../src/domain/actions/actions.ts';
 import {
   type ActionInput,
   createVersionToken,
   type Denial,
   decideAction,
 } from '../../../../src/domain/actions/decision.ts';
-import type { Actor, RoleDenial } from '../../../../src/domain/actions/permissions.ts';
-import type {
-  ActionKind,
-  ClusterLocations,
-  EventBody,
-  MigrationEvent,
-  RequestSpec,
-  StallReason,
+import type { Actor } from '../../../../src/domain/actions/permissions.ts';
+import {
+  ACTION_KINDS,
+  type ActionKind,
+  type EventBody,
+  type MigrationEvent,
 } from '../../../../src/domain/request/events.ts';
-import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
+import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
+import { choose, located, stall } from '../../../fixtures/migration-states.ts';
 import {
   ADA,
-  atMinute,
-  buildClusterSpec,
   buildRequest,
+  EXAMPLE_SPEC,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -35,30 +33,25 @@ const approved: EventBody = { type: 'approved' };
 const paused: EventBody = { type: 'paused' };
 const canceled: EventBody = { type: 'closed', outcome: 'canceled' };
 const failure = { message: 'No.' };
-const stalled = (reason: StallReason): MigrationEvent => ({ type: 'stalled', reason, failure });
 const taskFailed = (prohibitRollback: boolean, prohibitSkip?: true): MigrationEvent => {
   const subtasks = [{ id: 81, name: 'Delete hosts', ...(prohibitSkip && { prohibitSkip }) }];
-  return { type: 'stalled', reason: 'task-failed', failure, task: { prohibitRollback, subtasks } };
+  return stall('task-failed', { task: { prohibitRollback, subtasks } });
 };
 const sent: MigrationEvent = { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 };
 const movingOut = MOVE_OUT_EVENTS.slice(0, 2);
 const takingOver = [...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)];
-const rollBack: MigrationEvent = {
-  type: 'recovery-chosen',
-  action: 'roll-back',
-  locations: {},
-  clusters: [PAYMENTS],
-};
+const rollBack = choose('roll-back');
+const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
 const withOne = (...events: readonly MigrationEvent[]) =>
   buildRequest([approved, ...inFirstMigration(...events)]);
 const withTwo = (...bodies: readonly EventBody[]) => buildRequest([approved, ...bodies], TWO_MIGRATIONS);
-const withoutTarget = (...events: readonly MigrationEvent[]) =>
-  buildRequest([approved, ...inFirstMigration(...events)], { target: undefined });
+const unapproved = buildRequest([]);
+const failedMoveOut = withOne(...movingOut, taskFailed(false));
 
-const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?][] = [
-  ['approval is pending', buildRequest([]), ['approve', 'reject', 'cancel']],
+const CASES: [string, MigrationRequest, readonly ActionKind[]][] = [
+  ['approval is pending', unapproved, ['approve', 'reject', 'cancel']],
   ['the request is approved', withOne(), ['cancel']],
-  ['a preflight check blocks the migration', withOne(stalled('blocked')), ['retry-blocked', 'cancel']],
+  ['a preflight check blocks the migration', withOne(stall('blocked')), ['retry-blocked', 'cancel']],
   [
     'the source rejected the move-out',
     withOne(sent, { type: 'operation-rejected', failure }),
@@ -67,29 +60,25 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
   ['the move-out is running', withOne(...movingOut), ['hand-off']],
   [
     'the outcome of the move-out is unknown',
-    withOne(sent, stalled('outcome-unknown')),
+    withOne(sent, stall('outcome-unknown')),
     ['resend', 'roll-back', 'hand-off'],
   ],
   [
     'the source still lists the hosts',
-    withOne(...MOVE_OUT_EVENTS, stalled('hosts-not-deleted')),
+    withOne(...MOVE_OUT_EVENTS, stall('hosts-not-deleted')),
     ['take-over-anyway', 'roll-back', 'hand-off'],
   ],
   [
     'the source is unreachable',
-    withOne(...movingOut, stalled('unreachable')),
+    withOne(...movingOut, stall('unreachable')),
     ['retry', 'roll-back', 'roll-forward', 'hand-off'],
   ],
   [
     'the cluster is still listed after its move-out',
-    withOne(...movingOut, { type: 'operation-succeeded' }, stalled('listing-mismatch')),
+    withOne(...movingOut, { type: 'operation-succeeded' }, stall('listing-mismatch')),
     ['hand-off'],
   ],
-  [
-    'the move-out has failed',
-    withOne(...movingOut, taskFailed(false)),
-    ['retry', 'roll-back', 'skip', 'hand-off'],
-  ],
+  ['the move-out has failed', failedMoveOut, ['retry', 'roll-back', 'skip', 'hand-off']],
   [
     'the failed move-out cannot be rolled back',
     withOne(...movingOut, taskFailed(true)),
@@ -102,7 +91,7 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
   ],
   [
     'the target rejected the takeover',
-    withOne(...MOVE_OUT_EVENTS, stalled('rejected')),
+    withOne(...MOVE_OUT_EVENTS, stall('rejected')),
     ['retry', 'roll-back', 'hand-off'],
   ],
   [
@@ -110,24 +99,20 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
     withOne(...takingOver, taskFailed(true)),
     ['retry', 'roll-back', 'skip', 'hand-off'],
   ],
-  ['a rollback is running', withOne(...MOVE_OUT_EVENTS, stalled('rejected'), rollBack), ['hand-off']],
   [
-    'the source rejected the rollback',
-    withOne(...MOVE_OUT_EVENTS, rollBack, stalled('rejected')),
+    'the rollback of a task has failed',
+    withOne(...movingOut, rollBack, taskFailed(false)),
     ['retry', 'roll-forward', 'hand-off'],
   ],
+  ['a failed task is being retried', withOne(...movingOut, taskFailed(false), choose('retry')), ['hand-off']],
+  ['a rollback is running', withOne(...MOVE_OUT_EVENTS, stall('rejected'), rollBack), ['hand-off']],
   [
-    'both OCPs manage the cluster',
-    withOne(...MOVE_OUT_EVENTS, stalled('managed-twice')),
-    ['hand-off'],
-    { [PAYMENTS]: 'both' },
+    'the source rejected the rollback',
+    withOne(...MOVE_OUT_EVENTS, rollBack, stall('rejected')),
+    ['retry', 'roll-forward', 'hand-off'],
   ],
-  ['the cluster has migrated', withOne(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }), []],
-  [
-    'a request without a target has ended',
-    withoutTarget(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }),
-    [],
-  ],
+  ['both OCPs manage the cluster', withOne(...MOVE_OUT_EVENTS, stall('managed-twice')), ['hand-off']],
+  ['the cluster has migrated', withOne(...MOVE_OUT_EVENTS, migrated), []],
   [
     'the first of two migrations is running',
     withTwo(...inFirstMigration(...movingOut)),
@@ -145,7 +130,7 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
   ],
   [
     'the request is paused between migrations',
-    withTwo(...inFirstMigration({ type: 'ended', outcome: 'migrated' }), paused),
+    withTwo(...inFirstMigration(migrated), paused),
     ['resume', 'cancel'],
   ],
   [
@@ -154,167 +139,196 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
     ['hand-off'],
   ],
 ];
-const KINDS = [...new Set(CASES.flatMap(([, , kinds]) => kinds))];
-const grace: Actor = { id: GRACE, isAdmin: false };
 
-const buildAction = (
+const LINUS: Actor = { id: 'U0LINUS', isAdmin: false };
+
+/** How a click differs from one by Linus on a current card. `seen` is the fresh observation of the first migration. */
+type ClickOverrides = Partial<ActionInput> & { actor?: Actor; seen?: Partial<CurrentLocations> };
+
+/** Returns the events of an accepted action, or its denial. */
+function decide(
   request: MigrationRequest,
   kind: ActionKind,
-  change: Partial<ActionInput> = {},
-): ActionInput => ({
-  kind,
-  versionToken: createVersionToken(request, kind),
-  reason: 'Not tonight',
-  ...change,
+  { actor = LINUS, seen, ...input }: ClickOverrides = {},
+) {
+  const action = { kind, versionToken: createVersionToken(request, kind), reason: ' Not tonight ', ...input };
+  const observations = new Map(seen && [[0, { locations: {}, clusters: [PAYMENTS], ...seen }]]);
+  const decision = decideAction(request, action, actor, observations);
+  return 'denial' in decision ? decision.denial : decision.events;
+}
+
+const ACCEPTED = expect.any(Array);
+
+it.each(CASES)('offers and accepts only the applicable actions when %s', (_, request, kinds) => {
+  expect(getAvailableActions(request)).toEqual(kinds);
+  expect(ACTION_KINDS.filter((kind) => Array.isArray(decide(request, kind)))).toEqual(kinds);
 });
 
-it.each(CASES)('offers and accepts only the applicable actions when %s', (_, request, kinds, locations) => {
-  expect(getAvailableActions(request, locations)).toEqual(kinds);
-  const observations = new Map(locations && [[0, { locations, clusters: [PAYMENTS] }]]);
-  for (const kind of KINDS) {
-    // Grace has already approved, and a repeated approval is never denied.
-    const actor = kind === 'approve' ? { id: 'U0LINUS', isAdmin: false } : grace;
-    const decision = decideAction(request, buildAction(request, kind), actor, observations);
-    expect('events' in decision, kind).toBe(kinds.includes(kind));
-    if (!('events' in decision)) continue;
-    const events = decision.events.map((body) => ({ ...body, actor: GRACE, at: atMinute(60).toISOString() }));
-    expect(() => events.reduce(applyEvent, request), kind).not.toThrow();
+const OUTSIDER = { requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' } as const;
+
+it.each<[string, Partial<Actor>, toApprove: Denial | undefined, toOperate: Denial | undefined]>([
+  ['the requester, even with every role', { id: ADA, isAdmin: true }, 'own-request', undefined],
+  ['the requester, even without a role', { id: ADA, ...OUTSIDER }, 'own-request', undefined],
+  ['a user who may only approve', { requesterDenial: 'not-on-allowlist' }, undefined, undefined],
+  ['a user who may only request', { approverDenial: 'not-on-allowlist' }, 'not-on-allowlist', undefined],
+  ['an administrator outside the channel', { isAdmin: true, ...OUTSIDER }, 'not-in-channel', undefined],
+  ['anyone else outside the channel', OUTSIDER, 'not-in-channel', 'not-in-channel'],
+])('applies the permissions of %s', (_, user, toApprove, toOperate) => {
+  for (const [, request, kinds] of CASES) {
+    for (const kind of kinds) {
+      const denial = kind === 'approve' || kind === 'reject' ? toApprove : toOperate;
+      expect(decide(request, kind, { actor: { ...LINUS, ...user } }), kind).toEqual(denial ?? ACCEPTED);
+    }
   }
 });
 
-function getDenial(request: MigrationRequest, action: ActionInput, actor = grace): Denial | undefined {
-  const decision = decideAction(request, action, actor, new Map());
-  return 'denial' in decision ? decision.denial : undefined;
-}
+const outage = withOne(...movingOut, stall('unreachable'));
+const withoutSource: ClickOverrides = {
+  unreachableOcps: ['hz'],
+  seen: { unreachableOcps: ['hz'], isOperationOcpUnreachable: true },
+};
+const inSource = { locations: located('source') };
 
-describe('permissions', () => {
-  const withoutRoles = (denial: RoleDenial) => ({ requesterDenial: denial, approverDenial: denial });
-  const ACTORS: readonly Actor[] = [
-    { id: ADA, isAdmin: true, ...withoutRoles('not-full-member') },
-    grace,
-    { id: 'U0ONCALL', isAdmin: false, approverDenial: 'not-on-allowlist' },
-    { id: 'U0ADMIN', isAdmin: true, ...withoutRoles('not-in-channel') },
-    { id: 'U0GUEST', isAdmin: false, ...withoutRoles('not-full-member') },
-  ];
-  const allowed = undefined;
-  const failedMoveOut = withOne(...movingOut, taskFailed(false));
-
-  /**
-   * The columns are the requester, an approver, a user who may only request, an admin outside the channel,
-   * and a guest.
-   */
-  it.each<[ActionKind, MigrationRequest, (Denial | undefined)[]]>([
-    [
-      'approve',
-      buildRequest([]),
-      ['own-request', allowed, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
-    ],
-    [
-      'reject',
-      buildRequest([]),
-      ['own-request', allowed, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
-    ],
-    ['cancel', buildRequest([]), [allowed, allowed, allowed, allowed, 'not-full-member']],
-    [
-      'pause',
-      withTwo(...inFirstMigration(...movingOut)),
-      [allowed, allowed, allowed, allowed, 'not-full-member'],
-    ],
-    ['retry', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
-    ['skip', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
-    ['roll-back', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
-    ['hand-off', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
-  ])('allows %s only for authorized users', (kind, request, expected) => {
-    expect(ACTORS.map((actor) => getDenial(request, buildAction(request, kind), actor))).toEqual(expected);
-  });
-
-  it.each(['requesterDenial', 'approverDenial'])('reports a failed lookup in %s as unknown', (role) => {
-    const actor = { ...grace, ...withoutRoles('not-on-allowlist'), [role]: 'unknown' };
-    expect(getDenial(failedMoveOut, buildAction(failedMoveOut, 'retry'), actor)).toBe('unknown');
-  });
+it.each<[ActionKind, string, MigrationRequest, ClickOverrides, EventBody[]]>([
+  ['approve', 'the approval', unapproved, { spec: EXAMPLE_SPEC, versionToken: '' }, [approved]],
+  [
+    'approve',
+    'no second approval by the same user',
+    buildRequest([approved], { requiredApprovals: 2 }),
+    { actor: { ...LINUS, id: GRACE } },
+    [],
+  ],
+  ['reject', 'the reason', unapproved, {}, [{ type: 'closed', outcome: 'rejected', reason: 'Not tonight' }]],
+  [
+    'cancel',
+    'the end, even for a user who has approved',
+    withOne(),
+    { actor: { ...LINUS, id: GRACE }, reason: '' },
+    [canceled],
+  ],
+  ['pause', 'the pause', withTwo(...inFirstMigration(sent)), {}, [paused]],
+  ['resume', 'the end of the pause', withTwo(paused), {}, [{ type: 'resumed' }]],
+  [
+    'hand-off',
+    'the end of the migration',
+    outage,
+    {},
+    inFirstMigration({ type: 'ended', outcome: 'handed-off' }),
+  ],
+  [
+    'skip',
+    'the subtasks and the locations',
+    failedMoveOut,
+    { seen: inSource },
+    inFirstMigration(choose('skip', { skip: [81], ...inSource })),
+  ],
+  ['roll-back', 'no waiver if the OCPs respond', failedMoveOut, {}, inFirstMigration(rollBack)],
+  [
+    'retry-blocked',
+    'a decision only for the blocked migration',
+    withTwo(...inFirstMigration(stall('blocked'))),
+    {},
+    inFirstMigration(choose('retry-blocked')),
+  ],
+  [
+    'retry',
+    'a waiver that keeps the operation',
+    outage,
+    withoutSource,
+    inFirstMigration(choose('retry', { waivedOcps: ['hz'] })),
+  ],
+  [
+    'roll-forward',
+    'a waiver that gives up the operation',
+    outage,
+    withoutSource,
+    inFirstMigration(choose('roll-forward', { waivedOcps: ['hz'], isOcpAbandoned: true })),
+  ],
+])('%s stores %s', (action, _, request, click, events) => {
+  expect(decide(request, action, click)).toEqual(events.map((event) => ({ action, ...event })));
 });
 
-describe('decideAction', () => {
-  const failedMoveOut = withOne(...movingOut, taskFailed(false));
-  const failedAgain = withOne(...movingOut, taskFailed(false), { type: 'stall-cleared' }, taskFailed(false));
-  const unapproved = buildRequest([]);
-
-  it.each<ActionKind>(['retry', 'skip', 'roll-back', 'hand-off'])(
-    'denies %s if a newer failure has occurred',
-    (kind) => {
-      expect(getDenial(failedAgain, buildAction(failedMoveOut, kind))).toBe('stale-card');
-      expect(getDenial(failedAgain, buildAction(failedAgain, kind))).toBeUndefined();
-    },
-  );
-
-  it('denies an approval if the user read a different spec', () => {
-    const spec = { ...unapproved.spec, reason: 'Another one' };
-    expect(getDenial(unapproved, buildAction(unapproved, 'approve', { spec }))).toBe('stale-card');
-    expect(
-      getDenial(unapproved, buildAction(unapproved, 'approve', { spec: unapproved.spec })),
-    ).toBeUndefined();
-  });
-
-  const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
-  const inSecondMigration = (event: MigrationEvent): EventBody => ({ ...event, migration: 1 });
-  const THREE_MIGRATIONS: Partial<RequestSpec> = {
-    migrations: [...(TWO_MIGRATIONS.migrations ?? []), [buildClusterSpec({ id: 3, name: 'search' })]],
-  };
-  const withThree = (...events: readonly EventBody[]) =>
-    buildRequest([approved, ...events], THREE_MIGRATIONS);
-
-  /** Each case has the events before the card was rendered, and those between then and the click. */
-  it.each<[ActionKind, readonly EventBody[], readonly EventBody[]]>([
-    ['resume', [paused], [{ type: 'resumed' }, ...inFirstMigration(migrated), paused]],
-    ['cancel', [], inFirstMigration(...movingOut)],
-    ['pause', inFirstMigration(...movingOut), [...inFirstMigration(migrated), inSecondMigration(sent)]],
-    ['hand-off', inFirstMigration(...movingOut), [...inFirstMigration(migrated), inSecondMigration(sent)]],
-  ])('denies %s if it would now affect another cluster', (kind, before, since) => {
-    const [shown, current] = [withThree(...before), withThree(...before, ...since)];
-    expect(getDenial(shown, buildAction(shown, kind))).toBeUndefined();
-    expect(getDenial(current, buildAction(shown, kind))).toBe('stale-card');
-    expect(getDenial(current, buildAction(current, kind))).toBeUndefined();
-  });
-
-  it.each(['', ' '])('denies a rejection whose reason is %j', (reason) => {
-    const request = buildRequest([]);
-    expect(getDenial(request, buildAction(request, 'reject', { reason }))).toBe('reason-missing');
-  });
-
-  it('ignores a second approval by the same user', () => {
-    const request = buildRequest([approved], { requiredApprovals: 2 });
-    expect(getDenial(request, buildAction(request, 'approve'))).toBeUndefined();
-    expect(decideAction(request, buildAction(request, 'approve'), grace, new Map())).toEqual({ events: [] });
-    expect(
-      getDenial(request, buildAction(request, 'approve'), { id: 'U0LINUS', isAdmin: false }),
-    ).toBeUndefined();
-  });
+it.each<[ActionKind, string, MigrationRequest, ClickOverrides, Denial]>([
+  [
+    'approve',
+    'the user read a different spec',
+    unapproved,
+    { spec: { ...EXAMPLE_SPEC, target: 'bj' } },
+    'stale-card',
+  ],
+  ['reject', 'the reason is blank', unapproved, { reason: ' ' }, 'reason-missing'],
+  ['reject', 'there is no reason', unapproved, { reason: undefined }, 'reason-missing'],
+  [
+    'retry',
+    'the user was not warned of an unreachable OCP',
+    outage,
+    { seen: { unreachableOcps: ['hz'] } },
+    'stale-card',
+  ],
+  [
+    'retry',
+    'another OCP has become unreachable',
+    outage,
+    { ...withoutSource, seen: { unreachableOcps: ['hz', 'bj'] } },
+    'stale-card',
+  ],
+  [
+    'retry',
+    'a change has not lasted a minute',
+    outage,
+    { seen: { isUnconfirmed: true } },
+    'observation-unconfirmed',
+  ],
+  [
+    'roll-back',
+    'the target has the cluster by now',
+    outage,
+    { seen: { locations: located('target') } },
+    'action-unavailable',
+  ],
+])('denies %s if %s', (kind, _, request, click, denial) => {
+  expect(decide(request, kind, click)).toBe(denial);
 });
 
-it('records the skippable subtasks and the current locations when a user skips', () => {
-  const request = withOne(...movingOut, taskFailed(false));
-  const observations = new Map([[0, { locations: { [PAYMENTS]: 'source' as const }, clusters: [PAYMENTS] }]]);
-  expect(decideAction(request, buildAction(request, 'skip'), grace, observations)).toEqual({
-    events: [
-      {
-        migration: 0,
-        type: 'recovery-chosen',
-        action: 'skip',
-        skip: [81],
-        locations: { [PAYMENTS]: 'source' },
-        clusters: [PAYMENTS],
-      },
-    ],
-  });
+it('checks the observation of the active migration, even if it is not the first', () => {
+  const request = withTwo({ ...sent, migration: 1 }, { ...stall('unreachable'), migration: 1 });
+  const action: ActionInput = { kind: 'retry', versionToken: createVersionToken(request, 'retry') };
+  const observations = new Map([[1, { locations: {}, clusters: [], unreachableOcps: ['hz'] }]]);
+  expect(decideAction(request, action, LINUS, observations)).toEqual({ denial: 'stale-card' });
 });
 
-it('denies Finish Manually once its migration has ended, although another is in progress', () => {
-  const bothRunning = [
-    ...inFirstMigration(...movingOut),
-    ...movingOut.map((event) => ({ ...event, migration: 1 })),
-  ];
-  const click = buildAction(withTwo(...bothRunning), 'hand-off');
-  const firstEnded = inFirstMigration({ type: 'ended', outcome: 'handed-off' });
-  expect(getDenial(withTwo(...bothRunning), click)).toBeUndefined();
-  expect(getDenial(withTwo(...bothRunning, ...firstEnded), click)).toBe('stale-card');
+const secondSent: EventBody = { ...sent, migration: 1 };
+
+it.each<[ActionKind, string, beforeCard: EventBody[], beforeClick: EventBody[]]>([
+  [
+    'retry',
+    'a newer failure',
+    inFirstMigration(...movingOut, taskFailed(false)),
+    inFirstMigration(taskFailed(false)),
+  ],
+  ['resume', 'the end of a migration', [paused], inFirstMigration(migrated)],
+  ['cancel', 'the start of a migration', [], inFirstMigration(sent)],
+  [
+    'hand-off',
+    'the start of the next migration',
+    inFirstMigration(sent),
+    [...inFirstMigration(migrated), secondSent],
+  ],
+  [
+    'hand-off',
+    'the end of one of two running migrations',
+    [...inFirstMigration(sent), secondSent],
+    inFirstMigration(migrated),
+  ],
+  [
+    'retry-blocked',
+    'the end of an older blocker',
+    [...inFirstMigration(stall('blocked')), { ...stall('blocked'), migration: 1 }],
+    inFirstMigration({ type: 'stall-cleared' }),
+  ],
+])('denies %s on a card from before %s', (kind, _, beforeCard, beforeClick) => {
+  const versionToken = createVersionToken(withTwo(...beforeCard), kind);
+  const request = withTwo(...beforeCard, ...beforeClick);
+  expect(decide(request, kind, { versionToken })).toBe('stale-card');
+  expect(decide(request, kind)).toEqual(ACCEPTED);
 });

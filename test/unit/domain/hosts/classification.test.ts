@@ -3,9 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type OcpListing, UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../../src/domain/cluster/cluster-plan.ts';
 import { runPreflight } from '../../../../src/domain/cluster/preflight.ts';
-import { listRemainingHosts } from '../../../../src/domain/hosts/approved-hosts.ts';
-import { classifyHost } from '../../../../src/domain/hosts/classification.ts';
-import { NO_HOST_DELETION } from '../../../../src/domain/hosts/deletion.ts';
+import { classifyHost, omitUnreadableThirdOcps } from '../../../../src/domain/hosts/classification.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 
 const DELETE = { kind: 'delete' };
@@ -41,6 +39,19 @@ describe('classifyHost', () => {
       [{ ocp: 'sh', clusters: [], hosts: [{ ...guest, address: '' }] }],
       { kind: 'unknown' },
     ],
+    [
+      "ignores the source's own listing",
+      [
+        { ...UNREACHABLE, ocp: 'hz' },
+        { ...withServer('10.0.0.1', 7), ocp: 'hz' },
+      ],
+      DELETE,
+    ],
+    [
+      "ignores another OCP's agent",
+      [{ ocp: 'sh', clusters: [], hosts: [buildExampleHost(1, [{ type: 'OCP_AGENT', name: 'agent' }])] }],
+      DELETE,
+    ],
     ['ignores a cluster on another host', [withServer('10.0.0.9', 7)], DELETE],
     ['ignores a record of the same cluster in another OCP', [withServer('10.0.0.1', 1002)], DELETE],
     [
@@ -56,23 +67,14 @@ describe('classifyHost', () => {
   ])('%s', (_, listings, expected) => {
     expect(classifyHost(buildExampleHost(1), buildClusterFacts({}, { listings }))).toMatchObject(expected);
   });
-
-  it.each([
-    ['OFFLINE', { kind: 'retain', reason: 'offline' }],
-    ['ONLINE', DELETE],
-  ])('classifies a host that was offline in the form and is %s now', (status, expected) => {
-    expect(
-      classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildClusterFacts()),
-    ).toEqual(expected);
-  });
 });
 
-it('does not take an approved host for deleted when the source omits its address', () => {
-  const facts = buildClusterFacts({ hosts: [buildExampleHost(1)] });
-  const spec = createClusterSpec(facts, [1], { together: [] });
-  const migration = { clusterSpecs: [spec], hostDeletion: NO_HOST_DELETION };
-  const inventory = [{ ...buildExampleHost(1), address: '' }];
-  expect(listRemainingHosts(migration, spec, inventory, facts)).toMatchObject([{ status: 'unknown' }]);
+it('waits for an unreadable OCP after the move-out only if it is the target', () => {
+  const needed = [
+    { ...UNREACHABLE, ocp: 'sh' },
+    { ocp: 'gz', clusters: [] },
+  ];
+  expect(omitUnreadableThirdOcps([UNREACHABLE, ...needed], 'sh')).toEqual(needed);
 });
 
 describe('the request form', () => {

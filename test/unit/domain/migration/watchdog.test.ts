@@ -1,91 +1,86 @@
-/** When the watchdog speaks up. The simulation checks that it does so in every step. */
-import { describe, expect, it } from 'vitest';
-import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
-import type { Observation, ObservedTask } from '../../../../src/domain/migration/location.ts';
-import { createMigrationState, type Migration } from '../../../../src/domain/migration/migration.ts';
+/** When the watchdog alerts. */
+import { expect, it } from 'vitest';
+import { EMPTY_HISTORY, type MigrationHistory } from '../../../../src/domain/migration/history.ts';
+import type { Observation } from '../../../../src/domain/migration/location.ts';
+import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import {
   findIdleSince,
   isUnderControl,
   type WatchdogObservation,
 } from '../../../../src/domain/migration/watchdog.ts';
+import {
+  buildHost,
+  buildTask,
+  located,
+  MOVE_OUT_SENT,
+  pair,
+  stalled,
+  UNMANAGED,
+  WAITING,
+  withoutTarget,
+} from '../../../fixtures/migration-states.ts';
+import { atMinute } from '../../../fixtures/requests.ts';
 
-const KEY = 'payments:1001';
-const NOW = new Date('2026-01-06T01:00:00Z');
-const ago = (seconds: number) => new Date(NOW.getTime() - seconds * 1_000).toISOString();
-const MOVE_OUT = { kind: 'move-out', cluster: KEY, ocp: 'source' } as const;
-const IN_SOURCE = { [KEY]: 'source' } as const;
-const UNMANAGED: Migration = {
-  ...createMigrationState([KEY], 'target'),
-  knownLocations: { [KEY]: 'none' },
-  clusterSpecs: [],
-  history: { ...EMPTY_HISTORY, progressAt: ago(600) },
-};
-
-describe('isUnderControl', () => {
-  const withTask = (kind: ObservedTask['kind']) => ({ task: { id: 1, intent: MOVE_OUT, kind } });
-  const withHost = (status: 'online' | 'deleting') => {
-    const host = { cluster: KEY, name: 'a1', id: 1, status, disposition: { kind: 'delete' } } as const;
-    return { hosts: { remaining: [host], isOverdue: false } };
-  };
-
-  it.each<[string, Partial<Observation>, boolean]>([
-    ['a running task', withTask('running'), true],
-    ['a running rollback', withTask('rolling-back'), true],
-    ['a task that has ended', withTask('succeeded'), false],
-    ['a host that is being deleted', withHost('deleting'), true],
-    ['a host that is still online', withHost('online'), false],
-    ['a managed cluster', { locations: IN_SOURCE }, true],
-    ['a cluster whose location is unknown', { locations: { [KEY]: 'unknown' } }, false],
-  ])('for %s', (_, observation, expected) => {
-    expect(isUnderControl(UNMANAGED, { locations: { [KEY]: 'none' }, ...observation })).toBe(expected);
-  });
+it.each<[string, Migration, Partial<Observation>, boolean]>([
+  ['trusts a running task', UNMANAGED, { task: buildTask('running') }, true],
+  ['trusts a running rollback', UNMANAGED, { task: buildTask('rolling-back') }, true],
+  ['does not trust a task that has ended', UNMANAGED, { task: buildTask('succeeded') }, false],
+  [
+    'trusts a host deletion',
+    UNMANAGED,
+    { hosts: { remaining: [buildHost('deleting'), buildHost('online')] } },
+    true,
+  ],
+  [
+    'does not trust a host that is still online',
+    UNMANAGED,
+    { hosts: { remaining: [buildHost('online')] } },
+    false,
+  ],
+  ['trusts a managed cluster', UNMANAGED, { locations: located('source') }, true],
+  ['notices an unmanaged standby', pair('target', 'none'), { locations: located('target', 'none') }, false],
+  ['does not trust an unknown location', WAITING, {}, false],
+  ['trusts the source alone before the move-out', WAITING, { areAllInSource: true }, true],
+])('the watchdog %s', (_, migration, observation, expected) => {
+  expect(isUnderControl(migration, { locations: located('unknown'), ...observation })).toBe(expected);
 });
 
-describe('findIdleSince', () => {
-  const storedAt = (seconds: number) => ({ history: { ...EMPTY_HISTORY, progressAt: ago(seconds) } });
+const ago = (seconds: number) => atMinute(-seconds / 60).toISOString();
+const withHistory = (history: Partial<MigrationHistory>) => ({
+  ...UNMANAGED,
+  history: { ...EMPTY_HISTORY, ...history },
+});
 
-  it.each<[string, Partial<Migration>, WatchdogObservation, string | undefined]>([
-    ['counts from the last progress that was seen', {}, { underControlAt: ago(140) }, ago(140)],
-    ['waits for two minutes', {}, { underControlAt: ago(119) }, undefined],
-    [
-      'counts from a later decision',
-      { history: { ...EMPTY_HISTORY, decidedAt: ago(10) } },
-      { underControlAt: ago(500) },
-      undefined,
-    ],
-    [
-      'is not postponed by an event that was stored late',
-      storedAt(10),
-      { underControlAt: ago(140) },
-      ago(140),
-    ],
-    ['counts from the stored progress after a restart', {}, { watchedSince: ago(20) }, ago(600)],
-    ['lets a migration continue first after a restart', {}, { watchedSince: ago(2) }, undefined],
-    ['is not postponed by a clock that was set back', storedAt(-3_600), { watchedSince: ago(140) }, ago(140)],
-    [
-      'is not postponed by an event that was stored since the restart',
-      storedAt(10),
-      { watchedSince: ago(140) },
-      ago(140),
-    ],
-    ['leaves a stall to its own alert', { stallReason: 'unreachable' }, {}, undefined],
-    ['ignores a request without a target', { approvedDestination: 'none' }, {}, undefined],
-    ['ignores a cluster that has not moved', { knownLocations: IN_SOURCE }, {}, undefined],
-    [
-      'covers a move-out that was sent',
-      { knownLocations: IN_SOURCE, operation: { kind: 'sent', intent: MOVE_OUT } },
-      {},
-      ago(600),
-    ],
-    [
-      'covers a cluster that was only seen gone',
-      { knownLocations: IN_SOURCE },
-      { locations: { [KEY]: 'none' } },
-      ago(600),
-    ],
-  ])('%s', (_, changes, observation, expected) => {
-    expect(findIdleSince({ ...UNMANAGED, ...changes }, { watchedSince: ago(590), ...observation }, NOW)).toBe(
-      expected,
-    );
-  });
+it.each<[string, Migration, WatchdogObservation, idleSeconds: number | undefined]>([
+  ['counts from the last progress that was seen', UNMANAGED, { underControlAt: ago(135) }, 135],
+  ['waits for two minutes and 15 seconds', UNMANAGED, { underControlAt: ago(134) }, undefined],
+  ['counts from a later decision', withHistory({ decidedAt: ago(200) }), {}, 200],
+  ['ignores an earlier decision', withHistory({ decidedAt: ago(900) }), {}, 600],
+  ['is not postponed by an event that was stored late', withHistory({ progressAt: ago(10) }), {}, 600],
+  [
+    'is not postponed by a clock that was set back',
+    withHistory({ progressAt: ago(-60), decidedAt: ago(-60) }),
+    {},
+    600,
+  ],
+  [
+    'counts from the stored progress after a restart',
+    withHistory({ progressAt: ago(900) }),
+    { watchedSince: ago(15) },
+    900,
+  ],
+  [
+    'lets a migration continue first after a restart',
+    withHistory({ progressAt: ago(900) }),
+    { watchedSince: ago(14) },
+    undefined,
+  ],
+  ['leaves a stall to its own alert', stalled(UNMANAGED, 'unreachable'), {}, undefined],
+  ['ignores a request without a target', withoutTarget(UNMANAGED), {}, undefined],
+  ['ignores a cluster that has not moved', WAITING, {}, undefined],
+  ['covers a move-out that was sent', MOVE_OUT_SENT, {}, 600],
+  ['covers a cluster that was only seen gone', WAITING, { locations: located('none') }, 600],
+])('the watchdog %s', (_, migration, observation, idleSeconds) => {
+  const idleSince = findIdleSince(migration, { watchedSince: ago(600), ...observation }, atMinute(0));
+  expect(idleSince).toBe(idleSeconds && ago(idleSeconds));
 });

@@ -1,0 +1,87 @@
+/** Which recovery actions are safe, given where the clusters are now, and which need input or a confirmation. */
+import { expect, it } from 'vitest';
+import { ACTIONS } from '../../../../src/domain/actions/actions.ts';
+import { findTakeoverNeedingInput, listRecoveryActions } from '../../../../src/domain/actions/recovery.ts';
+import type { FailureKind } from '../../../../src/domain/migration/failure.ts';
+import type { Migration } from '../../../../src/domain/migration/migration.ts';
+import type {
+  ActionKind,
+  ClusterLocations,
+  OcpRole,
+  RecoveryAction,
+} from '../../../../src/domain/request/events.ts';
+import { getMigration } from '../../../../src/domain/request/request.ts';
+import {
+  located,
+  MOVE_OUT_SENT,
+  MOVE_OUT_SUCCEEDED,
+  MOVING_OUT,
+  pair,
+  rollingBack,
+  stall,
+  stalled,
+  TAKEOVER_SENT,
+  TAKEOVER_SUCCEEDED,
+  TAKING_OVER,
+  UNMANAGED,
+  WAITING,
+  withoutTarget,
+} from '../../../fixtures/migration-states.ts';
+import { buildRequest, inFirstMigration } from '../../../fixtures/requests.ts';
+
+it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
+  ['nothing has left the source', WAITING, {}, ['retry']],
+  ['only the standby has left', pair('source', 'none'), {}, ['retry', 'roll-back']],
+  ['all clusters have returned', pair('source', 'none'), located('source', 'source'), []],
+  ['both OCPs manage the cluster', UNMANAGED, located('both'), []],
+  ['a third OCP manages the cluster', UNMANAGED, located('other'), []],
+  ['the primary was last seen in the target', pair('target', 'none'), located('unknown'), ['retry']],
+  ['a move-out without a target is open', withoutTarget(MOVING_OUT), {}, ['retry', 'roll-back']],
+  ['the source has the cluster during its takeover', TAKING_OVER, located('source'), ['roll-back']],
+  ['a successful takeover is listed', TAKEOVER_SUCCEEDED, located('target'), []],
+  ['a successful takeover is not listed', TAKEOVER_SUCCEEDED, {}, ['retry']],
+  ['a move-out has succeeded despite a rollback', rollingBack(MOVE_OUT_SUCCEEDED), located('none'), []],
+])('offers only safe actions in an outage when %s', (_, migration, locations, expected) => {
+  expect(listRecoveryActions(stalled(migration, 'unreachable'), locations)).toEqual(expected);
+});
+
+/** The second migration must not affect any result. */
+const toRequest = (migration: Migration) => ({
+  ...buildRequest([]),
+  migrations: [migration, stalled(WAITING, 'blocked')],
+});
+const blockedBy = (kind: FailureKind) =>
+  getMigration(buildRequest(inFirstMigration(stall('blocked', { failure: { kind } }))), 0);
+
+it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
+  ['retry', 'after a rejected takeover', 'target', UNMANAGED],
+  ['retry', 'after a failed task', undefined, TAKING_OVER],
+  ['retry', 'without a target', undefined, withoutTarget(UNMANAGED)],
+  ['resend', 'after a lost takeover', 'target', TAKEOVER_SENT],
+  ['resend', 'after a lost move-out', undefined, MOVE_OUT_SENT],
+  ['roll-back', 'after a failed takeover', 'source', TAKING_OVER],
+  ['take-over-anyway', 'after the move-out', undefined, UNMANAGED],
+  ['retry-blocked', 'after a wrong password', 'target', blockedBy('wrong-password')],
+  ['retry-blocked', 'after another failure', undefined, blockedBy('clock-skew')],
+])('the OCP whose inputs %s needs %s is %s', (action, _, role, migration) => {
+  expect(findTakeoverNeedingInput(action, toRequest(migration))).toEqual(
+    role && { role, clusterSpecs: migration.clusterSpecs },
+  );
+});
+
+it.each<[ActionKind, string, Migration, boolean]>([
+  ['retry', 'needs no confirmation for a move-out', stalled(MOVING_OUT, 'task-failed'), true],
+  ['retry', 'must be confirmed for a takeover', stalled(TAKING_OVER, 'task-failed'), false],
+  ['retry-blocked', 'needs no confirmation without inputs', blockedBy('clock-skew'), true],
+  ['retry-blocked', 'must be confirmed with a new password', blockedBy('wrong-password'), false],
+  ['resume', 'needs no confirmation if nothing can start', stalled(WAITING, 'blocked'), true],
+  ['resume', 'must be confirmed if a migration can start', WAITING, false],
+  [
+    'retry',
+    'must be confirmed while a standby is unmanaged',
+    { ...stalled(MOVE_OUT_SENT, 'unreachable'), knownLocations: located('source', 'none') },
+    false,
+  ],
+])('%s %s', (action, _, migration, expected) => {
+  expect(ACTIONS[action].isHarmless?.(toRequest(migration))).toBe(expected);
+});
