@@ -129,3 +129,17 @@ it('continues without an unreachable OCP only if the confirmation named it', () 
     await story.click('retry');
     await expectState(story, 'migrated');
   }));
+
+it('does not start if a pause is stored right before the start', () =>
+  runStory({}, async (story) => {
+    const { requestStore } = story.getContext();
+    const { append } = requestStore;
+    vi.spyOn(requestStore, 'append').mockImplementation(async (request, events) => {
+      if (!request.paused && events.some(({ type }) => type === 'started'))
+        await append(request, [{ type: 'paused', actor: 'moveout', at: new Date().toISOString() }]);
+      return append(request, events);
+    });
+    await story.request({ startsInMinutes: 2 });
+    await story.waitMinutes(4);
+    expect(story.getStatus()).toMatchObject({ phase: 'paused', steps: [[]] });
+  }));

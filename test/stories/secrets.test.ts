@@ -1,7 +1,8 @@
 /** When passwords are used, replaced and deleted. Every story checks that none of them leaks. */
 
 import { assert, expect, it, vi } from 'vitest';
-import { PreconditionError } from '../../src/ports/errors.ts';
+import { deleteStaleSecrets } from '../../src/engine/secrets/request-secrets.ts';
+import { PreconditionError, StorageError } from '../../src/ports/errors.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { SECOND, sleep } from '../simulation/virtual-time.ts';
 import { PASSWORDS } from '../simulation/world/changes.ts';
@@ -138,3 +139,12 @@ it.each([
     expect(JSON.stringify(story.getStatus().problems).includes('/home')).toBe(isQuoted);
   }),
 );
+
+it('keeps the secrets of a request that is unreadable at startup', () =>
+  runStory({}, async (story) => {
+    const id = await story.submit();
+    const { requestStore, secretStore } = story.getContext();
+    const read = () => Promise.reject(new StorageError('The file is damaged.'));
+    await deleteStaleSecrets({ secretStore, requestStore: { ...requestStore, read } });
+    expect(await secretStore.listIds()).toEqual([id]);
+  }));

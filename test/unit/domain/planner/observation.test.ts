@@ -362,6 +362,14 @@ describe('the observation for the status', () => {
     ],
     ['reports a subtask after 30 minutes', [SLOW, { atSecond: 1_800 }], { slowSubtask: { since: START } }],
     [
+      'times each subtask separately',
+      [
+        SLOW,
+        { atSecond: 1_800, hz: movingOut('running', { subtasks: [{ id: 2, name: '', status: 'RUNNING' }] }) },
+      ],
+      { slowSubtask: undefined },
+    ],
+    [
       'shows a successful move-out before it is stored',
       { ...MOVING_OUT, hz: { ...EMPTY, tasks: [buildTask(8, 'succeeded')] } },
       { locations: { [PAYMENTS]: 'none' }, thirdOcps: expect.not.objectContaining({ [PAYMENTS]: 'bj' }) },

@@ -4,6 +4,7 @@ import type { EventBody, MigrationEvent, RequestSpec } from '../../../../src/dom
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
   addSecrets,
+  deleteRejectedSecret,
   deleteUnneededSecrets,
   loadRequestSecrets,
 } from '../../../../src/engine/secrets/request-secrets.ts';
@@ -101,4 +102,26 @@ it('keeps the key and the passwords of the second migration after the first has 
   } = await loadRequestSecrets(secretStore, 'MO-7K3F2A');
   expect(key).toBe(ALL.key);
   for (const value of [passwords, proxyro]) expect(Object.keys(value ?? {})).toEqual([LOYALTY]);
+});
+
+it('keeps both of two concurrent updates', async () => {
+  const { key, ...others } = ALL;
+  await Promise.all([{ key }, others].map((secrets) => addSecrets(secretStore, 'MO-7K3F2A', secrets)));
+  expect(await loadRequestSecrets(secretStore, 'MO-7K3F2A')).toEqual(ALL);
+});
+
+it.each([
+  ['wrong-password', { 'root@sys': { [LOYALTY]: 'of root' } }],
+  ['wrong-ssh-credential', { hosts: { sh: { hostTypeId: 1 } } }],
+] as const)('deletes only the value that was sent after %s', async (kind, remaining) => {
+  async function reject(secrets: RequestSecrets) {
+    const sent = { cluster: PAYMENTS, ocp: 'sh', secrets };
+    await deleteRejectedSecret(secretStore, 'MO-7K3F2A', sent, { kind, certainty: 'definite' });
+    return loadRequestSecrets(secretStore, 'MO-7K3F2A');
+  }
+  await addSecrets(secretStore, 'MO-7K3F2A', ALL);
+  expect(await reject({ 'root@sys': forBothClusters('older'), hosts: { sh: { credentialId: 6 } } })).toEqual(
+    ALL,
+  );
+  expect(await reject(ALL)).toEqual({ ...ALL, ...remaining });
 });
