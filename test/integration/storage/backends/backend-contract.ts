@@ -103,23 +103,20 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await first.close();
       await openAsLeader(location, { secret: 'second' });
     });
-  });
-}
 
-/** Defines a failover test with two child processes: one is killed, and the other is suspended. */
-export function defineLeaseFailoverTest(createLocation: () => Promise<string>): void {
-  it('takes the lease from a killed or suspended leader, which writes nothing and exits if it resumes', async () => {
-    const location = await createLocation();
-    const killed = await spawnLeaseHolder(location);
-    killed.kill('SIGKILL');
-    const stopped = await spawnLeaseHolder(location);
-    stopped.kill('SIGSTOP');
-    const { backend } = await openAsLeader(location, { ttlSeconds: SHORT_TTL_SECONDS });
-    await backend.write('count', 'ours');
-    stopped.kill('SIGCONT');
-    expect(await stopped.exited).toMatchObject({ code: 1 });
-    expect(stopped.stdout()).toMatch(/lost\n$/);
-    expect(String(await backend.read('count'))).toBe('ours');
+    it('takes the lease from a killed or suspended leader, which writes nothing and exits if it resumes', async () => {
+      const location = await createLocation();
+      const killed = await spawnLeaseHolder(location);
+      killed.kill('SIGKILL');
+      const stopped = await spawnLeaseHolder(location);
+      stopped.kill('SIGSTOP');
+      const { backend } = await openAsLeader(location, { ttlSeconds: SHORT_TTL_SECONDS });
+      await backend.write('count', 'ours');
+      stopped.kill('SIGCONT');
+      expect(await stopped.exited).toMatchObject({ code: 1 });
+      expect(stopped.stdout()).toMatch(/lost\n$/);
+      expect(String(await backend.read('count'))).toBe('ours');
+    });
   });
 }
 

@@ -11,7 +11,7 @@ import {
   OCEANBASE,
   startDatabase,
 } from '../../../support/database-server.ts';
-import { defineLeaseFailoverTest, describeStorageContract } from './backend-contract.ts';
+import { describeStorageContract } from './backend-contract.ts';
 
 describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
   if (!database.isInstalled) return it.skip('is skipped because the database is not installed');
@@ -22,7 +22,6 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
   afterAll(() => server.stop());
 
   describeStorageContract('the MySQL backend', () => server.createDatabase());
-  defineLeaseFailoverTest(() => server.createDatabase());
 
   /** Opens one request through a proxy that can inject commit failures. */
   async function openThroughProxy() {
