@@ -61,6 +61,7 @@ export function runStory<Result>(
       expect(log.some(({ text }) => text.startsWith('internal error'))).toBe(hasInternalErrors);
       return result;
     } catch (error) {
+      world.journal.add('log', { level: 'error', text: 'The story failed here.', fields: {} });
       console.log(formatTrace({ world, violations: [] }));
       throw error;
     }
