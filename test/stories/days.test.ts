@@ -1,6 +1,6 @@
 /** Follow-ups, second requests and archiving, over several days. */
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { HOUR } from '../simulation/virtual-time.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
@@ -145,8 +145,11 @@ it('lets only an operator close a follow-up, and records a double click once', (
     expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
   }));
 
-it('keeps an OCP that an open request is about to move a cluster into', () =>
-  runStory({}, async (story) => {
+it('keeps an OCP that an open request is about to move a cluster into, and any OCP if a request is unreadable', () =>
+  runStory({ hasThirdOcp: true }, async (story) => {
     const id = await story.submit();
-    expect(await story.getEngine().assessOcp('sh')).toMatchObject({ verdict: 'no', openRequests: [{ id }] });
+    const { assessOcp } = story.getEngine();
+    expect(await assessOcp('sh')).toMatchObject({ verdict: 'no', openRequests: [{ id }] });
+    vi.spyOn(story.getContext().requestStore, 'hasSkippedActive').mockReturnValue(true);
+    expect(await assessOcp('bj')).toMatchObject({ hasSkippedRecords: true, openRequests: [] });
   }));

@@ -1,22 +1,23 @@
 /** Submissions, approvals and clicks that are repeated, late or simultaneous. */
 
 import { expect, it, vi } from 'vitest';
-import { StorageError } from '../../src/ports/errors.ts';
+import { StorageError, WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
 import type { Action } from '../simulation/scenario.ts';
 import { HOUR, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
-import { breakOcp, expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
+import { breakOcp, expectState, refuse, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
 
 it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
   runStory({ clusters: ['payments', 'billing'] }, async (story) => {
-    const { submitRequest, fetchPreselection } = story.getEngine();
+    const { submitRequest, fetchPreselection, hasActiveRequest } = story.getEngine();
     const form = await fillForm(story.world, { migrations: ['payments'] });
     const results = await Promise.all([form, form, { ...form, viewId: 'other' }].map(submitRequest));
     const request = story.getRequest();
     expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
     expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
+    expect(await Promise.all([REQUESTER, APPROVER].map(hasActiveRequest))).toEqual([true, false]);
     expect((await fetchPreselection('hz')).batch).toMatchObject([[{ name: 'billing' }]]);
   }));
 
@@ -26,6 +27,20 @@ it('leaves no secret behind if the request cannot be stored', () =>
     vi.spyOn(requestStore, 'open').mockRejectedValue(new StorageError('The disk is full.'));
     await expect(story.submit()).rejects.toThrow(StorageError);
     expect(await secretStore.listIds()).toEqual([]);
+  }));
+
+it('keeps the secrets and posts the card of a request that was stored without an acknowledgment', () =>
+  runStory({}, async (story) => {
+    const { requestStore } = story.getContext();
+    const { open } = requestStore;
+    vi.spyOn(requestStore, 'open').mockImplementation(async (id, event) => {
+      await open(id, event);
+      throw new WriteOutcomeUnknownError(undefined);
+    });
+    const id = await story.submit();
+    await sleep(5 * SECOND);
+    expect(story.world.slack.findCard(id)).toBeDefined();
+    expect(await story.loadSecrets()).toHaveProperty('key');
   }));
 
 it('counts a repeated approval once, reminds the other approver, and then expires', () =>
@@ -76,6 +91,9 @@ it("allows only a rejection while the requester's account is unknown, and does n
   runStory({}, async (story) => {
     await story.submit();
     vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
+    expect(await story.getEngine().prepareAction(story.getRequest(), APPROVER, 'approve')).toEqual({
+      denial: 'requester-unknown',
+    });
     expect(await story.attempt('approve')).toBe('requester-unknown');
     expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
     expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
@@ -142,4 +160,10 @@ it('does not start if a pause is stored right before the start', () =>
     await story.request({ startsInMinutes: 2 });
     await story.waitMinutes(4);
     expect(story.getStatus()).toMatchObject({ phase: 'paused', steps: [[]] });
+  }));
+
+it('preselects no cluster whose tenants cannot be read', () =>
+  runStory({}, async (story) => {
+    story.vary({ tenants: refuse });
+    expect((await story.getEngine().fetchPreselection('hz')).batch).toEqual([]);
   }));

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import { WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
+import { StorageError, WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
 import type { Action, Milestone } from '../simulation/scenario.ts';
 import { HOUR, MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { PlantedError } from '../simulation/world/faults.ts';
@@ -131,6 +131,19 @@ describe('after downtime', () => {
     }),
   );
 
+  it('pauses every request, even if the first attempt to store a pause fails', () =>
+    runStory({ clusters: ['payments', 'billing'] }, async (story) => {
+      for (const name of ['payments', 'billing'] as const)
+        await story.request({ migrations: [name], startsInMinutes: 30 });
+      await story.waitMinutes(1);
+      vi.spyOn(story.getContext().requestStore, 'append').mockRejectedValueOnce(
+        new StorageError('The disk is full.'),
+      );
+      await story.cause({ do: 'set-clock', bySeconds: 1_200 });
+      await story.waitMinutes(15);
+      expect(story.listOperations()).toEqual([]);
+    }));
+
   it('does not pause for an hour before the approval, or for 13 minutes after it', () =>
     runStory({}, async (story) => {
       await story.submit({ startsInMinutes: 70 });
@@ -147,12 +160,15 @@ describe('after downtime', () => {
       await expectState(story, 'migrated, open', { afterMinutes: 75 });
     }));
 
-  it('adds the downtime to the pause after a canary', () =>
+  it('adds the downtime to the pause after a canary, only once', () =>
     runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
       await story.request({ hasCanary: true });
       await expectState(story, 'migrated, open');
       await story.restart(HOUR);
       expect(story.getStatus().pauses).toMatchObject([{ reason: 'downtime' }, { reason: 'canary' }]);
+      const { seq } = story.getRequest();
+      await story.restart(HOUR);
+      expect(story.getRequest().seq).toBe(seq);
     }));
 });
 
@@ -192,4 +208,18 @@ it('alerts once while the card cannot be rendered, and then gives the all-clear'
     getStatus.mockRestore();
     await story.waitMinutes(10);
     expect(story.listMentions()).toHaveLength(earlierCount + 2);
+  }));
+
+it("logs each request's internal error, which blocks it until the same queue succeeds", () =>
+  runStory({ hasInternalErrors: true }, async (story) => {
+    const { track, isBlocking } = story.getContext().internalErrors;
+    const fail = () => Promise.reject(new PlantedError());
+    await Promise.allSettled([
+      track('active', 'A', fail),
+      track('request', 'A', fail),
+      track('request', 'B', fail),
+    ]);
+    for (const id of ['A', 'B']) await track('request', id, async () => undefined);
+    expect(['A', 'B'].map(isBlocking)).toEqual([true, false]);
+    expect(story.listLogged('internal error').map(({ times }) => times)).toEqual([1, 1, 1]);
   }));

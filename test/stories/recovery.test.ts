@@ -1,7 +1,10 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
-import { describe, expect, it } from 'vitest';
-import { object, patch, patchRows, type Variation } from './ocp-variation.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { executeCommands } from '../../src/engine/migration/executor.ts';
+import { startSnapshot } from '../../src/engine/observation/snapshot-reader.ts';
+import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
+import { object, patch, patchRows, type Variation, when } from './ocp-variation.ts';
 import {
   breakOcp,
   expectState,
@@ -39,6 +42,38 @@ it.each([
     expect(story.listOperations()).toEqual(operations);
   }),
 );
+
+it('skips each of several failed subtasks', () =>
+  runStory({}, async (story) => {
+    await story.submit();
+    const engine = story.getContext();
+    const skipSubtask = vi.fn();
+    const ocps = [{ ...getOcpByName(engine, 'hz'), skipSubtask }];
+    await executeCommands(
+      { ...engine, ocps },
+      { request: story.getRequest(), snapshot: startSnapshot(engine) },
+      0,
+      [
+        {
+          kind: 'send',
+          write: { kind: 'recover-task', ocp: 'hz', action: 'skip', taskId: 1, subtaskIds: [2, 3] },
+        },
+      ],
+    );
+    expect(skipSubtask.mock.calls).toEqual([
+      [1, 2],
+      [1, 3],
+    ]);
+  }));
+
+it('returns a standby whose primary cannot move out, although the request has no target', () =>
+  runStory({ clusters: ['orders'] }, async (story) => {
+    story.vary({ moveOut: when(({ since }) => since('moveOut') > 0, refuse) });
+    await story.request({ hasNoTarget: true });
+    await expectState(story, 'rejected');
+    await story.click('roll-back');
+    await expectState(story, 'rolled-back');
+  }));
 
 it('aborts a takeover that OCP cannot roll back, and returns the cluster', () =>
   runStory({ clusters: ['logistics'] }, async (story) => {
@@ -184,4 +219,19 @@ it('moves the right cluster after a reinstalled source has given its ID to anoth
     await story.click('approve');
     await expectState(story, 'migrated');
     expect(story.sh.state().clusters).toMatchObject([{ name: 'payments' }]);
+  }));
+
+it('reports the last known task of the active migration while its OCP is down', () =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    await story.request({ hasCanary: true });
+    await expectState(story, 'migrated, open');
+    await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
+    await story.click('resume');
+    await expectState(story, 'migrated, task-failed');
+    await story.cause(breakOcp('sh', 'refused'));
+    expect(await story.getEngine().fetchTaskReport(story.getRequest())).toMatchObject({
+      migrationIndex: 1,
+      task: { state: 'failed' },
+      error: expect.any(Error),
+    });
   }));

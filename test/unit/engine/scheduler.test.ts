@@ -77,7 +77,7 @@ it('runs requests and queues independently of each other', async () => {
   expect(['publish A', 'active B', 'request B', 'publish B'].map(count)).toEqual([1, 2, 2, 1]);
 });
 
-it('retries with exponential backoff up to 60 seconds, and immediately when enqueued', async () => {
+it('retries with exponential backoff up to 20 seconds, and immediately when enqueued', async () => {
   reconcilers['publish A'] = async () => {
     // The backoff must grow although every message is different.
     throw new Error(`Attempt ${started.length} failed.`);
@@ -104,6 +104,16 @@ it('does not lengthen the backoff for attempts that new events trigger', async (
   }
   await wait(1_000);
   expect(count('publish A')).toBe(9);
+});
+
+it('resets the backoff after a success', async () => {
+  const reconcile = vi.fn().mockRejectedValue(new Error('Slack is unreachable.'));
+  reconcilers['publish A'] = reconcile;
+  scheduler.enqueuePublish('A');
+  await settle();
+  reconcile.mockResolvedValueOnce(new Date(now.clock));
+  for (const ms of [20_000, 1_000, 1_000]) await wait(ms);
+  expect(count('publish A')).toBe(4);
 });
 
 const DAY = 24 * 3_600_000;
@@ -162,6 +172,7 @@ it('waits for running reconciliations when it stops, and starts no new ones', as
   const release = blockReconciler('active A');
   scheduler.enqueue('A');
   await settle();
+  scheduler.enqueue('A');
   const stopped = vi.fn();
   const stopping = scheduler.stop().then(stopped);
   scheduler.enqueue('C');
@@ -169,7 +180,7 @@ it('waits for running reconciliations when it stops, and starts no new ones', as
   expect(stopped).not.toHaveBeenCalled();
   await release();
   await stopping;
-  expect(count('active C')).toBe(0);
+  expect(['active A', 'active C'].map(count)).toEqual([1, 0]);
 });
 
 it.each([4, 9_000])(
