@@ -39,6 +39,10 @@ it('posts nothing again after a restart, and only one reminder while the disk is
     await story.cause({ do: 'storage', mode: 'full', ...UNTIL_REPAIRED });
     await story.waitMinutes(20);
     expect(messages).toHaveLength(earlierCount + 1);
+    await story.repair();
+    await story.waitMinutes(2);
+    await story.restart();
+    expect(messages).toHaveLength(earlierCount + 1);
   }));
 
 it('tells everyone by direct message once that the channel rejects posts, and then of each update', () =>
@@ -50,9 +54,17 @@ it('tells everyone by direct message once that the channel rejects posts, and th
     await story.cause({ do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED });
     await story.waitMinutes(20);
     expect(listRecipients()).toEqual(everyone);
+
+    // One unreachable recipient must not make the others get the update again.
+    const { call } = story.world.slack;
+    vi.spyOn(story.world.slack, 'call').mockImplementation((method, body) =>
+      method === 'conversations.open' && String(body).includes(REQUESTER)
+        ? toResponse(200, { ok: false, error: 'user_disabled' })
+        : call(method, body),
+    );
     await story.click('cancel');
     await story.waitMinutes(5);
-    expect(listRecipients()).toEqual([...everyone, ...everyone]);
+    expect(listRecipients()).toEqual([...everyone, ...everyone.slice(1)]);
   }));
 
 it('keeps a reply that neither the channel nor a direct message accepts', () =>

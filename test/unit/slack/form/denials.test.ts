@@ -3,11 +3,10 @@
 import { expect, it, vi } from 'vitest';
 import { populateForm } from '../../../../src/slack/form/loader.ts';
 import { submitForm } from '../../../../src/slack/form/submission.ts';
-import { handleModalSubmission } from '../../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
 import { buildClusterFacts } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
-import { ADA, GRACE } from '../../../fixtures/requests.ts';
+import { ADA } from '../../../fixtures/requests.ts';
 import { runStory, type StoryDriver } from '../../../stories/story.ts';
 import { createSlackContext } from '../../../support/slack-context.ts';
 
@@ -43,20 +42,5 @@ it('logs a submission by a user who lost the permission after opening the form',
     await submitForm(slack, 'V1', buildForm([[buildClusterFacts()]], undefined, { userId: ADA }), state);
     expect(warn.mock.calls).toEqual([
       ['denied', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
-    ]);
-  }));
-
-it("logs a submission of another user's form", () =>
-  runStory({}, async (story) => {
-    const { slack, warn } = await openForm(story);
-    const view = { id: 'V1', blocks: [], title: { text: 'Moveout' }, callback_id: 'form' };
-    const submission = { ack: vi.fn(), body: { user: { id: GRACE } }, view };
-    await handleModalSubmission(
-      slack,
-      submission as unknown as Parameters<typeof handleModalSubmission>[1],
-      vi.fn(),
-    );
-    expect(warn.mock.calls).toEqual([
-      ['denied', { user: GRACE, action: 'submit form', reason: 'not their form' }],
     ]);
   }));

@@ -129,3 +129,13 @@ it.each([
       expect(Object.hasOwn(ack.mock.lastCall?.[0].errors, FIELDS.startAt)).toBe(isRejected);
     }),
 );
+
+it('discards a load that a later choice has overtaken', () =>
+  runStory({}, async (story) => {
+    const { slack, update } = connectForm(story);
+    const load = (target: string) =>
+      populateForm(slack, 'V1', { userId: ADA, selection: 'payments', values: { target } });
+    await Promise.all([load('sh'), load(MANUAL_TAKEOVER)]);
+    expect(update).toHaveBeenCalledOnce();
+    expect(slack.modalSessions.get('V1')).toMatchObject({ values: { target: MANUAL_TAKEOVER } });
+  }));

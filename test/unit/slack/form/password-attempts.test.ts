@@ -62,5 +62,9 @@ it.each([
     await Promise.allSettled(Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', check)));
     expect(precheck).toHaveBeenCalledTimes(5);
     expect(passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+
+    // A lockout must not prevent a recovery that needs no new password.
+    await Promise.allSettled([checkCredentials(slack, 'U0ADA', { ...check, secrets: {} })]);
+    expect(precheck).toHaveBeenCalledTimes(6);
   },
 );

@@ -1,11 +1,19 @@
 /** The form's rules, on both sides of each limit. The numbers repeat the specification on purpose. */
+
 import { describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import { selectFirstBatch } from '../../../../src/domain/cluster/selection.ts';
-import { parseFilledPicker } from '../../../../src/slack/form/cluster-picker.ts';
+import { parseFilledPicker, parsePickedClusters } from '../../../../src/slack/form/cluster-picker.ts';
 import { applyViewState, validateFields } from '../../../../src/slack/form/fields/fields.ts';
 import { renderHostsField } from '../../../../src/slack/form/fields/hosts.ts';
-import { type FormModel, hasCanary } from '../../../../src/slack/form/model.ts';
+import {
+  encodeSelection,
+  type FormModel,
+  hasCanary,
+  MANUAL_TAKEOVER,
+  toFormValues,
+  toRequestSpec,
+} from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import type { ViewState } from '../../../../src/slack/modals/view-state.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
@@ -91,6 +99,26 @@ describe('the hosts field', () => {
     const state = selectOptions(FIELDS.hosts, [buildExampleHost(1).address]);
     expect(applyViewState(buildFormWithHosts(count), state).values.retainedHosts).toHaveLength(retainedCount);
   });
+});
+
+it.each([
+  [['hz', 'hz'], true],
+  [['hz', 'sh'], false],
+])('validates clusters that were picked from %j (valid: %s)', (ocps, isValid) => {
+  const values = ocps.map((ocp, id) => encodeSelection({ ocp, clusters: [`orders:${id}`] }));
+  expect('clusters' in parsePickedClusters(selectOptions(FIELDS.picker, values))).toBe(isValid);
+});
+
+it("prefills an earlier request's choices, except for a past start and hosts that a target needs deleted", () => {
+  const host = buildExampleHost(1);
+  const migrations = [[buildClusterFacts({ hosts: [host] })], [buildClusterFacts({ hosts: [] })]];
+  const start = { kind: 'at', at: '2026-11-03T01:00:00Z' } as const;
+  const values = { start, target: MANUAL_TAKEOVER, pauseAfterFirst: true, retainedHosts: [host.address] };
+  const prefill = (day: string, target?: string) =>
+    toFormValues(toRequestSpec(buildForm(migrations, target, { values })), new Date(day));
+  expect(prefill('2026-11-03')).toMatchObject(values);
+  expect(prefill('2026-11-04').start).toBeUndefined();
+  expect(prefill('2026-11-03', 'sh').retainedHosts).toEqual([]);
 });
 
 describe('the number of clusters', () => {

@@ -53,11 +53,12 @@ it.each([0, 600, 2_500, 'never'] as const)(
     const { slack, shown, args } = createSubmission(delay);
     const handled = handleModalSubmission(slack, args, async () => {
       await new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1));
-      return { text: 'The result' };
+      return undefined;
     });
     await vi.advanceTimersByTimeAsync(10_000);
     await handled;
-    expect(JSON.stringify(shown.at(-1))).toContain('The result');
+    expect(JSON.stringify(shown.at(-1))).toContain(slack.channel);
+    expect(slack.modalSessions.get('V1')).toBeUndefined();
   },
 );
 
@@ -73,4 +74,11 @@ it('replaces the loading view that follows the cluster picker', async () => {
   await handled;
   expect(shown).toContainEqual(renderLoadingView());
   expect(shown.at(-1)).not.toEqual(renderLoadingView());
+});
+
+it("ignores and logs a submission of another user's modal", async () => {
+  const { slack, args } = createSubmission(0);
+  slack.modalSessions.set('V1', { userId: 'U2', selection: '' });
+  await handleModalSubmission(slack, args, () => expect.unreachable());
+  expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
 });

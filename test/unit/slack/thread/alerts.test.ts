@@ -225,3 +225,13 @@ it('mentions everyone once each time that two OCPs manage a cluster whose reques
   ]);
   expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toEqual([alert]);
 });
+
+it('mentions the operators again for a later blockage, and for the same stall in another OCP', async () => {
+  const batch = await startThread((story) => story.stall(BLOCKER), 'batch');
+  batch.story.wait(6).next().stall(BLOCKER);
+  expect(await batch.syncMentions()).toHaveLength(1);
+
+  const { story, syncMentions } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  story.record({ type: 'stall-cleared' }).stall({ ...OUTAGE, failure: { ...OUTAGE.failure, ocp: 'hz' } });
+  expect(await syncMentions()).toHaveLength(1);
+});

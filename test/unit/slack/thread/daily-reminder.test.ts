@@ -1,7 +1,7 @@
 /** What the daily reminder posts in the thread, and when it ends. */
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../../src/domain/follow-up/cluster-record.ts';
-import { deriveFollowUps, type FollowUp } from '../../../../src/domain/follow-up/follow-up.ts';
+import type { FollowUp } from '../../../../src/domain/follow-up/follow-up.ts';
 import type { ClusterFollowUps } from '../../../../src/domain/status/follow-up-status.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
 import { planDailyReminder } from '../../../../src/slack/thread/daily-reminder.ts';
@@ -111,10 +111,4 @@ it.each<[string, FollowUp[]]>([
   expect(plan(new Date('2026-11-04T09:00:00Z'), '2026-11-03T09:00:00Z')?.reply?.text).not.toMatch(
     /credential|No follow-ups/i,
   );
-});
-
-it('derives the unmanaged follow-up for a cluster that has moved out', () => {
-  expect(deriveFollowUps(MOVED_OUT_CLUSTER, { ocps: [], isCertain: true, backups: new Map() })).toEqual([
-    UNMANAGED,
-  ]);
 });

@@ -38,6 +38,7 @@ it('moves the buttons to each reminder, and keeps only the first alert in the ch
     { isBroadcast: false, isOpen: true, buttons: expect.anything() },
   ]);
   expect(listAlerts().map(({ ts }) => isAlertReplaced(ts, thread.getCursor()))).toEqual([true, true, false]);
+  expect(isAlertReplaced('9', thread.getCursor()), 'an alert that is not stored yet').toBe(false);
 });
 
 it.each<[string, (story: Story) => Story]>([
@@ -67,11 +68,13 @@ it('keeps a note below the buttons of an alert in the channel', async () => {
   expect(blocks.at(-1)?.type).toBe('context');
 });
 
-it('keeps an alert out of the channel while the cluster is managed', async () => {
-  const { listAlerts } = await startThread((story) =>
+it('keeps an alert out of the channel until the cluster is unmanaged', async () => {
+  const { story, thread, listAlerts } = await startThread((story) =>
     story.start().run('move-out').stall({ reason: 'task-failed' }),
   );
   expect(listAlerts()).toMatchObject([{ isBroadcast: false, buttons: expect.anything() }]);
+  await thread.sync(story.wait(1).observe({ locations: story.locate('none') }));
+  expect(listAlerts()).toMatchObject([{ isOpen: false }, { isBroadcast: true }]);
 });
 
 it('edits only one alert for migrations that are blocked in the same way', async () => {

@@ -4,7 +4,7 @@ import { APPROVER, REQUESTER, toResponse } from '../../../simulation/world/slack
 import { expectState, runStory, type StoryDriver, stallOnRejectedTakeover } from '../../../stories/story.ts';
 import { createSlackContext } from '../../../support/slack-context.ts';
 
-/** Runs a second publisher from the first event on, and returns whether each of its posts was urgent. */
+/** Runs a second publisher from the first event on, and returns whether each post and edit was urgent. */
 async function listUrgencies(story: StoryDriver): Promise<boolean[]> {
   const urgencies: boolean[] = [];
   const cursors = { loadCursor: async () => ({ postedSeq: 0 }), saveCursor: async () => undefined };
@@ -16,7 +16,10 @@ async function listUrgencies(story: StoryDriver): Promise<boolean[]> {
   });
   const publish = createPublisher(slack, {
     post: async (_channel, _render, _thread, isUrgent) => `1.${urgencies.push(isUrgent?.() === true)}`,
-    edit: async () => ({ ok: true }),
+    async edit({ isUrgent }) {
+      urgencies.push(isUrgent?.() === true);
+      return { ok: true };
+    },
     stop: () => undefined,
   });
   await publish(story.getRequest().id);

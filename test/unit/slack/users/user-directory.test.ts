@@ -46,6 +46,12 @@ function createTestDirectory(responses: SlackResponses, orgId?: string) {
 it.each<[string, SlackResponses, string | undefined]>([
   ['a full member', {}, undefined],
   ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'not-full-member'],
+  ['a stranger', { 'users.info': { user: { ...MEMBER, is_stranger: true } } }, 'not-full-member'],
+  [
+    'a deleted group',
+    { 'usergroups.users.list': { ok: false, error: 'no_such_subteam' } },
+    'not-on-allowlist',
+  ],
   ['a deactivated user', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
   [
     'a user of another workspace',
@@ -123,5 +129,8 @@ it.each<[string, object]>([
 
 it('does not take a group that cannot be read for an empty one', async () => {
   const users = createTestDirectory({ 'usergroups.users.list': { ok: false, error: 'ratelimited' } });
-  expect(await users.expandGroups(['U0ADA', 'S0DBA'])).toEqual({ userIds: ['U0ADA'], isComplete: false });
+  expect(await users.expandGroups(['U0ADA', 'S0DBA', 'U0ADA'])).toEqual({
+    userIds: ['U0ADA'],
+    isComplete: false,
+  });
 });
