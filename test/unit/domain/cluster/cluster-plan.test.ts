@@ -54,6 +54,7 @@ it('lists the hosts that were added since the approval', () => {
 it.each([
   ['one shared address', 'orders', ['10.0.0.9', '10.0.0.3'], true],
   ['the same key but no shared address', 'orders', ['10.0.0.9'], false],
+  ['a server listed by name', 'orders', ['orders-1'], true],
   ['no listed addresses', 'orders', [], undefined],
   ['another name', 'orders2', ['10.0.0.3'], false],
 ])('compares clusters that have %s', (_, name, addresses, expected) => {
@@ -63,14 +64,14 @@ it.each([
 
 it.each([
   ['no warning', [], false],
-  ['a warning about it', [{ code: 'backups-unread', ocp: 'hz', scopes: ['orders'] }], true],
-  ['a warning about another', [{ code: 'backups-unread', ocp: 'hz', scopes: ['sales'] }], false],
+  ['a warning about all tenants', [{ code: 'backups-unread', ocp: 'hz', scopes: ['every tenant'] }], true],
+  ['a warning about only one of two', [{ code: 'backups-unread', ocp: 'hz', scopes: ['sales'] }], false],
   ['an unrecognized warning', [{ code: 'unrecognized', storedCode: 'added-later' }], false],
 ] satisfies [string, ClusterSpec['warnings'], boolean][])(
   'decides whether an unreadable strategy was approved with %s',
   (_, warnings, expected) => {
     const clusterSpec = { ...createClusterSpec(buildClusterFacts(), [], plan), warnings };
-    expect(isUnreadBackupApproved(clusterSpec, ['orders'])).toBe(expected);
+    expect(isUnreadBackupApproved(clusterSpec, ['sales', 'the second copy of orders'])).toBe(expected);
   },
 );
 

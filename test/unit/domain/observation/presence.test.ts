@@ -28,6 +28,7 @@ const ADDRESS = HOST_REF?.address ?? '';
 const RECORD = { ...SPEC, ocp: 'hz', standbys: [], addresses: [ADDRESS] };
 const NEIGHBOR = { ...RECORD, id: 99, name: 'neighbor' };
 const HOST = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: PAYMENTS }]);
+const OFFLINE_HOST = { ...HOST, status: 'OFFLINE' };
 const HERE: Expectation = { location: 'here', mayBeHidden: true };
 const ELSEWHERE: Expectation = { location: 'elsewhere' };
 const RELEASED: Expectation = { location: 'released' };
@@ -37,11 +38,11 @@ type Responses = Partial<Record<QueryKind, unknown>>;
 
 const listAs = (status: string, state?: Task['state']): Responses => ({
   clusters: [{ ...RECORD, status }],
-  cluster: { hosts: [HOST] },
+  cluster: { hosts: [HOST, OFFLINE_HOST] },
   tasks: state === undefined ? [] : [{ id: 1, state }],
 });
 const WITHOUT_ID = { ...listAs('RUNNING'), clusters: [{ ...RECORD, obClusterId: 0 }] };
-const OFFLINE = { ...listAs('RUNNING'), cluster: { hosts: [{ ...HOST, status: 'OFFLINE' }] } };
+const OFFLINE = { ...listAs('RUNNING'), cluster: { hosts: [OFFLINE_HOST] } };
 
 it.each<[string, Responses, Expectation, expected: string, mayHave: boolean]>([
   ['a running cluster', listAs('RUNNING'), ELSEWHERE, 'managed', true],
@@ -84,6 +85,21 @@ it.each<[string, Responses, Expectation, expected: string, mayHave: boolean]>([
     true,
   ],
   ['hosts that still name it after the move-out', { clusters: [], hosts: [HOST] }, RELEASED, 'absent', false],
+  ['an offline host of an unlisted cluster', { clusters: [], hosts: [OFFLINE_HOST] }, HERE, 'hidden', true],
+  [
+    'an offline host left in another OCP',
+    { clusters: [], hosts: [OFFLINE_HOST] },
+    ELSEWHERE,
+    'absent',
+    false,
+  ],
+  [
+    'a running takeover behind an aborted task',
+    { ...listAs('TAKINGOVER'), tasks: [{ state: 'aborted' }, { state: 'running' }] },
+    ELSEWHERE,
+    'arriving',
+    true,
+  ],
   ['a failed list', {}, HERE, 'no-response', false],
   ['a listed cluster whose details fail', { clusters: [RECORD] }, ELSEWHERE, 'no-response', true],
 ])('classifies %s', (_, responses, expectation, expected, mayHave) => {

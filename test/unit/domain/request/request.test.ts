@@ -8,6 +8,7 @@ import {
   hasEnded,
   InvalidHistoryError,
 } from '../../../../src/domain/request/request.ts';
+import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
   atMinute,
   buildEventLog,
@@ -162,5 +163,20 @@ describe('an invalid history', () => {
     expect(() => foldRequest('MO-7K3F2A', buildEventLog([approved]).slice(1, 1 + count))).toThrow(
       InvalidHistoryError,
     );
+  });
+});
+
+it.each(['migrated', 'moved-out'] as const)('pauses after a canary that ends as %s', (outcome) => {
+  const events = inFirstMigration(...movedOut, { type: 'ended', outcome });
+  const { paused } = buildRequest([approved, ...events], { ...TWO_MIGRATIONS, pauseAfterFirst: true });
+  expect(paused).toHaveLength(1);
+});
+
+it.each(['root@sys', 'proxyro@sys'])('keeps the other secrets when a %s password is corrected', (account) => {
+  const stored = { key: 'key', [account]: { a: 'old', b: 'old' }, hosts: { hz: {} } };
+  expect(mergeSecrets(stored, { [account]: { b: 'new' }, hosts: { sh: {} } })).toMatchObject({
+    key: 'key',
+    [account]: { a: 'old', b: 'new' },
+    hosts: { hz: {}, sh: {} },
   });
 });

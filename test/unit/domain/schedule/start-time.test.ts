@@ -81,6 +81,8 @@ it.each([
     '01T22:00',
   ],
   ['the off-peak hours are removed', 'off-peak', '01T10:00', createTestCalendar(''), '01T22:00'],
+  ['the time zone changes', 'off-peak', '01T10:00', { ...calendar, timezone: 'Asia/Shanghai' }, '01T22:00'],
+  ['the approval is two hours late', '01T08:00', '01T10:00', calendar, 'never'],
   ['a freeze is added', 'off-peak', '01T10:00', createTestCalendar(NIGHTS, '2026-12-01'), '02T00:00'],
   ['the clock is set back', 'on-approval', '01T02:00', calendar, '01T02:00'],
 ])('keeps the approved start policy when %s', (_, start, now, settings, expected) => {

@@ -29,11 +29,11 @@ it.each([
   const { pauses, attentionSince } = toStatus(story);
   expect(pauses.map(({ reason }) => reason)).toEqual(reasons);
   expect(attentionSince).toBeDefined();
+  expect(isPausedAfterDowntime(story.request)).toBe(reasons.includes('downtime'));
 });
 
 it('does not recommend Resume after downtime, even if the canary has succeeded since', () => {
   const story = succeed(goDown(begin()));
-  expect(isPausedAfterDowntime(story.request)).toBe(true);
   expect(toStatus(story).recommendedAction).toBeUndefined();
 });
 

@@ -123,6 +123,7 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, 'no', false],
   ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), 'no', false],
   ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), 'no', false],
+  ['an arbitration service', { arbitration: ['10.0.0.9'] }, 'no', false],
   ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
   ['an open request as the source', { spec: { source: 'hz' } }, 'no', false],
   ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, 'no', false],
