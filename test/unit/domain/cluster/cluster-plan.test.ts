@@ -5,10 +5,12 @@ import {
   isUnreadBackupApproved,
   listAddedHosts,
   listSpecHosts,
+  shouldKeepClusterInfo,
 } from '../../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../../../src/domain/cluster/cluster-spec.ts';
 import { isSameCluster } from '../../../../src/domain/cluster/identity.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { buildClusterSpec, EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
 
 const plan = { together: ['orders:1002'] };
 
@@ -83,4 +85,15 @@ it.each([
   const facts = buildClusterFacts({ hosts: [buildExampleHost(1, [], status)] });
   const { warnings } = createClusterSpec(facts, hostIds, { ...plan, target, hasSourceSshCredential: false });
   expect(warnings.some(({ code }) => code === 'rollback-needs-credential')).toBe(isNeeded);
+});
+
+it.each([
+  ['PRIMARY', undefined, true],
+  ['PRIMARY', [], false],
+  ['STANDBY', ['odp'], false],
+])('keeps the address of a %s with the OBProxies %j: %s', (type, proxyClusters, expected) => {
+  const spec = { ...EXAMPLE_SPEC, keepClusterInfo: true } as const;
+  expect(shouldKeepClusterInfo(spec, buildClusterSpec({ proxyClusters }), { ...ORDERS_CLUSTER, type })).toBe(
+    expected,
+  );
 });

@@ -180,3 +180,8 @@ it.each(['root@sys', 'proxyro@sys'])('keeps the other secrets when a %s password
     hosts: { hz: {}, sh: {} },
   });
 });
+
+it('counts the next start from Resume, so that a long pause does not miss it', () => {
+  const { since } = buildRequest([approved, { type: 'paused' }, { type: 'resumed' }]);
+  expect(since).toBe(atMinute(3).toISOString());
+});

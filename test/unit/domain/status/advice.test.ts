@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { ActionKind } from '../../../../src/domain/request/events.ts';
 import { getUrgency, mayNeedHandOff, type Urgency } from '../../../../src/domain/status/advice.ts';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
+import { createStatusReport } from '../../../../src/domain/status/report.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
 import { UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
 import { buildFixture, type FixtureName, listFixtures } from '../../../gallery/requests.ts';
@@ -22,6 +23,8 @@ it.each<[FixtureName, Urgency[]]>([
 ])('rates %s as %j', (name, urgencies) => {
   const { status } = buildFixture(name).view;
   expect(status.problems.map((problem) => getUrgency(problem, status))).toEqual(urgencies);
+  const [report] = createStatusReport([status], [], [], false).requests;
+  expect(report?.isAlerting).toBe(!urgencies.includes('automatic'));
 });
 
 const sendTakeover = (story: Story) => story.moveOut().send('takeover');
