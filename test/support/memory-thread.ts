@@ -33,8 +33,6 @@ export class MemoryThread implements Thread {
   readonly replies: Reply[] = [];
   /** The replies as they were posted, before any edit. */
   readonly posts: Reply[] = [];
-  /** How Slack responds to edits. */
-  editResult: EditResult = 'updated';
   #cursor: Cursor = { postedSeq: 0 };
 
   get texts(): string[] {
@@ -55,8 +53,8 @@ export class MemoryThread implements Thread {
   }
 
   async edit(ts: string, reply: Reply): Promise<EditResult> {
-    if (this.editResult === 'updated') this.replies[Number(ts)] = reply;
-    return this.editResult;
+    this.replies[Number(ts)] = reply;
+    return 'updated';
   }
 
   /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */
