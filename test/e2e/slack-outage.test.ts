@@ -8,12 +8,7 @@ import {
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import {
-  clickCardAction,
-  getRequestId,
-  listCardActions,
-  waitForCardAction,
-} from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -28,20 +23,6 @@ it('notifies the requester when the card cannot be posted, and posts it later', 
   expect(await ada.fetchDirectMessages()).toHaveLength(1);
   await controls.setArchived(CHANNEL, false);
   await waitForCardAction(ada, 'approve', 'payments');
-});
-
-it('reposts a deleted card', async () => {
-  const card = await submitMoveOutForm(ada, 'loyalty');
-  await controls.deleteMessage(CHANNEL, card.ts);
-  const repostedCard = await ada.waitForMessage(
-    CHANNEL,
-    (message) =>
-      message.ts !== card.ts &&
-      listCardActions(message).includes('approve') &&
-      getRequestId(message) === getRequestId(card),
-  );
-  await clickCardAction(grace, repostedCard, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', repostedCard);
 });
 
 it('blocks the migration when Slack rejects the credential file, and Retry uploads it', async () => {

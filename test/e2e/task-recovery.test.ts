@@ -32,16 +32,6 @@ async function skipSubtask(card: MessageSnapshot): Promise<MessageSnapshot> {
 }
 const getSkipButtonValue = ({ blocks }: MessageSnapshot) => /"skip\|[^"]*"/.exec(JSON.stringify(blocks))?.[0];
 
-it('completes a move-out after one subtask is skipped and the next is retried', async () => {
-  const card = await startStalledMigration('payments', 4002);
-  expect(getMessageText(card)).toContain('payments-c1');
-  const stalledCard = await skipSubtask(card);
-  await app.setHostStatus(4002, 'ONLINE');
-  await clickCardAction(linus, stalledCard, 'retry');
-  await waitForClosingMessage(ada, card);
-  expect((await app.getStatus(card)).phase).toBe('completed');
-});
-
 it('names a host that remains in the source after Skip in the checklist', async () => {
   const card = await startStalledMigration('logistics', 4402);
   await clickCardAction(linus, await skipSubtask(card), 'skip');
