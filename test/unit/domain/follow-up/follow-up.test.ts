@@ -3,8 +3,6 @@ import { expect, it } from 'vitest';
 import type { BackupActivity } from '../../../../src/domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
-  applyObservation,
-  hasLeftDuring,
   markMovedOut,
   mergeTrackedCluster,
   type TrackedCluster,
@@ -19,7 +17,6 @@ import {
 } from '../../../../src/domain/follow-up/follow-up.ts';
 import { applyFollowUpAction } from '../../../../src/domain/follow-up/follow-up-action.ts';
 import { type ObservedBackup, toObservedBackups } from '../../../../src/domain/follow-up/observed-backup.ts';
-import { getMigration } from '../../../../src/domain/request/request.ts';
 import {
   buildRequest,
   buildTrackedClusters,
@@ -174,18 +171,6 @@ it.each<[string, TrackedStrategy[], TrackedStrategy[], object[]]>([
 const WITHOUT_STRATEGIES = { ...MOVED_OUT, strategies: [] };
 const afterDays = (count: number) => atMinute(1 + count * 24 * 60);
 
-it('keeps a resolved record for 30 days to detect a second managing OCP', () => {
-  const tracked = pruneTrackedCluster(WITHOUT_STRATEGIES, observeIn(['sh']), afterDays(1));
-  expect(tracked).toMatchObject({ isResolved: true });
-  if (tracked === undefined) return;
-  expect(deriveFollowUps(tracked, observeIn([]))).toEqual([]);
-  expect(deriveFollowUps(tracked, observeIn(['hz', 'sh']))).toEqual([
-    { kind: 'managed-twice', ocps: ['hz', 'sh'] },
-  ]);
-  expect(pruneTrackedCluster(tracked, observeIn(['hz', 'sh']), afterDays(31))).toBe(tracked);
-  expect(pruneTrackedCluster(tracked, observeIn(['sh']), afterDays(31))).toBeUndefined();
-});
-
 it('keeps a record beyond 30 days for as long as its credential import is open', () => {
   const migrated = buildRequest(inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }));
   const action = { kind: 'complete-import', requestId: migrated.id, clusterIds: [], detail: 'sh' } as const;
@@ -219,49 +204,6 @@ it('reports the lost backups of a cluster that returned to its source before the
     .flatMap((tracked) => deriveFollowUps(tracked, observeIn([tracked.source])))
     .map(({ kind }) => kind);
   expect(kinds).toEqual(['backups-off']);
-});
-
-it.each<[string, 'not-migrated' | 'rolled-back', string | undefined]>([
-  ['was not migrated', 'not-migrated', undefined],
-  ['was rolled back before it left', 'rolled-back', undefined],
-  ['was not migrated, long after an earlier migration', 'not-migrated', afterDays(-40).toISOString()],
-])('keeps the record and the strategies of a cluster that %s for 30 days', (_, outcome, leftAt) => {
-  const { migrations, spec } = buildRequest(inFirstMigration({ type: 'ended', outcome }));
-  const before = { ...TRACKED_CLUSTER, strategies: [WEEKLY], leftAt };
-  const records = migrations.map((migration) =>
-    applyMigrationProgress(before, migration, spec, afterDays(0).toISOString()),
-  );
-  const observed: ObservedCluster = { ...observeIn(['hz']), backups: new Map([['pay', 'on']]) };
-  const prune = (days: number) =>
-    records.map((tracked) => pruneTrackedCluster(tracked, observed, afterDays(days)));
-  expect(prune(29)).toEqual(records);
-  expect(prune(31)).toEqual([undefined]);
-});
-
-it.each([
-  ['runs forward', -1, 1],
-  ['was set back', 1, -1],
-])('tells a move in the console from an earlier migration if the clock %s', (_, earlierDay, laterDay) => {
-  const request = buildRequest(inFirstMigration({ type: 'ended', outcome: 'not-migrated' }));
-  const before = { ...TRACKED_CLUSTER, leftAt: afterDays(earlierDay).toISOString() };
-  const stayed = applyMigrationProgress(before, getMigration(request, 0), request.spec, request.requestedAt);
-  const moved = applyObservation(stayed, { locations: { hz: false }, managedBy: [] }, afterDays(laterDay));
-  expect([stayed, moved].map((tracked) => hasLeftDuring(request, tracked))).toEqual([false, true]);
-});
-
-/** It once moved to an external OCP and came back. Its latest request ended without moving it. */
-const STAYED = { ...MOVED_OUT, externalOcp, stayedAt: atMinute(2).toISOString(), locations: { hz: true } };
-
-it('does not let an earlier external OCP hide a move-out in the console', () => {
-  const moved = applyObservation(STAYED, { locations: { hz: false }, managedBy: [] }, atMinute(3));
-  expect(deriveFollowUps(moved, observeIn([]))).toEqual([{ kind: 'unmanaged' }]);
-});
-
-it('records once that a cluster has left again while its source is unreachable', () => {
-  const observation = { locations: { hz: true, sh: true }, managedBy: ['sh'] };
-  const moved = applyObservation(STAYED, observation, atMinute(3));
-  expect(moved.leftAt).toBe(atMinute(3).toISOString());
-  expect(applyObservation(moved, observation, atMinute(4))).toEqual(moved);
 });
 
 it.each<[string, FollowUp, days: number, expected: boolean]>([

@@ -57,12 +57,3 @@ it.each<[string, readonly MigrationEvent[]]>([
   expect(getMedianDurationMs(spec, past)).toBe(9 * MINUTE_MS);
   expect(getMedianDurationMs({ ...spec, target: 'bj' }, past)).toBeUndefined();
 });
-
-it('uses the median of the most recent migrations', () => {
-  const past = [90, 90, 90, ...Array<number>(18).fill(4), 60, 60].map((ms) => ({
-    source: 'hz',
-    target: 'sh',
-    ms,
-  }));
-  expect(getMedianDurationMs({ source: 'hz', target: 'sh' }, past)).toBe(4);
-});

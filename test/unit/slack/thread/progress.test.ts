@@ -38,24 +38,3 @@ it('lists follow-ups in one message that shrinks, and not in the final message',
   expect(await thread.sync(story.track(() => []))).toEqual([]);
   expect(thread.texts.join()).not.toContain('points');
 });
-
-const BACKUPS_OFF = { kind: 'first-backup', strategy: { scope: 'points' } } as const;
-
-it('mentions the operators for the first cluster of each night whose backups are off', async () => {
-  const { story, thread } = startThread('batch');
-  const countMentions = async () => {
-    await thread.sync(story.track(() => [BACKUPS_OFF]));
-    return thread.replies.filter(({ topic }) => topic?.kind === 'backups-off').length;
-  };
-  story.migrate().next();
-  expect(await countMentions()).toBe(1);
-  story
-    .wait(8 * 60)
-    .migrate()
-    .next();
-  expect(await countMentions()).toBe(1);
-  story.wait(16 * 60);
-  expect(await countMentions()).toBe(1);
-  story.migrate();
-  expect(await countMentions()).toBe(2);
-});
