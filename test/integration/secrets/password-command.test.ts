@@ -83,14 +83,16 @@ it('runs at most four commands concurrently', async () => {
   expect(Math.max(...counts)).toBe(4);
 });
 
-it('reuses a prefetched password until its first regular use', async () => {
+it('reuses a prefetched password for the same account, until its first regular use', async () => {
   const { read } = await createCommand('echo >> runs; grep -c "" runs');
   const fetchPassword = (isPrefetch?: boolean) => read('hz', PAY, 'proxyro@sys', isPrefetch);
   const passwords = [
     await fetchPassword(true),
     await fetchPassword(true),
+    await read('hz', { ...PAY, obClusterId: 8 }, 'proxyro@sys'),
+    await read('hz', PAY, 'root@sys'),
     await fetchPassword(),
     await fetchPassword(),
   ];
-  expect(passwords).toEqual(['1', '1', '1', '2']);
+  expect(passwords).toEqual(['1', '1', '2', '3', '1', '4']);
 });

@@ -1,4 +1,5 @@
 /** Reaching an OCP through an HTTP proxy, and attributing failures to the proxy. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findFreePort } from '../../../support/free-port.ts';
 import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
@@ -11,13 +12,16 @@ async function startProxy(mode: ProxyMode) {
 }
 
 describe('a call through a proxy', () => {
-  it('reaches OCP', async () => {
-    const server = await startStubOcpServer(replyWithPage([]));
+  it('reaches an OCP whose certificate is from a private CA', async () => {
+    const [key, cert] = ['key', 'cert'].map((name) =>
+      readFileSync(`test/fixtures/tls/localhost-${name}.pem`, 'utf8'),
+    );
+    const server = await startStubOcpServer(replyWithPage([]), { key, cert });
     const { url, tunnels } = await startProxy('allow');
-    const client = server.createClient({ proxy: url });
+    const client = server.createClient({ proxy: url, ca: cert });
     expect(await client.ocp.listClusters()).toEqual([]);
     await client.close();
-    expect(tunnels).toEqual([`127.0.0.1:${server.port}`]);
+    expect(tunnels).toEqual([`localhost:${server.port}`]);
   });
 
   it.each([
