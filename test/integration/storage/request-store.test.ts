@@ -219,13 +219,13 @@ describe('a damaged request', () => {
 it('lists ended requests newest first, up to the limit', async () => {
   const { backend } = await createEmptyStorage();
   const store = await openRequestStore(backend);
-  for (const [id, minute] of Object.entries({ [A]: '03', [B]: '01', [C]: '02' })) {
+  for (const [id, minute] of Object.entries({ [A]: '03', [B]: '02', [C]: '01' })) {
     await store.open(id, buildRequestedEvent({ name: id.toLowerCase() }));
     await appendToRequest(store, id, [{ ...buildCanceledEvent(), at: `2026-11-02T11:${minute}:00.000Z` }]);
     if (id !== C) await store.archive(id);
   }
-  expect((await store.listEnded(2)).map(({ id }) => id)).toEqual([A, C]);
-  expect((await store.listEnded(9)).map(({ id }) => id)).toEqual([A, C, B]);
+  expect((await store.listEnded(2)).map(({ id }) => id)).toEqual([A, B]);
+  expect((await store.listEnded(9)).map(({ id }) => id)).toEqual([A, B, C]);
 });
 
 it('keeps an active file with more events than the archived copy that a crash left behind', async () => {

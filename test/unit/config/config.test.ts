@@ -86,6 +86,17 @@ describe('loadConfig', () => {
     ],
     [{ https_proxy: 'socks5://proxy:1' }, { slack: undefined }],
     [{ MOVEOUT_PASSWORD_COMMAND: process.execPath }, { passwordCommand: process.execPath }],
+    [
+      {
+        ...WORKSPACE,
+        ...SH,
+        OCP_NAMES: 'hz,sh',
+        OCP_SH_URL: OCP.OCP_HZ_URL,
+        OCP_HZ_PROXY: 'http://tunnel:1',
+        OCP_SH_PROXY: 'http://tunnel:2',
+      },
+      { ocps: [{ name: 'hz' }, { name: 'sh' }] },
+    ],
     [{ LOG_LEVEL: 'WARN' }, { logLevel: 'warn' }],
     [
       { OCP_API_URL: 'of another program', SLACK_WEBHOOK_URL: 'x' },

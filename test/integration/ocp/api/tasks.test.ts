@@ -163,6 +163,12 @@ describe('a task', () => {
     expect((await ocp.fetchSubtaskFailure(1, 2))?.detail).toBe(expected);
   });
 
+  it('masks all of a known password that contains a separator', async () => {
+    const log = 'password=first,second failed';
+    const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log }) });
+    expect((await ocp.fetchSubtaskFailure(1, 2, ['first,second']))?.detail).toBe('password=*** failed');
+  });
+
   it("skips OCP's trailing log lines, and never takes the reason from the context, which may contain passwords", async () => {
     const line = (level: string, text: string) =>
       `2026-01-02 03:04:05.678 ${level} 57 --- [pool-1,8ae3,d286] c.o.o.Some$Task : ${text}`;

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { findNextDeadline } from '../../../../src/domain/request/deadlines.ts';
 import type { EventBody } from '../../../../src/domain/request/events.ts';
+import { applyEvent } from '../../../../src/domain/request/request.ts';
 import { HOUR_MS } from '../../../../src/domain/schedule/calendar.ts';
 import {
   atMinute,
+  buildEvent,
   buildRequest,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -25,4 +27,12 @@ it.each<[string, readonly EventBody[], EventBody | undefined]>([
 ])('a request that was approved over 30 days ago %s', (_, events, expected) => {
   const request = buildRequest([{ type: 'approved' }, ...events]);
   expect(findNextDeadline(request, AFTER_31_DAYS, HOUR_MS)?.event).toEqual(expected);
+});
+
+it('counts the 30 days from the last approval', () => {
+  const request = applyEvent(
+    buildRequest([{ type: 'approved' }], { requiredApprovals: 2 }),
+    buildEvent({ type: 'approved' }, 'U0LINUS', atMinute(24 * 60).toISOString()),
+  );
+  expect(findNextDeadline(request, AFTER_31_DAYS, HOUR_MS)?.at).toEqual(AFTER_31_DAYS);
 });
