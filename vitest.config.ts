@@ -1,5 +1,4 @@
 import { defineConfig } from 'vitest/config';
-import { bundleTests } from './test/tools/bundler.ts';
 
 const LONG = 'test/**/*.long.test.ts';
 // Test files in a worker share their imports, because reloading them takes as long as the tests themselves.
@@ -15,19 +14,16 @@ const SHARED = {
 // The acceptance mutations run with these settings too.
 export { SHARED };
 
-export default defineConfig(({ mode }) => {
-  const plugins = mode === 'bundled' ? [bundleTests()] : [];
-  return {
-    test: {
-      reporters: ['default', './test/tools/reporter.ts'],
-      // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
-      maxWorkers: 3,
-      // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
-      coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
-      projects: [
-        { plugins, test: { ...SHARED, name: 'everyday', include: ['test/**/*.test.ts'], exclude: [LONG] } },
-        { plugins, test: { ...SHARED, name: 'long', include: [LONG] } },
-      ],
-    },
-  };
+export default defineConfig({
+  test: {
+    reporters: ['default', './test/tools/reporter.ts'],
+    // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
+    maxWorkers: 3,
+    // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
+    coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
+    projects: [
+      { test: { ...SHARED, name: 'everyday', include: ['test/**/*.test.ts'], exclude: [LONG] } },
+      { test: { ...SHARED, name: 'long', include: [LONG] } },
+    ],
+  },
 });
