@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { type Action, OCP_SCOPES } from '../simulation/scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { APPROVER } from '../simulation/world/slack.ts';
+import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
 import { measureMigrations } from '../tools/migration-benchmark.ts';
 import { reject, type Variation } from './ocp-variation.ts';
 import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, type StorySetup } from './story.ts';
@@ -172,4 +172,21 @@ it('gives up at once on a cluster that OCP rejects as its metadata cluster', () 
   runStory({ clusters: ['ocp_meta'] }, async (story) => {
     await story.request({ hasNoTarget: true });
     await expectState(story, 'not-migrated');
+  }));
+
+it('moves the last cluster out of OCP V4.3.3 although the response is lost', () =>
+  runStory({ isSourceBare: true, sourceVersion: '4.3.3' }, async (story) => {
+    story.on('move-out-sent', { ...breakOcp('hz', 'lost-response', 'writes'), seconds: 5 });
+    await story.request({ hasNoTarget: true });
+    await expectState(story, 'moved-out', { afterMinutes: 30 });
+  }));
+
+it('reminds everyone 15 minutes after a retry has failed too', () =>
+  runStory({}, async (story) => {
+    await story.cause({ do: 'fail-task', ocp: 'hz' });
+    await story.request();
+    await expectState(story, 'task-failed', { afterMinutes: 20 });
+    await story.click('retry');
+    await expectState(story, 'task-failed', { afterMinutes: 20 });
+    expect(story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN))).toHaveLength(2);
   }));

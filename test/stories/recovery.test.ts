@@ -4,6 +4,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { executeCommands } from '../../src/engine/migration/executor.ts';
 import { startSnapshot } from '../../src/engine/observation/snapshot-reader.ts';
 import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
+import { PAYMENTS } from '../fixtures/requests.ts';
+import { listStrategies } from '../simulation/world/presence.ts';
 import { object, patch, patchRows, type Variation, when } from './ocp-variation.ts';
 import {
   breakOcp,
@@ -132,13 +134,16 @@ it('remembers across a restart that an OCP which is now down had taken the clust
 
 it('alerts about a move-out in the console before the start, and deletes the hosts before the takeover', () =>
   runStory({}, async (story) => {
+    const strategies = listStrategies(story.hz.state(), PAYMENTS);
     await story.request({ startsInMinutes: 600 });
+    await story.waitMinutes(2);
     await story.useConsole('hz', 'move-out');
     await expectState(story, 'moved-externally');
     expect(story.listMentions('alert')).not.toEqual([]);
     await story.click('retry');
     await expectState(story, 'migrated');
     expect(story.listOperations()).toEqual(['hz batchDelete', 'sh takeOver']);
+    expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
   }));
 
 it.each<[string, Variation, string[]]>([

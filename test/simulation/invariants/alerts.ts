@@ -108,6 +108,7 @@ export function mentionsEveryoneInAlerts(
     other.state === 'blocked' &&
     other.code === topic.code &&
     other.migrationIndex !== subject.index;
-  const sharesMention = topic.state === 'blocked' && listPosts(subject, world).some(isBlockedAlike);
+  const sharesMention =
+    topic.state === 'blocked' && !notified.includes(ADMIN) && listPosts(subject, world).some(isBlockedAlike);
   return sharesMention || listOperators(subject).every((user) => notified.includes(user));
 }

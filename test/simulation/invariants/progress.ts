@@ -76,6 +76,11 @@ export function staysWithinLimits({ request }: Subject, { network }: World): boo
 }
 
 /** Whatever goes wrong around it, Moveout has no internal error. An unreadable response of OCP is not one. */
-export function hasNoInternalError({ level, text }: Entry<'log'>, _subject: Subject, world: World): boolean {
-  return level !== 'error' || (text.startsWith('OCP call') && hadStep(world, 'ocp')) || hadStep(world, 'bug');
+export function hasNoInternalError(
+  { level, text, fields }: Entry<'log'>,
+  _subject: Subject,
+  world: World,
+): boolean {
+  const isUnreadableResponse = text.startsWith('OCP call') && fields?.fields !== undefined;
+  return level !== 'error' || (isUnreadableResponse && hadStep(world, 'ocp')) || hadStep(world, 'bug');
 }

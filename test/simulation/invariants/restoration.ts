@@ -121,7 +121,7 @@ export function showsMissingFirstBackups(subject: ShownSubject, world: World): b
   return listFollowUps(subject).some(({ kind }) => kind === 'first-backup');
 }
 
-/** A cluster that no OCP manages, or that two do, has a follow-up that says so. */
+/** A cluster that no OCP manages, or that two do, has a follow-up. One with a single OCP is called neither. */
 export function showsMissingManager(subject: ShownSubject): boolean {
   const kinds = listFollowUps(subject).map(({ kind }) => kind);
   if (subject.managers.length > 1) return kinds.includes('managed-twice');
@@ -164,6 +164,7 @@ export function remindsAboutFollowUps(subject: ShownSubject, world: World): bool
   // A first backup that Moveout has started asks nothing of anyone until it is overdue, which may be after the reminder.
   const mayHaveBeenPending =
     request.spec.startsFirstBackups &&
+    !world.setup.hasFailingBackups &&
     status.followUps.every(({ followUp }) => followUp.kind === 'first-backup');
   return (
     mayHaveBeenPending || [...listOperators(subject), ADMIN].every((user) => reminder.notified.includes(user))
