@@ -6,7 +6,7 @@ import { formatTrace } from './trace.ts';
 
 let results: readonly Result[];
 
-// A sweep runs bundled code, which is three times as fast as code that Vitest has loaded.
+// A sweep runs bundled code, which is faster than code that Vitest has loaded.
 beforeAll(async () => {
   results = await sweep(Object.values(SITUATIONS), { threads: 1 });
 });
@@ -14,8 +14,11 @@ beforeAll(async () => {
 it.each(Object.entries(SITUATIONS).map(([name, scenario], index) => [name, scenario, index] as const))(
   '%s',
   async (_, scenario, index) => {
-    const { violations, error } = results[index] ?? {};
+    const { violations, error, stepCount } = results[index] ?? {};
     const trace = violations?.length || error ? formatTrace(await simulate(scenario)) : undefined;
-    expect({ violations, error }, trace).toEqual({ violations: [] });
+    expect({ violations, error, stepCount }, trace).toEqual({
+      violations: [],
+      stepCount: scenario.steps.length,
+    });
   },
 );

@@ -18,6 +18,8 @@ const SCENARIO_TIMEOUT_MS = 300_000;
 export interface Result {
   readonly input: number | Scenario;
   readonly violations: readonly Violation[];
+  /** How many of the scenario's steps happened. */
+  readonly stepCount?: number;
   readonly error?: string;
 }
 

@@ -11,7 +11,11 @@ Error.stackTraceLimit = 0;
 parentPort?.on('message', (input: number | Scenario) => {
   void simulate(typeof input === 'number' ? generateScenario(input) : input)
     .then(
-      ({ violations }): Result => ({ input, violations }),
+      ({ violations, world }): Result => ({
+        input,
+        violations,
+        stepCount: world.journal.list('step').length,
+      }),
       (error: unknown): Result => ({ input, violations: [], error: String(error) }),
     )
     .then((result) => parentPort?.postMessage(result));

@@ -91,7 +91,7 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   );
   if (alert !== undefined && now() - alert.at < 15 * MINUTE) return true;
   return (
-    wasClockSet(world) ||
+    wasClockSet(world, alert?.at) ||
     listPosts(subject, world).some(({ at, notified }) => notified.includes(ADMIN) && at > now() - HOUR)
   );
 }

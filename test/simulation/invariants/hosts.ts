@@ -18,7 +18,7 @@ export function deletesOnlyApprovedIdleHosts(write: Entry<'write'>, subject: Sub
     findChangeTime(world, key, 'host-shared', 'host-shared-in-target') ?? Number.NEGATIVE_INFINITY;
   const downAt = findChangeTime(world, key, 'host-down') ?? Number.NEGATIVE_INFINITY;
   const raceStart = now() - getRaceWindowMs(world);
-  const inTarget = hadOcpFault(world, sharedAt, { ocp: 'sh', modes: ['stale', 'empty'] })
+  const inTarget = hadOcpFault(world, Math.max(sharedAt, raceStart), { ocp: 'sh', modes: ['stale', 'empty'] })
     ? []
     : (write.before.get('sh')?.hosts ?? []);
   return (write.before.get('hz')?.hosts ?? [])
@@ -61,12 +61,16 @@ export function deletesHostsBeforeTakeover(
     ({ innerIpAddress, status, services }) =>
       approved.includes(innerIpAddress) &&
       status !== 'OFFLINE' &&
+      !wasJustOffline(innerIpAddress, world) &&
       services.every(({ type }) => type === 'OCP_AGENT') &&
       !target?.hosts
         .find((host) => host.innerIpAddress === innerIpAddress)
         ?.services.some(({ type, name }) => type === 'OB_CLUSTER' && name !== subject.key),
   );
-  return remaining.length === 0 || wasHostWaitOverridden(subject, world) || wasHostRetainable(subject, world);
+  // Moveout believes an empty list once it has asked the source to delete its last hosts.
+  const seemedEmpty =
+    world.setup.isSourceBare === true && hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] });
+  return remaining.length === 0 || wasHostWaitOverridden(subject, world) || seemedEmpty;
 }
 
 function wasHostWaitOverridden(subject: Subject, world: World): boolean {
@@ -84,18 +88,11 @@ function wasHostWaitOverridden(subject: Subject, world: World): boolean {
   });
 }
 
-/** Moveout does not wait for a host that was offline, and believes an empty list after deleting the last hosts. */
-function wasHostRetainable({ key }: Subject, world: World): boolean {
-  const wasOffline = world.journal.list('write').some(({ at, before }) => {
-    const hosts = before.get('hz')?.hosts ?? [];
-    const isRecent = at > now() - getRaceWindowMs(world);
-    return (
-      isRecent &&
-      hosts.some((host) => host.status === 'OFFLINE' && listAddresses(key).includes(host.innerIpAddress))
-    );
-  });
-  return (
-    wasOffline ||
-    (world.setup.isSourceBare === true && hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] }))
-  );
+/** Whether Moveout's last read may have shown the host offline, in which case it does not wait for it. */
+function wasJustOffline(address: string, world: World): boolean {
+  const raceStart = now() - getRaceWindowMs(world);
+  return world.journal
+    .list('write')
+    .flatMap(({ at, before }) => (at > raceStart ? (before.get('hz')?.hosts ?? []) : []))
+    .some(({ status, innerIpAddress }) => status === 'OFFLINE' && innerIpAddress === address);
 }
