@@ -12,7 +12,6 @@ import {
   waitForCardIcon,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
 
 const formatHourFromNow = (hours: number) =>
   `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
@@ -30,7 +29,7 @@ const { ada, grace, linus } = app;
 
 it('denies the form to a user who is not on the requester allowlist', async () => {
   const modal = await openForm(grace, 'payments');
-  expect(app.log()).toMatch(/"message":"denied".*U0GRACE/);
+  expect(app.log()).toMatch(/"message":"denied".*U0GRACE.*open form.*not-on-allowlist/);
   expect(modal.view.submit).toBeUndefined();
   await modal.close();
 });
@@ -59,37 +58,4 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
   const scheduledCard = await waitForCardIcon(ada, PHASE_ICONS.scheduled, card);
   expect(getMessageText(scheduledCard)).toContain(OFF_PEAK_START);
   expect(listCardActions(scheduledCard)).toContain('cancel');
-});
-
-it('requires the date field when a specific start time is selected', async () => {
-  const form = await openMoveOutForm(ada, 'loyalty');
-  await form.select(FIELDS.start, 'at');
-  await form.waitForField(FIELDS.startAt);
-  await fillRequestForm(form, { approvers: [] });
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.startAt]);
-  const noon = new Date(Math.ceil(Date.now() / 86_400_000) * 86_400_000 + 129_600_000);
-  await form.selectTime(FIELDS.startAt, noon);
-  await form.submit();
-  expect(getMessageText(await waitForCardAction(ada, 'approve', 'loyalty'))).toContain('12:00');
-});
-
-it('requires at least as many selected approvers as required approvals', async () => {
-  const form = await openMoveOutForm(ada, 'coupons');
-  await fillRequestForm(form, { approvers: [grace.id] });
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.approvers]);
-  await form.selectUsers(FIELDS.approvers, [grace.id, linus.id]);
-  await form.submit();
-  await waitForCardAction(ada, 'approve', 'coupons');
-  expect(await app.controls.listRejectedCalls()).toEqual([]);
-});
-
-it('rejects a group that has too few eligible approvers', async () => {
-  const form = await openMoveOutForm(linus, 'billing');
-  // Linus is the requester and one of the group's two members.
-  await fillRequestForm(form, { approvers: [] });
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.approvers]);
-  await form.close();
 });

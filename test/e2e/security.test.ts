@@ -42,12 +42,6 @@ it('denies approval to the requester and to a guest', async () => {
   ]);
 });
 
-it('logs a command of a user outside the channel as denied', async () => {
-  await app.olga.runCommand('/moveout list', 'C0GENERAL');
-  const denial = { message: 'denied', user: app.olga.id, action: 'list', reason: 'not-in-channel' };
-  await expect.poll(() => readAuditLog().at(-1)).toMatchObject(denial);
-});
-
 it('shows the real confirmation when an attacker with the bot token disguises the Approve button', async () => {
   const approveValue = JSON.stringify(card.blocks).match(/"value":"(approve[^"]*)"/)?.[1] ?? '';
   expect(approveValue).toContain(id);

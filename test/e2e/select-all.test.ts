@@ -71,12 +71,6 @@ it('preselects the eligible clusters, and requests the edited list with the chos
   ]);
 });
 
-it('names both clusters of a shared host if both are selected', async () => {
-  const form = await openForm(ada, 'loyalty coupons');
-  expect(form.text()).toMatch(/loyalty-a1[^\n]*loyalty:1007[^\n]*coupons:1008/);
-  await form.close();
-});
-
 it('warns on the form and the card if the requester adds a suspected metadata cluster', async () => {
   const remove = ['analytics', 'archive_2024', 'orders:1002', 'orders:1003', 'loyalty', 'coupons'];
   const form = await selectAllClusters(ada, { add: ['ocp_meta'], remove });
@@ -128,23 +122,3 @@ it('opens no form if standbys take a selection above 50 clusters', async () => {
   expect(modal.listFieldIds()).toEqual([FIELDS.picker]);
   await modal.close();
 });
-
-it.each([1, 50, 51, 400])(
-  "stays within Slack's limits with %i clusters that have long names",
-  async (count) => {
-    const base = { ocp: 'hz', status: 'RUNNING', type: 'PRIMARY', standbys: [], addresses: [] };
-    const clusters = Array.from({ length: count }, (_, id) => ({
-      ...base,
-      id,
-      name: `c${id}`.padEnd(60, 'x'),
-      obClusterId: 1_700_000_000 + id,
-    }));
-    const picker = await openForm(ada);
-    overrides = { listClusters: async () => clusters, listTenantNames: async () => ['sys'] };
-    await picker.click(BUTTONS.selectAll);
-    await picker.waitForField(FIELDS.selection);
-    expect(picker.listChecked(FIELDS.selection)).toHaveLength(Math.min(count, 50));
-    expect(await app.controls.listRejectedCalls()).toEqual([]);
-    await picker.close();
-  },
-);

@@ -1,9 +1,11 @@
 /** The request form, the cluster picker, and the notices that replace the form. */
 
 import type { ClusterFacts } from '../../src/domain/cluster/preflight.ts';
-import type { TakeoverRequirements } from '../../src/domain/request/takeover-prompts.ts';
 import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cluster-picker.ts';
 import { validateFields } from '../../src/slack/form/fields/fields.ts';
+import { renderHostsField } from '../../src/slack/form/fields/hosts.ts';
+import { OBPROXY_FIELD } from '../../src/slack/form/fields/obproxy.ts';
+import { renderTakeoverFields } from '../../src/slack/form/fields/takeover.ts';
 import { type FormModel, toRequestPreview } from '../../src/slack/form/model.ts';
 import { toPasswordErrors } from '../../src/slack/form/password-check.ts';
 import {
@@ -18,7 +20,7 @@ import { formatSubmissionError } from '../../src/slack/views/form/intro.ts';
 import { formatBlockedCluster, formatExistingRequest } from '../../src/slack/views/form/notices.ts';
 import { createTestCalendar } from '../fixtures/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { buildForm, SKIPPED_SEARCH } from '../fixtures/forms.ts';
+import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../fixtures/forms.ts';
 import { buildFixture, type FixtureName } from './requests.ts';
 import type { Sample } from './sample.ts';
 
@@ -41,6 +43,7 @@ const standby = {
   type: 'STANDBY',
   hosts: [buildHost(9, 'orders:1003')],
 };
+const remoteStandby = { ...standby, ocp: 'sh', obClusterId: 1004 };
 const metadata = { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 };
 const resources = { hosts: [], proxies: [], arbitration: [] };
 const buildNamedMigration = (name: string) => [{ ...ORDERS_CLUSTER, name, obClusterId: 1 }];
@@ -128,21 +131,22 @@ const MODALS = {
     formatBlockedCluster(ORDERS_CLUSTER, ['Its standby `orders:1003` must move out first.']),
     renderStandbyButtons(selection, [standby]),
   ),
+  'blocked by standbys in two OCPs': renderNoticeModal(
+    '…',
+    renderStandbyButtons(selection, [remoteStandby, standby]),
+  ),
+  'blocked by a standby in another OCP': renderNoticeModal(
+    '…',
+    renderStandbyButtons(selection, [remoteStandby]),
+  ),
   'already requested': renderExistingRequest('awaiting-approval'),
   'already migrated': renderExistingRequest('completed'),
   'already moved out': renderExistingRequest('follow-up-unmanaged'),
 };
 
-/** Builds a form whose target, OCP bj, offers these SSH credentials and host types. */
-function buildFormOffering(hostOptions: TakeoverRequirements['hostOptions']): FormModel {
-  const { takeoverRequirements, ...form } = buildForm(single, 'bj', { targetOcpNames: ['sh', 'bj'] });
-  return { ...form, takeoverRequirements: takeoverRequirements && { ...takeoverRequirements, hostOptions } };
-}
-
-const choices = [1, 2].map((id) => ({ id, name: `choice ${id}` }));
 const invalidForms = [
   buildForm(single, undefined, { values: { start: { kind: 'at' } } }),
-  buildFormOffering({ credentials: choices, types: choices }),
+  buildFormOffering({ credentials: CHOICES, types: CHOICES }),
   buildFormOffering({ credentials: undefined, types: [] }),
 ];
 const fieldErrors = invalidForms.flatMap((form) => Object.values(validateFields({}, form)));
@@ -156,9 +160,64 @@ const passwordErrors = toPasswordErrors(buildForm(single, 'sh').takeoverRequirem
   { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
 ]);
 
+const offlineHost = { ...buildExampleHost(99, [], 'OFFLINE'), name: '10.0.0.99' };
+const renderHosts = (onlineCount: number, target?: string) =>
+  renderHostsField(
+    buildForm([[buildClusterFacts({ hosts: [...buildHosts(onlineCount), offlineHost] })]], target),
+  );
+const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp-b', 'odp-a', 'odp-b'] })]]);
+const { takeoverRequirements: offer } = buildFormOffering({ credentials: CHOICES, types: CHOICES });
+const renderRecovery = (credentialId: number) =>
+  renderTakeoverFields(
+    offer && { ...offer, rejectedCredentialIds: [2], chosenHostSettings: { credentialId, hostTypeId: 2 } },
+    true,
+  );
+
+const FIELD_VARIANTS = {
+  'only an offline host': renderHosts(0, 'sh'),
+  'ten hosts, one of them offline': renderHosts(9, 'sh'),
+  'eleven hosts, one of them offline': renderHosts(10, 'sh'),
+  'eleven hosts without a target': renderHosts(10),
+  'hosts that other OCPs use or may use': renderHostsField(
+    buildForm([
+      [
+        buildClusterFacts(
+          {},
+          {
+            listings: [
+              { ocp: 'sh', clusters: [{ ...remoteStandby, name: 'crm', addresses: ['10.0.0.1'] }] },
+              { ocp: 'bj', unreadable: {} },
+            ],
+          },
+        ),
+      ],
+    ]),
+  ),
+  'linked OBProxies': OBPROXY_FIELD.render(proxied),
+  'linked OBProxies, unchecked': OBPROXY_FIELD.render({
+    ...proxied,
+    values: { ...proxied.values, keepClusterInfo: false },
+  }),
+  'unknown OBProxies before V4.3.5': OBPROXY_FIELD.render(
+    buildForm([[buildClusterFacts({ proxyClusters: undefined }, { hasMoveOutOptions: false })]]),
+  ),
+  'recovery inputs with earlier choices': renderRecovery(1),
+  'recovery inputs after the chosen credential was rejected': renderRecovery(2),
+};
+
 /** The samples of the form. */
 export const FORM_SAMPLES: readonly Sample[] = [
   ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
+  ...Object.entries(FIELD_VARIANTS).map(([name, blocks]) => ({ name, content: { blocks } })),
+  {
+    name: 'picker for 3,000 clusters',
+    content: renderClusterPicker(
+      Array.from({ length: 3_000 }, (_, obClusterId) => ({ ...ORDERS_CLUSTER, obClusterId })),
+      '…',
+    ).view,
+    isLimitsOnly: true,
+  },
+  { name: '300 hosts', content: { blocks: renderHosts(299) }, isLimitsOnly: true },
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {
     name: 'errors after the precheck, one per line',

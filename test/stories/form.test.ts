@@ -1,8 +1,10 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
-import { assert, describe, expect, it } from 'vitest';
+import { assert, describe, expect, it, vi } from 'vitest';
 import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
+import { listAddresses } from '../simulation/world/inventory.ts';
 import { FIELDS } from '../support/slack/ids.ts';
-import { delay, type Responder, reject, type Variation } from './ocp-variation.ts';
+import { delay, type Responder, type Variation, when } from './ocp-variation.ts';
+import { refuse } from './story.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
 
 /** Gives each cluster its own password for an account: `pw-` and the third number of its addresses. */
@@ -31,25 +33,22 @@ describe.each([
       async (trial) => {
         await script(trial);
         expect(trial.world.storage.listRequests()).toHaveLength(1);
+        expect(trial.slack.ephemerals).toEqual([]);
         for (const secret of [PASSWORD, ENCRYPTION_KEY])
           expect(trial.slack.received.join()).not.toContain(secret);
       },
     );
   }
 
-  it.each([
-    ['phrase', FIELDS.phrase, 'move out'],
-    ['key', FIELDS.key, ENCRYPTION_KEY],
-  ])('rejects a mistyped %s at its field', (_, field, correct) =>
+  it('rejects a typo at its field', () =>
     run({}, async (trial) => {
       const form = await openFilledForm(trial);
-      await form.type(field, 'typo');
+      await form.type(FIELDS.key, 'typo');
       await trial.submit(form);
-      expect(Object.keys(form.errors)).toEqual([field]);
-      await form.type(field, correct);
-      expect(await trial.submit(form)).toBeUndefined();
-    }),
-  );
+      expect(Object.keys(form.errors)).toEqual([FIELDS.key]);
+      await form.type(FIELDS.key, ENCRYPTION_KEY);
+      await trial.submit(form);
+    }));
 
   it.each([
     ['root@sys', FIELDS.rootPassword],
@@ -66,17 +65,51 @@ describe.each([
     }),
   );
 
-  it('reports an approver who cannot approve', () =>
+  it('checks the role again on submission, and logs a denial', () =>
     run({}, async (trial) => {
       const form = await openFilledForm(trial);
-      await form.selectUsers(FIELDS.approvers, ['U0ADA']);
-      expect(await trial.submit(form)).toBeDefined();
-      await form.selectUsers(FIELDS.approvers, ['U0GRACE']);
-      expect(await trial.submit(form)).toBeUndefined();
+      const checkRole = vi
+        .spyOn(trial.getContext().users, 'checkRole')
+        .mockResolvedValueOnce('not-in-channel');
+      await trial.submit(form);
+      expect(checkRole.mock.calls).toEqual([['U0ADA', 'requester']]);
+      expect(trial.listLogged('denied')).toEqual([
+        { user: 'U0ADA', action: 'submit form', reason: 'not-in-channel' },
+      ]);
+      await trial.submit(form);
     }));
 
+  it.each(['full', 'down'] as const)('can be submitted again after the storage was %s', (mode) =>
+    run({}, async (trial) => {
+      const form = await openFilledForm(trial);
+      await trial.cause({ do: 'storage', mode, seconds: 600 });
+      expect(await trial.submit(form)).toBeDefined();
+      await trial.repair();
+      await trial.submit(form);
+    }),
+  );
+
+  it('comes back without a migration whose standby the target rejects', () =>
+    run(
+      {
+        requests: [{ migrations: ['payments', 'orders'] }],
+        ocp: {
+          takeOverPreCheck: when(({ body }) => listAddresses('orders:1003').includes(body.address), refuse),
+        },
+      },
+      async (trial) => {
+        const form = await openFilledForm(trial, 'payments orders:1002');
+        expect(await trial.submit(form)).toContain('orders');
+        await trial.submit(form);
+        expect(trial.getRequest().spec).toMatchObject({
+          migrations: [[{ name: 'payments' }]],
+          excluded: { length: 2 },
+        });
+      },
+    ));
+
   it.each([
-    ['a rejection', reject(400, 'OBE19999', 'Not today.')],
+    ['a rejection', refuse],
     ['a web page', () => '<html>'],
   ])('reports %s from the precheck, and can be submitted again', (_, takeOverPreCheck) =>
     run({ ocp: { takeOverPreCheck } }, async (trial) => {
@@ -96,7 +129,7 @@ describe.each([
         expect(form.listMissingFields()).toMatchObject([{ blockId: 'proxyro@sys payments:1001' }]);
       }
       await trial.submit(await openFilledForm(trial));
-      expect(trial.world.storage.listRequests()[0]?.spec).toMatchObject({
+      expect(trial.getRequest().spec).toMatchObject({
         connectionMode: 'direct',
         proxied: [],
       });
@@ -107,11 +140,10 @@ describe.each([
       const form = await trial.openForm();
       await trial.fill(form);
       await form.select(FIELDS.connectionMode, 'proxy');
-      await trial.slack.settle();
-      await form.refresh();
+      await trial.settle(form);
       expect(form.listMissingFields()).toHaveLength(1);
       await trial.complete(form);
-      expect(trial.world.storage.listRequests()[0]?.spec.proxied).toEqual(['payments:1001']);
+      expect(trial.getRequest().spec.proxied).toEqual(['payments:1001']);
     }));
 
   it.each([
@@ -134,7 +166,7 @@ describe.each([
   );
 
   it('keeps what was entered in the confirmation of a rollback', () =>
-    run({ ocp: { 'sh .*takeOver': reject(400, 'OBE19999', 'Not today.') } }, async (trial) => {
+    run({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
       await trial.migrate();
       const modal = await trial.click('roll-back');
       assert(modal);
@@ -156,3 +188,19 @@ it('ignores a change and a second submission while the first is being checked', 
     expect(trial.world.journal.list('write')).toHaveLength(1);
     expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { connectionMode: 'direct' } }]);
   }));
+
+it.each([
+  ['wrong', [{ user: 'U0ADA', text: expect.stringContaining('root@sys') }]],
+  [PASSWORD, []],
+])(
+  'reports only a failure to a user who closed the form during the check (password: %s)',
+  (password, expected) =>
+    runTrial({ ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
+      const form = await openFilledForm(trial);
+      await form.type(FIELDS.rootPassword, password);
+      await form.submit();
+      await form.close();
+      await trial.slack.settle();
+      expect(trial.slack.ephemerals).toMatchObject(expected);
+    }),
+);

@@ -1,5 +1,6 @@
 /** Joins the Slack simulator's modals to the real Bolt listeners without a socket, so that both run in virtual time. */
 import { readFileSync } from 'node:fs';
+import { parse } from 'node:querystring';
 import { App } from '@slack/bolt';
 import pTimeout from 'p-timeout';
 import { assert, vi } from 'vitest';
@@ -26,11 +27,18 @@ export async function startWithSlackClient(world: World, latencyMs = 0) {
   const workspace = createWorkspace({ seed: exampleWorkspace, manifest, now });
   /** The views and acknowledgments that Slack has received, as JSON. */
   const received: string[] = [];
+  /** The ephemeral messages and the responses to commands. */
+  const ephemerals: JsonObject[] = [];
   const listeners: Promise<void>[] = [];
 
   const { call } = world.slack;
   world.slack.call = async (method, body) => {
     await sleep(latencyMs);
+    const isResponse = String(body).startsWith('{');
+    if (isResponse || method === 'chat.postEphemeral') {
+      ephemerals.push(isResponse ? JSON.parse(String(body)) : parse(String(body)));
+      return { ...toResponse(200, { ok: true }), ok: true };
+    }
     const args = parseArgs('', String(body))?.args;
     const result = args && viewMethods[method]?.run({ workspace, args, tokenType: 'bot' });
     if (result === undefined) return call(method, body);
@@ -66,10 +74,10 @@ export async function startWithSlackClient(world: World, latencyMs = 0) {
   /** Waits until the listeners have finished what they do after their acknowledgment. */
   const settle = () => Promise.all(listeners);
 
-  async function findModal(user: string): Promise<ModalDriver | undefined> {
+  async function findModal(user: string, type: 'modal' | 'home' = 'modal'): Promise<ModalDriver | undefined> {
     await settle();
     const fetchView = async () => {
-      const stored = workspace.views.findByUser(user, 'modal');
+      const stored = workspace.views.findByUser(user, type);
       return stored && toViewSnapshot(stored);
     };
     const view = await fetchView();
@@ -78,7 +86,35 @@ export async function startWithSlackClient(world: World, latencyMs = 0) {
 
   return {
     received,
+    ephemerals,
     settle,
+    findModal,
+    /** Returns the private response to a subcommand, as JSON. */
+    async ask(subcommand: string, user = 'U0GRACE') {
+      await this.runCommand(user, `/moveout ${subcommand}`);
+      const response = ephemerals.pop();
+      assert(response?.response_type === 'ephemeral');
+      return JSON.stringify(response.blocks);
+    },
+    async openHome(user: string) {
+      await post('open-app', { as: user, tab: 'home' });
+      return findModal(user, 'home');
+    },
+    /** Sends a click that needs no message in the workspace, and returns the user's modal. */
+    async sendClick(id: string, payload: JsonObject) {
+      const origin = {
+        user: { id },
+        team: {},
+        channel: { id: CHANNEL },
+        trigger_id: workspace.triggers.issue(id),
+      };
+      await workspace.sockets.dispatch(
+        'interactive',
+        { type: 'block_actions', ...origin, ...payload },
+        false,
+      );
+      return findModal(id);
+    },
     /** Returns the modal that the command opens. */
     async runCommand(user: string, text: string) {
       await post('command', { as: user, channel: CHANNEL, text });

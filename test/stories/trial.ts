@@ -139,6 +139,12 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
     variation,
     readCard: () => flattenBlocks(getCardBlocks()),
     openForm,
+    /** Returns a modal once the bot has finished updating it. */
+    async settle(modal: ModalDriver) {
+      await slack.settle();
+      await modal.refresh();
+      return modal;
+    },
     fill,
     submit,
     complete,

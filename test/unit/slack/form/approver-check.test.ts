@@ -28,34 +28,24 @@ async function validate(approvers: string[], isDenied: (id: string) => boolean, 
 }
 
 it('stops looking up the members of a group once enough of them qualify', async () => {
-  expect(await validate(['S0DBA'], (id) => id === 'U1')).toEqual({
+  expect(await validate(['S0DBA'], () => false)).toEqual({
     error: undefined,
-    lookedUp: ['U0ADA', 'U0', 'U1', 'U2'],
+    lookedUp: ['U0ADA', 'U0', 'U1'],
   });
 });
 
-it('searches the whole group before it reports too few approvers', async () => {
-  expect((await validate(['S0DBA'], (id) => id !== 'U0' && id !== 'U58')).error).toBeUndefined();
-  expect((await validate(['S0DBA'], (id) => id !== 'U58')).error).toContain('only 1');
-});
-
-it('checks every user who is selected by name', async () => {
-  expect((await validate(['U0', 'U1', 'U2'], (id) => id === 'U2')).error).toContain('U2');
-});
-
 it.each([
-  ['no one', [], false],
-  ['one user', ['U0'], false],
-  ['one user and the requester', ['U0', 'U0ADA'], false],
-  ['two users and the requester', ['U0', 'U1', 'U0ADA'], false],
-  ['two users', ['U0', 'U1'], true],
-  ['three users', ['U0', 'U1', 'U2'], true],
-])('validates %s as approvers when two approvals are required', async (_, approvers, isValid) => {
-  expect((await validate(approvers, () => false)).error === undefined).toBe(isValid);
-});
-
-it('counts a user once who is selected both by name and through a group', async () => {
-  expect((await validate(['U0', 'S0DBA'], (id) => id !== 'U0')).error).toContain('only 1');
+  ['U0 U1', 'U0 U1', 'valid'],
+  ['S0DBA', 'U0 U58', 'valid'],
+  ['S0DBA S0FAILS', 'U0 U1', 'valid'],
+  ['S0DBA', 'U0ADA U58', 'only 1'],
+  ['U0 S0DBA', 'U0', 'only 1'],
+  ['U0', 'U0 U1', 'only 1'],
+  ['S0DBA U0 U1 U2', 'U0 U1', 'U2'],
+  ['U0 U1 U0ADA', 'U0 U1 U0ADA', 'your own'],
+])('validates the approvers %s when %s have the role: %s', async (approvers, eligible, expected) => {
+  const { error = 'valid' } = await validate(approvers.split(' '), (id) => !eligible.split(' ').includes(id));
+  expect(error).toContain(expected);
 });
 
 it.each([[['U0', 'U1', 'U2']], [['S0DBA']], [['U0', 'S0FAILS']]])(

@@ -50,7 +50,10 @@ it.each([
   'checks only five of many parallel forms with %s (blocked afterward: %s)',
   async (_, isBlocked, respond) => {
     const precheck = vi.fn(respond);
-    const prompts = buildForm([[buildClusterFacts()]], 'sh').takeoverRequirements;
+    const prompts = buildForm(
+      [[buildClusterFacts(), buildClusterFacts({ name: 'crm' })]],
+      'sh',
+    ).takeoverRequirements;
     assert(prompts);
     const check = { prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
     const passwordAttempts = createPasswordAttemptLimiter();

@@ -8,7 +8,8 @@ import type { SlackContext } from '../../../../src/slack/context.ts';
 import { registerFormListeners } from '../../../../src/slack/form/listeners.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
-import { handleModalSubmission } from '../../../../src/slack/modals/lifecycle.ts';
+import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/messages/errors.ts';
+import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
@@ -18,11 +19,11 @@ afterEach(() => void vi.useRealTimers());
 /** Creates a submitted modal whose ack Slack applies after `ackDelayMs`, or never. */
 function createSubmission(ackDelayMs: number | 'never', values = {}) {
   const shown: ModalView[] = [];
-  const update = async ({ view, hash }: { view: ModalView; hash?: string }) => {
+  const update = vi.fn(async ({ view, hash }: { view: ModalView; hash?: string }) => {
     if (hash !== undefined && hash !== String(shown.length))
       throw new WebAPIPlatformError({ ok: false, error: 'hash_conflict' });
     return { view: { hash: String(shown.push(view)) } };
-  };
+  });
   const ack = async ({ view }: { view: ModalView }) => {
     if (ackDelayMs !== 'never') setTimeout(() => shown.push(view), ackDelayMs);
   };
@@ -31,6 +32,7 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
   const slack = {
     channel: 'C0ONCALL',
     modalSessions,
+    errors: { report: vi.fn() },
     log: { warn: vi.fn() },
     clients: { interactive: { views: { update } } },
     users: { checkRole: async () => 'not-in-channel' },
@@ -44,13 +46,15 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
     state: { values },
   };
   const args = { ack, body: { user: { id: 'U1' } }, view };
-  return { slack, shown, args: args as unknown as Parameters<typeof handleModalSubmission>[1] };
+  return { slack, shown, update, args: args as unknown as Parameters<typeof handleModalSubmission>[1] };
 }
 
 it.each([0, 600, 2_500, 'never'] as const)(
   'shows the result of a submission (ack delay: %s)',
   async (delay) => {
-    const { slack, shown, args } = createSubmission(delay);
+    const { slack, shown, update, args } = createSubmission(delay);
+    // A failed check says nothing about the ack.
+    update.mockRejectedValueOnce(new Error('Timed out.'));
     const handled = handleModalSubmission(slack, args, async () => {
       await new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1));
       return undefined;
@@ -81,4 +85,24 @@ it("ignores and logs a submission of another user's modal", async () => {
   slack.modalSessions.set('V1', { userId: 'U2', selection: '' });
   await handleModalSubmission(slack, args, () => expect.unreachable());
   expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
+});
+
+it('stores the session before it shows a view, and shows an error if Slack rejects that view', async () => {
+  const { slack, shown, update } = createSubmission(0);
+  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
+  const session = { userId: 'U1', selection: 'payments' };
+  const updated = updateModal(slack, 'V1', { view: renderLoadingView(), session });
+  expect(slack.modalSessions.get('V1')).toBe(session);
+  await updated;
+  expect(JSON.stringify(shown)).toContain(VIEW_REJECTED_MESSAGE);
+});
+
+it('shows errors in a notice, in place of an earlier one, if one of them has no input', async () => {
+  const { slack, shown, args } = createSubmission(0);
+  const blocks = [{ type: 'input', block_id: 'key' }, { block_id: 'hosts' }, { block_id: 'notice' }];
+  Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
+  await handleModalSubmission(slack, args, async () => rejectInputs({ key: 'Short.', hosts: '<!here>' }));
+  await vi.advanceTimersByTimeAsync(1);
+  expect(shown).toMatchObject([{ blocks, notify_on_close: true }]);
+  expect(JSON.stringify(shown)).toContain('&lt;!here');
 });

@@ -14,7 +14,9 @@ const MEMBER = {
   is_restricted: false,
   is_ultra_restricted: false,
 };
-const omitUserField = (name: keyof typeof MEMBER) => ({ user: { ...MEMBER, [name]: undefined } });
+const withUser = (fields: object) => ({ 'users.info': { user: { ...MEMBER, ...fields } } });
+const fail = (method: string, error: string) => ({ [method]: { ok: false, error } });
+const onError = vi.fn();
 
 type SlackResponses = Readonly<Record<string, object>>;
 
@@ -24,7 +26,8 @@ type SlackResponses = Readonly<Record<string, object>>;
  */
 function createTestDirectory(responses: SlackResponses, orgId?: string) {
   const getResponses = (): SlackResponses => ({
-    'conversations.members': { members: ['U0GRACE'] },
+    'conversations.members': { members: ['U0ADA'], response_metadata: { next_cursor: 'page2' } },
+    page2: { members: ['U0GRACE'] },
     'conversations.info': { channel: { context_team_id: 'T0TEAM' } },
     'users.info': { user: MEMBER },
     'usergroups.users.list': { users: ['U0GRACE'] },
@@ -32,56 +35,42 @@ function createTestDirectory(responses: SlackResponses, orgId?: string) {
   });
   const client = new WebClient('xoxb-test', {
     retryConfig: { retries: 0 },
-    fetch: async (url) => Response.json({ ok: true, ...getResponses()[String(url).split('/').at(-1) ?? ''] }),
+    async fetch(url, init) {
+      const method = String(url).split('/').at(-1) ?? '';
+      const args = new URLSearchParams(String(init?.body));
+      // An org-wide install must name the workspace of a group.
+      const ok = !(orgId && args.has('usergroup')) || args.get('team_id') === 'T0TEAM';
+      return Response.json({ ok, ...getResponses()[args.get('cursor') ?? method] });
+    },
   });
   const approvers = { users: [], groups: ['S0DBA'] };
   return createUserDirectory(client, {
-    onError: () => undefined,
+    onError,
     channel: 'C0ONCALL',
-    identity: Promise.resolve({ teamId: orgId ?? 'T0TEAM', orgId }),
+    identity: Promise.resolve({ teamId: 'T0TEAM', orgId }),
     approvers,
   });
 }
 
 it.each<[string, SlackResponses, string | undefined]>([
   ['a full member', {}, undefined],
-  ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'not-full-member'],
-  ['a stranger', { 'users.info': { user: { ...MEMBER, is_stranger: true } } }, 'not-full-member'],
-  [
-    'a deleted group',
-    { 'usergroups.users.list': { ok: false, error: 'no_such_subteam' } },
-    'not-on-allowlist',
-  ],
+  ['a guest', withUser({ is_restricted: true }), 'not-full-member'],
+  ['a stranger', withUser({ is_stranger: true }), 'not-full-member'],
+  ['a deleted group', fail('usergroups.users.list', 'no_such_subteam'), 'not-on-allowlist'],
   ['a deactivated user', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
-  [
-    'a user of another workspace',
-    { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } },
-    'not-full-member',
-  ],
+  ['a user of another workspace', withUser({ team_id: 'T0OTHER' }), 'not-full-member'],
   ['a response without a user', { 'users.info': {} }, 'unknown'],
-  ['a user without `deleted`', { 'users.info': omitUserField('deleted') }, undefined],
+  ['a user without `deleted`', withUser({ deleted: undefined }), undefined],
   ['a bot without the guest flags', { 'users.info': { user: { is_bot: true } } }, 'not-full-member'],
-  ['a user without `is_restricted`', { 'users.info': omitUserField('is_restricted') }, 'unknown'],
-  ['a user without `team_id`', { 'users.info': omitUserField('team_id') }, 'unknown'],
+  ['a user without `is_restricted`', withUser({ is_restricted: undefined }), 'unknown'],
+  ['a user without `team_id`', withUser({ team_id: undefined }), 'unknown'],
   ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
   ['a response without group members', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
-  [
-    'a hidden channel',
-    { 'conversations.members': { ok: false, error: 'channel_not_found' } },
-    'channel-inaccessible',
-  ],
-  ['a missing scope', { 'users.info': { ok: false, error: 'missing_scope' } }, 'slack-app-misconfigured'],
-  [
-    'an uninstalled app',
-    { 'users.info': { ok: false, error: 'account_inactive' } },
-    'slack-app-misconfigured',
-  ],
-  [
-    'a free plan',
-    { 'usergroups.users.list': { ok: false, error: 'plan_upgrade_required' } },
-    'slack-app-misconfigured',
-  ],
-  ['an outage', { 'conversations.members': { ok: false, error: 'internal_error' } }, 'unknown'],
+  ['a hidden channel', fail('conversations.members', 'channel_not_found'), 'channel-inaccessible'],
+  ['a missing scope', fail('users.info', 'missing_scope'), 'slack-app-misconfigured'],
+  ['an uninstalled app', fail('users.info', 'account_inactive'), 'slack-app-misconfigured'],
+  ['a free plan', fail('usergroups.users.list', 'plan_upgrade_required'), 'slack-app-misconfigured'],
+  ['an outage', fail('conversations.members', 'internal_error'), 'unknown'],
 ])('checks the approver role given %s', async (_, responses, expected) => {
   expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(expected);
 });
@@ -103,34 +92,38 @@ it.each<[string, string | undefined, object, string | undefined]>([
   ['a user of an external workspace', 'E0ORG', { team_id: 'T0VENDOR' }, 'not-full-member'],
   ['a user without any workspace', 'E0ORG', { team_id: undefined }, 'unknown'],
 ])('checks %s in Enterprise Grid (org-wide install: %s)', async (_, orgId, fields, expected) => {
-  const users = createTestDirectory({ 'users.info': { user: { ...MEMBER, ...fields } } }, orgId);
+  const users = createTestDirectory(withUser(fields), orgId);
   expect(await users.checkRole('U0GRACE', 'approver')).toBe(expected);
 });
 
-it('denies approval to a user who left the channel a second ago', async () => {
+it.each([
+  ['not-in-channel', { page2: { members: [] } }],
+  ['not-on-allowlist', { 'usergroups.users.list': { users: [] } }],
+  ['not-full-member', withUser({ deleted: true })],
+])('denies approval as %s a second after the change', async (denial, change) => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const responses: Record<string, object> = {};
   const users = createTestDirectory(responses);
   expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
-  responses['conversations.members'] = { members: [] };
+  Object.assign(responses, change);
   vi.advanceTimersByTime(1_000);
-  expect(await users.checkRole('U0GRACE', 'approver')).toBe('not-in-channel');
+  expect(await users.checkRole('U0GRACE', 'approver')).toBe(denial);
 });
 
 it.each<[string, object]>([
-  ['active', { user: MEMBER }],
+  ['active', { user: {} }],
   ['deactivated', { user: { deleted: true } }],
-  ['active', omitUserField('deleted')],
   ['unknown', { ok: false, error: 'internal_error' }],
 ])('reports an account as %s when Slack responds with %j', async (status, response) => {
   expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
 });
 
 it('does not take a group that cannot be read for an empty one', async () => {
-  const users = createTestDirectory({ 'usergroups.users.list': { ok: false, error: 'ratelimited' } });
+  const users = createTestDirectory(fail('usergroups.users.list', 'token_revoked'));
   expect(await users.expandGroups(['U0ADA', 'S0DBA', 'U0ADA'])).toEqual({
     userIds: ['U0ADA'],
     isComplete: false,
   });
+  expect(String(onError.mock.lastCall)).toContain('SLACK_BOT_TOKEN');
 });

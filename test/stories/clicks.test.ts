@@ -1,0 +1,154 @@
+/** Clicks on cards and alerts, and the confirmations that they open. */
+import { assert, expect, it, vi } from 'vitest';
+import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
+import { listAddresses } from '../simulation/world/inventory.ts';
+import { FIELDS } from '../support/slack/ids.ts';
+import { replaceRows } from './ocp-variation.ts';
+import { breakOcp, refuse } from './story.ts';
+import { PASSWORD, runTrial, type Trial } from './trial.ts';
+
+const requests = [{ migrations: ['payments', 'billing'] }] as const;
+
+/** Clicks a button with the current version token. `payload` overrides parts of what Slack sends. */
+function click({ slack, getStatus }: Trial, action: string, payload = {}, user = 'U0GRACE') {
+  const { id, actions } = getStatus();
+  const value = `${action}|${id}|${actions.find(({ kind }) => kind === action)?.versionToken}`;
+  return slack.sendClick(user, {
+    actions: [{ type: 'button', action_id: `card.${action}`, value }],
+    ...payload,
+  });
+}
+
+it('ignores a click in a modal or on an older card, and accepts one on a card that is not saved yet', () =>
+  runTrial({ requests }, async (trial) => {
+    const id = await trial.request({ startsInMinutes: 60 });
+    await trial.waitMinutes(1);
+    const { requestStore } = trial.getContext();
+    const cursor = await requestStore.loadCursor(id);
+    assert(cursor.card);
+    vi.spyOn(requestStore, 'loadCursor').mockResolvedValue({ ...cursor, card: { ...cursor.card, ts: '8' } });
+    for (const payload of [{ view: {} }, { message: { ts: '0', thread_ts: '0' } }, { message: { ts: '7' } }])
+      expect(await click(trial, 'details', payload)).toBeUndefined();
+    // Only the first of the older cards can be edited.
+    expect(trial.slack.ephemerals).toMatchObject([{ text: trial.world.slack.messages[0]?.text }]);
+    expect(await click(trial, 'details', { message: { ts: '9' } })).toBeDefined();
+  }));
+
+it('explains a denied click below both copies of a broadcast reply', () =>
+  runTrial({ requests }, async (trial) => {
+    trial.vary({ 'hz .*moveOut': refuse });
+    await trial.request({ hasNoTarget: true });
+    await trial.waitMinutes(2);
+    await click(
+      trial,
+      'retry-blocked',
+      { message: { ts: '99', thread_ts: '0', subtype: 'thread_broadcast' } },
+      'U0OUTSIDE',
+    );
+    await click(trial, 'retry-blocked', {}, 'U0OUTSIDE');
+    expect(trial.slack.ephemerals.map(({ thread_ts }) => thread_ts)).toEqual(['0', undefined, undefined]);
+  }));
+
+it('prefills a new request with the clusters that did not move, and shows details only to viewers', () =>
+  runTrial({ requests }, async (trial) => {
+    await trial.request({ hasCanary: true });
+    await trial.waitMinutes(4);
+    await trial.attempt('cancel');
+    const { reason, approvers } = trial.getRequest().spec;
+    expect((await click(trial, 'details', {}, 'U0OUTSIDE'))?.text()).not.toContain('billing');
+    const form = await click(trial, 'request-again');
+    assert(form);
+    await trial.complete(form);
+    expect(trial.getRequest().spec).toMatchObject({
+      requester: 'U0GRACE',
+      reason,
+      approvers,
+      migrations: [[{ name: 'billing' }]],
+      excluded: [],
+    });
+  }));
+
+it('denies an action on a replaced or outdated alert, but still shows the task', () =>
+  runTrial({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
+    await trial.migrate();
+    const message = { ts: '0.5', thread_ts: '0' };
+    expect((await click(trial, 'roll-back', { message }))?.view).toMatchObject({ submit: undefined });
+    const outdated = {
+      type: 'button',
+      action_id: 'card.roll-back',
+      value: `roll-back|${trial.getRequest().id}|old`,
+    };
+    const onNewestAlert = { message: { ...message, ts: '99' }, actions: [outdated] };
+    expect((await click(trial, 'roll-back', onNewestAlert))?.view).toMatchObject({ submit: undefined });
+    expect((await click(trial, 'task', { message }))?.view.title).toContain('Task');
+  }));
+
+it('validates the inputs of a rollback, and stores them even if OCP cannot check them', () =>
+  runTrial({ ocp: { 'sh .*takeOver': refuse, 'hz .*credentials': replaceRows(() => []) } }, async (trial) => {
+    await trial.migrate();
+    const modal = await trial.click('roll-back');
+    assert(modal);
+    await modal.type(FIELDS.credential, 'seven');
+    expect(await trial.submit(modal)).toBeDefined();
+    await modal.type(FIELDS.credential, '7');
+    await modal.type(FIELDS.rootPassword, 'changed');
+    expect(await trial.submit(modal)).toContain('root@sys');
+    await trial.cause(breakOcp('hz', 'error-500'));
+    await trial.submit(modal);
+    expect(await trial.loadSecrets()).toMatchObject({
+      'root@sys': { 'payments:1001': 'changed' },
+      hosts: { hz: { credentialId: 7 } },
+    });
+  }));
+
+it('shows an archived request to its requester, whatever Slack says about them', () =>
+  runTrial({}, async (trial) => {
+    await trial.request({ startsInMinutes: 60 });
+    await trial.attempt('cancel');
+    await trial.waitMinutes(2);
+    expect(trial.isArchived()).toBe(true);
+    vi.spyOn(trial.getContext().users, 'checkRole').mockResolvedValue('not-in-channel');
+    expect((await click(trial, 'details', {}, 'U0ADA'))?.text()).toContain('payments-a1');
+  }));
+
+it('explains a confirmation that fails to load, has expired or comes too late, and passes on what it showed', () =>
+  runTrial({}, async (trial) => {
+    await trial.complete(await trial.openForm());
+    const prepare = vi.spyOn(trial.getEngine(), 'prepareAction').mockRejectedValueOnce(new TypeError());
+    expect((await click(trial, 'approve'))?.text()).toContain(INTERNAL_ERROR_MESSAGE);
+
+    prepare.mockResolvedValueOnce({ unreachableOcps: ['sh'] });
+    const late = await click(trial, 'approve');
+    const expired = await click(trial, 'cancel', {}, 'U0ADA');
+    await trial.attempt('cancel', { user: 'U0LINUS' });
+    const handle = vi.spyOn(trial.getEngine(), 'handleAction');
+    await late?.submit();
+    expect(late?.text()).toContain('@U0LINUS');
+    expect(handle.mock.lastCall?.slice(2)).toMatchObject([
+      { spec: trial.getRequest().spec, unreachableOcps: ['sh'] },
+      undefined,
+    ]);
+
+    await trial.waitMinutes(61);
+    await expired?.submit();
+    expect(expired?.text()).toContain(SESSION_EXPIRED_MESSAGE);
+  }));
+
+it('adds an input to a confirmation for a cluster whose password differs, and limits the guesses there', () =>
+  runTrial({ requests: [{ migrations: ['orders'] }], ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
+    await trial.request();
+    await trial.waitMinutes(4);
+    const isStandby = (address: string) => listAddresses('orders:1003').includes(address);
+    trial.vary({
+      PreCheck: ({ body, forward }) =>
+        forward(isStandby(body.address) ? { ...body, rootSysPassword: 'wrong' } : body),
+    });
+    const modal = await trial.click('roll-back');
+    assert(modal);
+    await modal.type(FIELDS.rootPassword, PASSWORD);
+    await trial.fill(modal);
+    await trial.submit(modal);
+    await modal.type('root@sys orders:1003', 'a guess');
+    for (let guess = 0; guess < 6; guess += 1) expect(await trial.submit(modal)).toBeDefined();
+    expect(trial.listLogged('denied')).toMatchObject([{ user: 'U0GRACE' }]);
+  }));

@@ -1,0 +1,156 @@
+/** What the subcommands and App Home find, and for whom. */
+
+import { WebAPIPlatformError } from '@slack/web-api';
+import { assert, expect, it, vi } from 'vitest';
+import { ACTION_FAILURES } from '../../src/slack/messages/errors.ts';
+import { submitForm } from '../simulation/actors/slack-user.ts';
+import { ADMIN, APPROVER, REQUESTER } from '../simulation/world/slack.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { refuse } from './story.ts';
+import { runTrial } from './trial.ts';
+
+const requests = [{ migrations: ['payments', 'orders', 'billing', 'loyalty'] }] as const;
+
+it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
+  runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack }) => {
+    const ended = await request({ migrations: ['loyalty'], hasNoTarget: true });
+    const paused = await request({ migrations: ['payments', 'billing'], hasCanary: true });
+    await waitMinutes(5);
+    expect(await slack.ask('status payments')).toContain(`cancel|${paused}`);
+    const back = await request({ migrations: ['payments'], isWayBack: true, startsInMinutes: 60 });
+    const names = { [ended]: 'ended', [paused]: 'paused', [back]: 'back' };
+
+    for (const [command, expected] of Object.entries({
+      STATUS: 'ended paused back',
+      'status payments': 'cancel back',
+      'Stop billing': 'paused cancel',
+      pause: 'paused cancel back',
+      rollback: 'paused cancel back',
+      [`\`${paused.toLowerCase()}\``]: 'paused cancel',
+      'status MO-000000': 'MO-000000 moveout help',
+      'status loyalty': 'ended',
+      'status orders:1003': 'orders:1003',
+      'status ordrs': 'orders:1002 orders:1003 moveout help',
+      'status OCP *`HZ`*': 'paused back orders:1002 orders:1003 form.open.all ended',
+      'status sh': 'paused back',
+      history: 'ended',
+      'history LOYALTY': 'ended',
+      'history billing': 'paused cancel',
+      [`history ${paused}`]: 'paused',
+      list: 'ended paused orders:1002 orders:1003',
+      'list ord': 'orders:1002 orders:1003',
+      'list loyalty': 'ended',
+    })) {
+      const found = new Set(
+        (await slack.ask(command)).match(/MO-\w+|orders:\d+|cancel(?=\|)|form.open.all|moveout help/g),
+      );
+      expect.soft([...found].map((word) => names[word] ?? word).join(' '), command).toBe(expected);
+    }
+  }));
+
+it('shows the last request if none is open, and every open one that a name matches', () =>
+  runTrial({ requests }, async ({ request, attempt, slack, getEngine, getRequest }) => {
+    const canceled = await request({ startsInMinutes: 60 });
+    const first = getRequest();
+    await attempt('cancel');
+    expect(await slack.ask('status')).toContain(canceled);
+    expect(await slack.ask('history billing')).toMatch(/^(?!.*payments).*billing:1010/);
+    const open = await request({ startsInMinutes: 60 });
+    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([first, getRequest()]);
+    expect(await slack.ask('status orders')).toMatch(new RegExp(`${canceled}.*${open}`));
+  }));
+
+it.each([
+  ['unknown', 'status history list status'],
+  ['slack-app-misconfigured', 'status history list status'],
+  ['not-full-member', 'status history list status help'],
+] as const)(
+  'if the role check says %s, denies "%s" except to administrators and requesters',
+  (reason, denied) =>
+    runTrial({}, async ({ request, getContext, slack, listLogged }) => {
+      const id = await request({ startsInMinutes: 60 });
+      vi.spyOn(getContext().users, 'checkRole').mockResolvedValue(reason);
+      for (const user of [ADMIN, REQUESTER]) expect(await slack.ask('status', user)).toContain(id);
+      for (const command of ['status', 'history', 'list', 'pause', 'help'])
+        expect(await slack.ask(command)).not.toContain(id);
+      expect(listLogged('denied')).toEqual(
+        denied.split(' ').map((action) => ({ user: APPROVER, action, reason })),
+      );
+    }),
+);
+
+it("lists in App Home what awaits this user's approval, and only their own ended requests", () =>
+  runTrial({ requests }, async ({ request, attempt, slack, world }) => {
+    await request({ migrations: ['loyalty'], startsInMinutes: 60 });
+    await attempt('cancel');
+    await submitForm(world, { migrations: ['orders'], startsInMinutes: 60 });
+    await attempt('approve', { user: 'U0EDSGER' });
+    await request({ migrations: ['payments'], needsTwoApprovals: true });
+    await submitForm(world, { migrations: ['billing'] });
+    // What a user can approve comes first. This administrator is not in the channel, and so cannot approve.
+    for (const [user, expected] of Object.entries({
+      [APPROVER]: 'billing orders payments',
+      [REQUESTER]: 'orders payments billing loyalty',
+      [ADMIN]: 'orders payments billing',
+    })) {
+      const home = await slack.openHome(user);
+      expect(
+        home
+          ?.text()
+          .match(/[a-z]+(?=:10(?!03))/g)
+          ?.join(' '),
+      ).toBe(expected);
+    }
+  }));
+
+it('updates App Home after the submission of a form that it opened, but not of another', () =>
+  runTrial({ requests }, async ({ slack, complete, openForm, settle }) => {
+    const home = await slack.openHome(REQUESTER);
+    await home?.click(BUTTONS.newRequest);
+    const picker = await slack.findModal(REQUESTER);
+    assert(home && picker);
+    await slack.openHome(REQUESTER);
+    await picker.check(FIELDS.picker, /payments/);
+    await picker.submit();
+    await complete(await settle(picker));
+    await complete(await openForm('billing'));
+    expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
+  }));
+
+it("lists 20 requests in the history, and in App Home the user's last five even behind those of others", () =>
+  runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
+    await request({ startsInMinutes: 60 });
+    await attempt('cancel');
+    const own = getRequest();
+    const ended = Array(40)
+      .fill({ ...own, spec: { ...own.spec, requester: ADMIN } })
+      .fill(own, 30);
+    vi.spyOn(getEngine(), 'loadEndedRequests').mockImplementation(async (limit) => ended.slice(0, limit));
+    expect((await slack.ask('history')).match(/MO-/g)).toHaveLength(20);
+    expect((await slack.openHome(REQUESTER))?.text().match(/MO-/g)).toHaveLength(5);
+  }));
+
+it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>
+  runTrial({ ocp: { 'hz .*clusters': refuse } }, async ({ slack, getEngine }) => {
+    const check = vi
+      .spyOn(getEngine(), 'checkOpenFollowUps')
+      .mockRejectedValueOnce(new TypeError())
+      .mockReturnValue(new Promise(() => undefined));
+    await slack.ask('status');
+    expect(await slack.ask('status hz')).toContain('Not today');
+    expect(check).toHaveBeenCalledTimes(2);
+  }));
+
+it.each([
+  [new TypeError(), [ACTION_FAILURES.internal]],
+  [new WebAPIPlatformError({ ok: false, error: 'fatal_error' }), [ACTION_FAILURES.operational]],
+  [new WebAPIPlatformError({ ok: false, error: 'token_revoked' }), []],
+])('after %s in a command, sends %j, but nothing if only the update of App Home fails', (error, texts) =>
+  runTrial({}, async ({ slack, getEngine, world }) => {
+    const home = await slack.openHome(APPROVER);
+    vi.spyOn(getEngine(), 'loadEndedRequests').mockRejectedValue(error);
+    await home?.click(BUTTONS.newRequest);
+    await slack.runCommand(APPROVER, '/moveout history');
+    expect(world.journal.list('post')).toMatchObject(texts.map((text) => ({ text, notified: [APPROVER] })));
+  }),
+);

@@ -1,0 +1,117 @@
+import { assert, expect, it } from 'vitest';
+import {
+  getFormTakeoverPrompts,
+  hasCanary,
+  toFormValues,
+  toRequestSpec,
+} from '../../../../src/slack/form/model.ts';
+import { renderForm } from '../../../../src/slack/form/view.ts';
+import { createTestCalendar } from '../../../fixtures/calendars.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
+import { buildForm } from '../../../fixtures/forms.ts';
+
+const orders = buildClusterFacts(
+  { proxyClusters: ['odp'] },
+  { backupStrategies: [{ scope: 'app', isKeyMissing: false }] },
+);
+const migrations = [[orders], [buildClusterFacts({ name: 'crm', hosts: [] })]];
+const values = {
+  reason: 'Change 4812',
+  approvers: ['U0GRACE', 'S0DBA'],
+  start: { kind: 'at', at: '2026-11-03T01:00:00Z' } as const,
+  target: '-',
+  pauseAfterFirst: true,
+  keepClusterInfo: false,
+  retainedHosts: ['10.0.0.2'],
+};
+const form = buildForm(migrations, undefined, { values });
+
+it("prefills an earlier request's choices, except for a past start", () => {
+  expect(toFormValues(toRequestSpec(form), form.now)).toEqual(values);
+  expect(toFormValues(toRequestSpec(form), new Date('2026-11-04')).start).toBeUndefined();
+  expect(JSON.stringify(renderForm(form).view)).toMatch(
+    /initial_users":\["U0GRACE"\].*"initial_date_time":1793667600\b/,
+  );
+});
+
+it.each([true, false])(
+  'prefills boxes as they were (%s), but retains no online host with a target',
+  (isChecked) => {
+    const chosen = {
+      ...values,
+      target: 'sh',
+      pauseAfterFirst: isChecked,
+      keepClusterInfo: isChecked,
+      startsFirstBackups: isChecked,
+    };
+    const backupSupport = { hasTenantStrategyApi: true, needsFirstBackups: true };
+    const spec = toRequestSpec(buildForm(migrations, 'sh', { values: chosen, backupSupport }));
+    expect(toFormValues(spec, form.now)).toEqual({ ...chosen, retainedHosts: [] });
+  },
+);
+
+it.each([
+  [true, undefined, true, true],
+  [false, ['odp'], undefined, false],
+  [true, [], undefined, undefined],
+])(
+  'if the source can keep addresses (%s) for the OBProxies %j, requests %s and prefills %s',
+  (hasMoveOutOptions, proxyClusters, requested, prefilled) => {
+    const spec = toRequestSpec(buildForm([[buildClusterFacts({ proxyClusters }, { hasMoveOutOptions })]]));
+    expect(spec.keepClusterInfo).toBe(requested);
+    expect(toFormValues(spec, form.now).keepClusterInfo).toBe(prefilled);
+  },
+);
+
+it.each([
+  ['direct', ['orders:1002']],
+  ['proxy', ['orders:1002', 'crm:1002']],
+] as const)(
+  'asks only about the clusters that remain when the connection is %s',
+  (connectionMode, proxied) => {
+    const { takeoverRequirements } = buildForm(migrations, 'sh');
+    assert(takeoverRequirements);
+    const prompt = (...clusters: string[]) =>
+      ({ account: 'proxyro@sys', clusters, isRequired: false }) as const;
+    const reduced = {
+      ...form,
+      values: { ...values, connectionMode },
+      takeoverRequirements: {
+        ...takeoverRequirements,
+        proxied: ['orders:1002', 'gone:1'],
+        unlinked: ['crm:1002', 'gone:2'],
+        passwords: [prompt('orders:1002', 'crm:1002', 'gone:1'), prompt('gone:2')],
+        newHosts: ['10.0.0.2'],
+      },
+    };
+    expect(getFormTakeoverPrompts(reduced)?.passwords).toMatchObject([
+      { clusters: ['orders:1002', 'crm:1002'], isRequired: true },
+    ]);
+    const spec = toRequestSpec(reduced);
+    expect(spec).toMatchObject({ proxied, connectionMode });
+    expect(spec.migrations.flat().map(({ addsHosts }) => addsHosts)).toEqual([true, undefined]);
+  },
+);
+
+it.each([
+  [[6], false],
+  [[1, 4], false],
+  [[1, 5], true],
+])('decides whether to pause after the first of migrations with %j clusters (%s)', (sizes, expected) => {
+  expect(hasCanary(buildForm(sizes.map((size) => Array(size).fill(orders))))).toBe(expected);
+});
+
+it('records the off-peak hours, and warns about a shared host only if its other cluster is not selected', () => {
+  const calendar = { ...createTestCalendar('Mon-Sun 22:00-05:00'), timezone: 'Asia/Shanghai' };
+  const sharing = buildClusterFacts({
+    hosts: [buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'crm:1002' }])],
+  });
+  const spec = toRequestSpec({
+    ...form,
+    migrations: migrations.with(0, [sharing]),
+    schedulePolicy: { calendar, approvalTtlMs: 0 },
+  });
+  expect(spec.hours).toEqual({ timezone: 'Asia/Shanghai', offPeak: calendar.offPeak });
+  expect(spec.migrations[0]).toMatchObject([{ warnings: [] }]);
+  expect(toRequestSpec(buildForm([[sharing]])).migrations).toMatchObject([[{ warnings: [{}] }]]);
+});
