@@ -1,10 +1,11 @@
 /** Clicks on cards and alerts, and the confirmations that they open. */
 import { assert, expect, it, vi } from 'vitest';
+import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';
-import { breakOcp, refuse } from './story.ts';
+import { refuse } from './story.ts';
 import { PASSWORD, runTrial, type Trial } from './trial.ts';
 
 const requests = [{ migrations: ['payments', 'billing'] }] as const;
@@ -27,8 +28,14 @@ it('ignores a click in a modal or on an older card, and accepts one on a card th
     const cursor = await requestStore.loadCursor(id);
     assert(cursor.card);
     vi.spyOn(requestStore, 'loadCursor').mockResolvedValue({ ...cursor, card: { ...cursor.card, ts: '8' } });
-    for (const payload of [{ view: {} }, { message: { ts: '0', thread_ts: '0' } }, { message: { ts: '7' } }])
+    const call = vi.spyOn(trial.world.slack, 'call');
+    for (const payload of [
+      { view: {} },
+      { message: { ts: '0', thread_ts: '0' } },
+      { message: { ts: '7' }, channel: { id: 'C0OLD' } },
+    ])
       expect(await click(trial, 'details', payload)).toBeUndefined();
+    expect(call).toHaveBeenCalledWith('chat.update', expect.stringContaining('channel=C0OLD'));
     // Only the first of the older cards can be edited.
     expect(trial.slack.ephemerals).toMatchObject([{ text: trial.world.slack.messages[0]?.text }]);
     expect(await click(trial, 'details', { message: { ts: '9' } })).toBeDefined();
@@ -93,7 +100,10 @@ it('validates the inputs of a rollback, and stores them even if OCP cannot check
     await modal.type(FIELDS.credential, '7');
     await modal.type(FIELDS.rootPassword, 'changed');
     expect(await trial.submit(modal)).toContain('root@sys');
-    await trial.cause(breakOcp('hz', 'error-500'));
+    vi.spyOn(trial.getEngine(), 'checkSecrets')
+      .mockRejectedValueOnce(new TypeError())
+      .mockRejectedValue(new OcpError({}, { outcome: 'unknown' }));
+    expect(await trial.submit(modal)).toContain(INTERNAL_ERROR_MESSAGE);
     await trial.submit(modal);
     expect(await trial.loadSecrets()).toMatchObject({
       'root@sys': { 'payments:1001': 'changed' },
@@ -101,9 +111,13 @@ it('validates the inputs of a rollback, and stores them even if OCP cannot check
     });
   }));
 
-it('shows an archived request to its requester, whatever Slack says about them', () =>
+it('ignores a malformed ID, and always shows an archived request to its requester', () =>
   runTrial({}, async (trial) => {
     await trial.request({ startsInMinutes: 60 });
+    const actions = [{ type: 'button', action_id: 'card.details', value: 'details|../alive|' }];
+    const load = vi.spyOn(trial.getEngine(), 'requireRequest');
+    await click(trial, 'details', { actions });
+    expect(load).not.toHaveBeenCalled();
     await trial.attempt('cancel');
     await trial.waitMinutes(2);
     expect(trial.isArchived()).toBe(true);

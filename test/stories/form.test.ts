@@ -204,3 +204,15 @@ it.each([
       expect(trial.slack.ephemerals).toMatchObject(expected);
     }),
 );
+
+it('ends a lockout after 15 minutes, even if the user kept trying', () =>
+  runTrial({}, async (trial) => {
+    const form = await openFilledForm(trial);
+    await form.type(FIELDS.proxyroPassword, 'wrong');
+    for (let guess = 0; guess < 5; guess += 1) await trial.submit(form);
+    await form.type(FIELDS.proxyroPassword, PASSWORD);
+    await trial.waitMinutes(10);
+    for (let attempt = 0; attempt < 5; attempt += 1) expect(await trial.submit(form)).toBeDefined();
+    await trial.waitMinutes(5);
+    expect(await trial.submit(form)).toBeUndefined();
+  }));
