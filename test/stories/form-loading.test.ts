@@ -171,6 +171,19 @@ it.each([
   ),
 );
 
+it('requests the target that the form shows, even if that was chosen while another one loaded', () =>
+  runTrial(
+    { hasThirdOcp: true, ocp: { hostTypes: delay(2) } },
+    async ({ openForm, settle, complete, getStatus }) => {
+      const form = await openForm();
+      await form.select(FIELDS.target, 'sh');
+      await form.select(FIELDS.target, 'bj');
+      await (await settle(form)).select(FIELDS.start, 'on-approval');
+      await complete(await settle(form));
+      expect(getStatus().target).toBe('bj');
+    },
+  ));
+
 it('discards a load that finishes after the form was closed', () =>
   runTrial({ hasThirdOcp: true }, async ({ openForm, slack }) => {
     const form = await openForm();

@@ -11,7 +11,6 @@ import type { SubmissionState } from '../modals/modal-sessions.ts';
 import { SUBMIT_LABEL } from '../views/form/intro.ts';
 import { PICKER_ID, parseFilledPicker, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
-import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { openForm, populateForm } from './loader.ts';
 import { type FormDraft, type FormModel, MANUAL_TAKEOVER, parseSelection } from './model.ts';
 import { submitForm } from './submission.ts';
@@ -80,10 +79,11 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
       const session = getFormSession(view.id);
       if (session === undefined)
         return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
-      // While the form is loading or being checked, the choice is left to the next submission.
+      // While the form is loading or being checked, the choice is left to the next choice or submission.
       if (!('migrations' in session) || session.isSubmitting) return;
       const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
-      if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(slack, view.id, form, form.loadedClusters);
+      if (form.values.target !== session.values.target)
+        return populateForm(slack, view.id, form, form.loadedClusters);
       await updateModal(slack, view.id, renderForm(form));
     });
 
