@@ -11,6 +11,10 @@ import { OcpError } from '../../src/ports/ocp-client.ts';
 /** Responds to one request to the stub server. */
 export type StubHandler = (response: ServerResponse, request: IncomingMessage) => unknown;
 
+/** A handler, the records of a list's only page, or the data of a successful response. */
+export type StubReply = StubHandler | unknown[] | Readonly<Record<string, unknown>>;
+export type StubRoutes = Readonly<Record<string, StubReply>>;
+
 /** An HTTP server that stands in for an OCP and records the requests that it receives. */
 export interface StubOcpServer {
   readonly port: number;
@@ -34,7 +38,7 @@ const FAST_LIMITS: OcpHttpLimits = { ...DEFAULT_HTTP_LIMITS, readRetryDelayMs: 1
  * test finishes.
  */
 export async function startStubOcpServer(
-  handlers: StubHandler | Readonly<Record<string, StubHandler>>,
+  handlers: StubHandler | StubRoutes,
   tls?: ServerOptions,
 ): Promise<StubOcpServer> {
   const handler = typeof handlers === 'function' ? handlers : routeByPath(handlers);
@@ -80,6 +84,35 @@ export async function startStubOcpServer(
   };
 }
 
+/** Starts a server, and connects a client whose time is `clock.nowMs`. */
+export async function stubOcp(
+  handlers: StubHandler | StubRoutes,
+  overrides?: Partial<OcpConnection>,
+  limits?: Partial<OcpHttpLimits>,
+) {
+  const server = await startStubOcpServer(handlers);
+  const clock = { nowMs: 1_000_000 };
+  return { ...server, ...server.createClient(overrides, limits, () => new Date(clock.nowMs)), clock };
+}
+
+export const dropConnection: StubHandler = (response) => response.destroy();
+export const denyAccess = replyWithError(403, 'IAM11000', 'No permission.');
+
+/** Creates a handler that responds with a raw body, by default a web page. */
+export function replyWithText(status: number, text = '\n<html>secret page</html>'): StubHandler {
+  return (response) => response.writeHead(status).end(text);
+}
+
+/** Creates a handler that gives each reply once, and then repeats the last. */
+export function replyInTurn(...replies: StubReply[]): StubHandler {
+  return (...call) => toHandler(replies.length > 1 ? replies.shift() : replies[0])(...call);
+}
+
+function toHandler(reply: StubReply = replyWithError(404, 'COM10002', 'not found')): StubHandler {
+  if (typeof reply === 'function') return reply;
+  return Array.isArray(reply) ? replyWithPage(reply) : replyWithData(reply);
+}
+
 /** Returns the `OcpError` that a call rejects with. Throws if the call ends in any other way. */
 export async function captureOcpError(call: Promise<unknown>): Promise<OcpError> {
   const result = await call.catch((error: unknown) => error);
@@ -114,10 +147,9 @@ export function replyWithError(status: number, code: number | string, message: s
 }
 
 /** Routes requests by path, and responds to unknown paths with OCP's 404 error. */
-function routeByPath(handlers: Readonly<Record<string, StubHandler>>): StubHandler {
+function routeByPath(handlers: StubRoutes): StubHandler {
   return (response, request) => {
     const path = (request.url ?? '').replace(/\?.*/, '');
-    const handler = handlers[`${request.method} ${path}`] ?? handlers[path];
-    (handler ?? replyWithError(404, 'COM10002', 'not found'))(response, request);
+    toHandler(handlers[`${request.method} ${path}`] ?? handlers[path])(response, request);
   };
 }

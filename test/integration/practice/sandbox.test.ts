@@ -1,91 +1,85 @@
 /** Practice sandboxes, against a stub OCP that rejects some reads. */
-import { expect, it } from 'vitest';
-import { findReadProblems } from '../../../src/app/ocp-checks.ts';
-import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
+
+import assert from 'node:assert';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
-import {
-  replyWithData,
-  replyWithError,
-  replyWithPage,
-  type StubHandler,
-  startStubOcpServer,
-} from '../../support/stub-server.ts';
+import { buildSettings, S3_KEY } from '../../fixtures/ocp-strategy.ts';
+import { denyAccess, replyInTurn, startStubOcpServer } from '../../support/stub-server.ts';
 
-const CLUSTERS = '/api/v2/ob/clusters';
-const CLUSTER = { id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING', obVersion: '4.2' };
-const SERVER = { id: 1, ip: '10.0.0.1', hostId: 3, zoneName: 'zone1' };
-const DEFAULT_HANDLERS: Readonly<Record<string, StubHandler>> = {
-  [CLUSTERS]: replyWithPage([
-    CLUSTER,
-    { id: 5, name: 'source', obClusterId: 0, type: null, status: 'MOVED_OUT' },
-  ]),
-  '/api/v2/compute/hosts': replyWithPage([{ id: 3, innerIpAddress: '10.0.0.1', status: 'ONLINE' }]),
-  '/api/v2/obproxy/clusters': replyWithError(403, 'IAM11000', 'No permission.'),
-  [`${CLUSTERS}/6/backup/config/backupStrategy`]: replyWithError(400, 'BAK21006', 'none'),
-  [`${CLUSTERS}/6/tenants`]: replyWithError(403, 'IAM11000', 'No permission.'),
-  [`${CLUSTERS}/6/servers`]: replyWithData({ contents: [SERVER] }),
-};
+const SHOP = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING' };
 
-async function openSandbox(
-  handlers: Readonly<Record<string, StubHandler>>,
-  credentialExport: OcpConnection['credentialExport'] = 'console',
-) {
-  const server = await startStubOcpServer(handlers);
-  const url = new URL(`http://127.0.0.1:${server.port}`);
-  const login = { kind: 'user', username: 'reader', password: 'pass' } as const;
-  const connection: OcpConnection = { name: 'hz', url, login, credentialExport, isReadOnly: true };
-  const warnings: string[] = [];
-  const log = { debug() {}, info() {}, warn: (line: string) => void warnings.push(line), error() {} };
+async function openSandbox() {
+  const { port, requests } = await startStubOcpServer({
+    '/api/v2/info': { buildVersion: '4.3.5' },
+    '/api/v2/ob/clusters': [
+      { id: 5, name: 'old', type: null, status: 'MOVED_OUT' },
+      { ...SHOP, id: 4, name: 'crm' },
+      SHOP,
+    ],
+    '/api/v2/compute/hosts': [{ id: 3, innerIpAddress: 'a', status: 'ONLINE' }],
+    '/api/v2/compute/hostTypes': [{ id: 31 }],
+    '/api/v2/profiles/me/credentials': [{ id: 32 }],
+    '/api/v2/arbitration/services': [{}],
+    '/api/v2/ob/clusters/6/servers': replyInTurn(
+      denyAccess,
+      [
+        { ip: 'b', zoneName: 'z1' },
+        { ip: 'a', hostId: 3, zoneName: 'z2' },
+      ],
+      denyAccess,
+    ),
+    '/api/v2/ob/clusters/6/tenants': [{ id: 9, name: 'pay' }],
+    '/api/v2/ob/clusters/6/backup/config/backupStrategy': buildSettings(),
+    '/api/v2/ob/clusters/6/tenants/9/backup/config/backupStrategy': buildSettings({
+      storage: { s3AccessKey: { ...S3_KEY, accessKeySecret: 'SK**88' } },
+    }),
+    '/api/v2/ob/clusters/6/tenants/9/backup/task/dataBackupTasks': [{ status: 'DOING' }],
+  });
+  const connection = {
+    name: 'hz',
+    url: new URL(`http://127.0.0.1:${port}`),
+    login: { kind: 'user', username: 'reader', password: 'pass' },
+    credentialExport: { path: '/own?name={clusterName}' },
+  } as const;
+  const write = vi.fn();
+  const log = { debug: write, info: write, warn: write, error: write };
   const clock = { now: () => new Date() };
-  const sandboxes = await openSandboxes([connection], {
+  const { ocps, stop } = await openSandboxes([connection], {
     subtaskDurationMs: 0,
     clock,
     monotonicClock: clock,
     log,
     onCall() {},
   });
-  const realOcp = server.createClient({ credentialExport }).ocp;
-  return { ...sandboxes, realOcp, warnings, requests: server.requests };
+  onTestFinished(stop);
+  assert(ocps[0]);
+  return { ocp: ocps[0], requests, lines: write.mock.calls };
 }
 
-it('reports what the real OCP refuses to return, and copies the rest', async () => {
-  const { ocps, stop, warnings } = await openSandbox(DEFAULT_HANDLERS);
-  const [sandbox] = ocps;
-  if (sandbox === undefined) throw new Error('No sandbox was opened.');
-  expect(warnings.join()).toMatch(/OCP hz reported.*obproxy/);
-  expect((await sandbox.listClusters()).map(({ status }) => status)).toEqual(['RUNNING', 'MOVED_OUT']);
-  expect(await sandbox.fetchCluster(6)).toMatchObject({
-    ocp: 'practice-hz',
-    hosts: [{ address: '10.0.0.1' }],
+it('reads each path until it succeeds once, and manages without the OBProxies', async () => {
+  const { ocp, lines } = await openSandbox();
+  expect(lines.join()).toContain('OBProxies');
+  await expect(ocp.fetchCluster(6)).rejects.toThrow('No permission');
+  await ocp.fetchCluster(6);
+  expect(await ocp.fetchCluster(6)).toMatchObject({ ...SHOP, hosts: [{ address: 'a', zone: 'z2' }] });
+  expect(await ocp.fetchHostOptions()).toMatchObject({ types: [{ id: 31 }], credentials: [{ id: 32 }] });
+  expect(await ocp.fetchResources()).toMatchObject({ arbitration: ['unknown'] });
+});
+
+it('copies backup strategies without their keys, but knows which keys OCP masks', async () => {
+  const { ocp } = await openSandbox();
+  const report = await ocp.fetchBackups(6, true);
+  expect(report).toMatchObject({
+    strategies: [{ isKeyMissing: false }, { isKeyMissing: true }],
+    firstBackups: [{ activity: { isRunning: true } }],
   });
-  expect((await findReadProblems(sandbox)).join('\n')).toMatch(/tenants/);
-  await stop();
+  expect(JSON.stringify(report)).not.toContain('hidden');
 });
 
-it('fetches each path from the real OCP only once', async () => {
-  const { ocps, stop, requests } = await openSandbox(DEFAULT_HANDLERS);
-  for (const _ of [1, 2, 3]) await ocps[0]?.fetchCluster(6);
-  expect(requests.filter((call) => call.includes('/servers'))).toHaveLength(1);
-  await stop();
-});
-
-it('requires a manual credential export if the real OCP does', async () => {
-  const { ocps, realOcp, stop } = await openSandbox(DEFAULT_HANDLERS);
-  expect(realOcp.manualExportInstructions).toContain('OCP hz');
-  expect(ocps[0]?.manualExportInstructions).toBe(
-    realOcp.manualExportInstructions?.replace('hz', 'practice-hz'),
-  );
-  await stop();
-});
-
-it('simulates the configured credential export without calling the real OCP', async () => {
-  const { ocps, stop, requests } = await openSandbox(DEFAULT_HANDLERS, {
-    path: '/api/v2/own/{clusterId}?name={clusterName}',
-  });
-  const requestsBefore = [...requests];
-  const shop = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7 };
-  expect(ocps[0]?.manualExportInstructions).toBeUndefined();
-  expect((await ocps[0]?.exportCredentials(shop, 'Correct-horse-7'))?.bytes.length).toBeGreaterThan(0);
-  expect(requests).toEqual(requestsBefore);
-  await stop();
+it("asks the real OCP for its version, but not for an export or a moved-out cluster's details", async () => {
+  const { ocp, requests, lines } = await openSandbox();
+  await ocp.exportCredentials(SHOP, 'Correct-horse-7');
+  await Promise.allSettled([ocp.listTenantNames(5), ocp.fetchVersion()]);
+  expect(requests.slice(3)).toEqual(['GET /api/v2/info']);
+  expect(lines[1]).toContainEqual({ ocp: 'hz', call: 'POST /own', body: "{ secret: '***' }" });
 });

@@ -1,7 +1,7 @@
 /** The classifier against OCP's official error table (oceanbase/ocp-doc, V4.2.1 and V4.2.2). All meanings are paraphrased. */
 import { describe, expect, it } from 'vitest';
 import type { FailureKind } from '../../../src/domain/migration/failure.ts';
-import { classifyError, guessFromText } from '../../../src/ocp/error-classifier.ts';
+import { classifyError } from '../../../src/ocp/error-classifier.ts';
 
 /** The old and new codes of one error, its meaning, and the expected kind. */
 type ErrorCase = readonly [codes: string, meaning: string, kind?: FailureKind];
@@ -126,13 +126,24 @@ describe.each([
   });
 });
 
-it.each(['0', '', 'TSK', '4001 TSK10001', 'TSK10012'])('does not classify the code %j', (code) => {
-  expect(classifyError({ status: 400, code, messages: [] })).toBeUndefined();
-});
-
-it('prefers the HTTP status to a guess', () => {
-  const response = { status: 403, code: '0', messages: ['You may not read this password.'] };
-  expect(classifyError(response)).toEqual({ kind: 'permission-denied', certainty: 'definite' });
+it.each([
+  [400, '', [], undefined],
+  [400, 'TSK', [], undefined],
+  [401, 'IAM11000', [], 'login-rejected'],
+  [403, '0', ['You may not read this password.'], 'permission-denied'],
+  [404, 'BAK21006', ['None.', 'Really.'], 'no-backup-strategy'],
+  [404, 'OBE11101', [], 'wrong-password'],
+  [403, '8001', [], 'permission-denied'],
+  [400, 'OBE11051', ['Elsewhere.', 'Elsewhere.', ''], 'still-managed'],
+  [
+    400,
+    'OBE11051',
+    ['It is managed by another OCP.', 'Cluster a already exists in OCP hz.'],
+    'still-managed',
+  ],
+  [400, 'OBE11051', ['It is managed by another OCP.', 'The disk is full.'], undefined],
+])('classifies HTTP %i with the code %j and the messages %j as %s', (status, code, messages, kind) => {
+  expect(classifyError({ status, code, messages })?.kind).toBe(kind);
 });
 
 it.each([
@@ -144,21 +155,24 @@ it.each([
   ['Cluster password-vault has a running task.', undefined],
   ['The cluster orders-primary must be RUNNING before it is taken over.', undefined],
   ['The data directories of orders_primary:1002 differ, mend them first.', undefined],
-  ['The data directories of orders-primary:1002 differ, mend them first.', undefined],
   ['The password of root@sys is wrong for shop:1.', 'wrong-password'],
   ['The password of proxyro@sys is wrong for shop:1.', 'wrong-proxyro-password'],
   ['sudo: a password is required', 'wrong-ssh-credential'],
   ['A server of password_vault:1 is in a wrong state.', undefined],
-  ['A server of password-vault:1 is in a wrong state.', undefined],
   ['Cluster demo:1 to be taken over already exists.', 'record-exists'],
   ['Cluster demo:1 to be taken over already exists in OCP hz.', 'still-managed'],
   ['The cluster is managed by another OCP.', 'still-managed'],
   ['The cluster is managed by another OCP. Its password is wrong.', 'wrong-password'],
+  ['Cluster takeover precheck failed. Cause: It is still managed by another OCP.', 'still-managed'],
+  ['Take over the primary cluster and then the standby clusters.', 'primary-first'],
+  ['Takeover of the primary cluster is not completed.', 'primary-first'],
+  ['The disk is full and the cluster is managed by another OCP.', undefined],
+  ['Hosts ssh-1 and idc-2 are busy.', undefined],
+  ['The region does not match.', 'idc-mismatch'],
   ['Too much time difference between OCP and a host', 'clock-skew'],
   ['Execute clock diff failed', 'clock-skew'],
   ['Pre check for create host', 'host-check-failed'],
 ])('only guesses from the text %j', (text, kind) => {
   const guess = kind && { kind, certainty: 'probable' };
-  expect(guessFromText(text)).toEqual(guess);
   expect(classifyError({ status: 400, code: 'COM10001', messages: [text] })).toEqual(guess);
 });

@@ -1,281 +1,208 @@
 /** Reading and creating backup strategies in OCPs that are old, respond unexpectedly or reject the call. */
-import { describe, expect, it } from 'vitest';
-import type { BackupStrategy } from '../../../../src/domain/follow-up/backup-strategy.ts';
-import { toBackupReport } from '../../../../src/ocp/api/backup-strategy.ts';
+import { expect, it } from 'vitest';
+import { buildSettings, parseStrategy, S3_KEY } from '../../../fixtures/ocp-strategy.ts';
 import {
   captureOcpError,
+  denyAccess,
+  dropConnection,
+  replyInTurn,
   replyWithData,
   replyWithError,
-  replyWithJson,
-  replyWithPage,
-  type StubHandler,
-  type StubOcpServer,
-  startStubOcpServer,
+  type StubReply,
+  type StubRoutes,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
-const KEY = { endpoint: 's3.example.com', accessKeyId: 'AKexample77', accessKeySecret: 'SK/example+88' };
-const SECRETS = /AKexample77|SK.{1,3}example/;
-const RECORD = {
-  id: 3,
-  backupMode: 'PHYSICAL_BACKUP',
-  obBackupScheduleConfig: {
-    backupScheduleMode: 'WEEK',
-    backupScheduleTime: '02:15:00.000+08:00',
-    dayAndDataBackupModelMap: { 2: 'FULL_BACKUP' },
-  },
-  obBackupThresholdConfig: { logBackupDelaySeconds: 600 },
-  obBackupServiceStorageConfig: {
-    configName: 'nightly',
-    obBackupStorageBaseInfo: {
-      backupStorageType: 'BACKUP_STORAGE_S3',
-      storageUrl: 's3://AKexample77:SK/example+99@bucket',
-      s3AccessKey: KEY,
-    },
-  },
+const INFO = '/api/v2/info';
+const TENANTS = '/api/v2/ob/clusters/5/tenants';
+const CLUSTER_STRATEGY = '/api/v2/ob/clusters/5/backup/config/backupStrategy';
+const PAY_STRATEGY = '/api/v2/ob/clusters/5/tenants/9/backup/config/backupStrategy';
+const PAY_BACKUPS = '/api/v2/ob/clusters/5/tenants/9/backup/task/dataBackupTasks';
+const CREATE = `POST ${PAY_STRATEGY}`;
+const PAY = { id: 9, name: 'pay', status: 'NORMAL', obVersion: '4.2.1.0' };
+const OWNER = { clusterId: 5, tenantId: 9, backupDimension: 'TENANT' };
+const SETTINGS = buildSettings();
+const STRATEGY = parseStrategy({ config: { storageId: 7, hostIdList: [1] } });
+const NO_STRATEGY = replyWithError(400, 'BAK21006', 'There is none.');
+const SERVER_ERROR = replyWithError(500, 'COM99999', JSON.stringify(S3_KEY));
+const ACCEPTED = { backupObjectOpsResultList: [{ beSuccessful: true, taskIdList: [41, 42] }] };
+const REFUSED = {
+  backupObjectOpsResultList: [{ beSuccessful: false, errorCode: 29023, hint: 'hidden/1 hidden-2 AK-hidden' }],
 };
-const CLUSTER = '/api/v2/ob/clusters/5';
-const STRATEGY = '/backup/config/backupStrategy';
-const CLUSTER_STRATEGY = `${CLUSTER}${STRATEGY}`;
-const TENANT_STRATEGY = `${CLUSTER}/tenants/9${STRATEGY}`;
-const WEB_PAGE: StubHandler = (response) => response.end('<html>');
-const NO_STRATEGY = replyWithError(400, 'BAK21006', 'no strategy');
-const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
-const replyWithVersion = (buildVersion: string) => replyWithJson(200, { buildVersion });
 
-let server: StubOcpServer;
-
-async function createStubClient(handlers: Readonly<Record<string, StubHandler>>) {
-  const defaults = {
-    '/api/v2/info': replyWithVersion('4.3.5'),
-    [`${CLUSTER}/tenants`]: replyWithPage([
-      { id: 1, name: 'sys', status: 'NORMAL' },
-      { id: 9, name: 'pay', status: 'NORMAL' },
-    ]),
+const connect = (routes: StubRoutes) =>
+  stubOcp({
+    [INFO]: { buildVersion: '4.3.5' },
+    [TENANTS]: [{ id: 1, name: 'sys' }, PAY],
     [CLUSTER_STRATEGY]: NO_STRATEGY,
-    [TENANT_STRATEGY]: NO_STRATEGY,
-  };
-  server = await startStubOcpServer({ ...defaults, ...handlers });
-  return server.createClient({}, { writeTimeoutMs: 2_000 }).ocp;
-}
-
-describe('fetchBackups', () => {
-  it.each<[string, Readonly<Record<string, StubHandler>>, readonly string[]]>([
-    [
-      'reports tenants as unreadable on an OCP before V4.3.2',
-      { '/api/v2/info': replyWithVersion('4.3.1') },
-      ['pay'],
-    ],
-    [
-      'reports the cluster as unreadable without permission',
-      { [CLUSTER_STRATEGY]: replyWithError(403, 'IAM11000', 'no') },
-      ['the cluster'],
-    ],
-    [
-      'reports all tenants as unreadable without permission to list them',
-      { [`${CLUSTER}/tenants`]: replyWithError(403, 'IAM11000', 'no') },
-      ['every tenant'],
-    ],
-    [
-      'reports a tenant as unreadable after a server error',
-      { [TENANT_STRATEGY]: replyWithError(500, 'COM99999', 'no') },
-      ['pay'],
-    ],
-    [
-      'reports the cluster as unreadable if OCP lacks the endpoint',
-      { [CLUSTER_STRATEGY]: WEB_PAGE },
-      ['the cluster'],
-    ],
-    ['reports a malformed strategy as unreadable', { [TENANT_STRATEGY]: replyWithData({ id: 7 }) }, ['pay']],
-    [
-      'treats a database too old for tenant backups as having no strategy',
-      { [TENANT_STRATEGY]: replyWithError(400, 20_300, 'too old') },
-      [],
-    ],
-  ])('%s', async (_name, handlers, unreadable) => {
-    const ocp = await createStubClient(handlers);
-    await ocp.fetchTask(1);
-    expect(await ocp.fetchBackups(5)).toMatchObject({ strategies: [], unreadable });
-    expect(server.requests.join()).not.toContain('/tenants/1/');
+    [PAY_STRATEGY]: SETTINGS,
+    ...routes,
   });
+const backup = (status: string, finishTime?: number) => ({ status, finishTime });
 
-  const TASKS = `${CLUSTER}/tenants/9/backup/task/dataBackupTasks`;
-  const backupTask = (status: string, finishTime?: string) => ({ status, finishTime });
-  it.each<[string, StubHandler, unknown]>([
-    [
-      'the newest backups',
-      replyWithData({
-        contents: [
-          backupTask('DOING'),
-          backupTask('DONE', '2026-01-05T02:00:00.000+0800'),
-          backupTask('DONE', '2026-01-06T02:00:00.000+0800'),
-          backupTask('FAILED', '2026-01-07T02:00:00.000+0800'),
-        ],
-      }),
-      {
-        succeededAt: new Date('2026-01-05T18:00:00Z'),
-        failedAt: new Date('2026-01-06T18:00:00Z'),
-        isRunning: true,
-      },
-    ],
-    [
-      'that there is no backup',
-      replyWithData({ contents: [] }),
-      { succeededAt: undefined, isRunning: false },
-    ],
-    ['unreadable without permission', replyWithError(403, 'IAM11000', 'no'), 'unreadable'],
-    ['unreadable for a malformed response', replyWithData([1]), 'unreadable'],
-  ])('reports %s for a strategy that needs a manual backup', async (_name, handler, activity) => {
-    const ocp = await createStubClient({ [TENANT_STRATEGY]: replyWithData(RECORD), [TASKS]: handler });
-    expect(await ocp.fetchBackups(5, true)).toMatchObject({
-      coversAllTenants: true,
-      firstBackups: [{ scope: 'pay', tenantId: 9, activity }],
-    });
+it.each<[string, StubRoutes, object]>([
+  ['an OCP before V4.3.2', { [INFO]: { buildVersion: '4.3.1' } }, { unreadable: ['pay'] }],
+  [
+    'an OCP after V4.3.5',
+    { [INFO]: { buildVersion: '4.3.6' } },
+    { firstBackups: [], coversAllTenants: true },
+  ],
+  [
+    'a denied strategy',
+    { [CLUSTER_STRATEGY]: denyAccess },
+    { unreadable: ['the cluster'], strategies: [{ scope: 'pay' }] },
+  ],
+  ['a failing tenant list', { [TENANTS]: SERVER_ERROR }, { unreadable: ['every tenant'] }],
+  ['a failing strategy', { [PAY_STRATEGY]: SERVER_ERROR }, { unreadable: ['pay'] }],
+  [
+    'a malformed strategy',
+    { [PAY_STRATEGY]: { id: 7, backupEnabled: false } },
+    { unreadable: ['pay'], parseError: expect.any(String) },
+  ],
+  ['a strategy in an unknown format', { [PAY_STRATEGY]: { backupEnabled: true } }, { unreadable: ['pay'] }],
+  [
+    'a secondary backup',
+    { [PAY_STRATEGY]: { ...SETTINGS, secondaryBackupEnabled: true } },
+    { unreadable: ['the second copy of pay'] },
+  ],
+  [
+    'OceanBase 3',
+    { [TENANTS]: [{ ...PAY, obVersion: '3.2.4' }] },
+    { strategies: [], tenantNames: ['pay'], coversAllTenants: false },
+  ],
+  [
+    'an unreadable standby tenant',
+    { [TENANTS]: [PAY, { id: 2, name: 'copy', role: 'STANDBY' }] },
+    { standbyTenants: ['copy'], coversAllTenants: false },
+  ],
+  [
+    'a failing backup list',
+    { [PAY_BACKUPS]: SERVER_ERROR },
+    { firstBackups: [{ scope: 'pay', tenantId: 9, activity: 'unreadable' }] },
+  ],
+  [
+    'backups in any order',
+    { [PAY_BACKUPS]: [backup('DONE', 4), backup('CANCELED', 3), backup('DONE', 2), backup('FAILED', 1)] },
+    { firstBackups: [{ activity: { succeededAt: new Date(4), failedAt: new Date(3), isRunning: false } }] },
+  ],
+  [
+    'running backups',
+    { [PAY_BACKUPS]: ['FAILED', 'BEGINNING', 'INITIALIZING', 'DOING', 'CANCELING'].map(backup) },
+    { firstBackups: [{ activity: { succeededAt: undefined, failedAt: new Date(0), isRunning: true } }] },
+  ],
+])('reports what is known of the backups with %s', async (_, routes, expected) => {
+  const { ocp } = await connect(routes);
+  expect(await ocp.fetchBackups(5, true)).toMatchObject(expected);
+});
+
+it.each<StubReply>([
+  NO_STRATEGY,
+  replyWithData(null),
+  { physical: false },
+  { backupEnabled: false, list: [] },
+  { ...SETTINGS, backupDimension: 'CLUSTER' },
+])('recognizes that a tenant has no strategy of its own (%#)', async (reply) => {
+  const { ocp } = await connect({
+    [PAY_STRATEGY]: reply,
+    [CLUSTER_STRATEGY]: { ...SETTINGS, backupDimension: 'CLUSTER' },
   });
-
-  it('lists standby tenants', async () => {
-    const tenants = replyWithPage([{ id: 9, name: 'pay', status: 'NORMAL', role: 'STANDBY' }]);
-    const ocp = await createStubClient({ [`${CLUSTER}/tenants`]: tenants });
-    expect((await ocp.fetchBackups(5)).standbyTenants).toEqual(['pay']);
-  });
-
-  it.each<[string, StubHandler]>([
-    ['the connection drops', (response) => response.destroy()],
-    ['a gateway rejects the call', (response) => response.writeHead(403).end('<html>')],
-    ['OCP rate-limits the call', (response) => response.writeHead(429).end()],
-  ])('throws when %s', async (_name, handler) => {
-    for (const path of [CLUSTER_STRATEGY, TENANT_STRATEGY, `${CLUSTER}/tenants`]) {
-      const ocp = await createStubClient({ [path]: handler });
-      await captureOcpError(ocp.fetchBackups(5));
-    }
+  expect(await ocp.fetchBackups(5, true)).toMatchObject({
+    strategies: [{ scope: 'the cluster' }],
+    unreadable: [],
+    firstBackups: [],
   });
 });
 
-describe('createBackupStrategy', () => {
-  const [tenantStrategy] = toBackupReport(RECORD, 'pay').strategies;
-  if (tenantStrategy === undefined) throw new Error('The strategy cannot be read.');
-  const [parsed] = toBackupReport(RECORD).strategies;
-  const clusterStrategy: BackupStrategy = {
-    ...tenantStrategy,
-    scope: 'the cluster',
-    summary: parsed?.summary ?? '',
-  };
+it.each([CLUSTER_STRATEGY, PAY_STRATEGY, TENANTS, PAY_BACKUPS])(
+  'throws if %s does not respond',
+  async (path) => {
+    const { ocp } = await connect({ [path]: dropConnection });
+    await captureOcpError(ocp.fetchBackups(5, true));
+  },
+);
 
-  it('sends the strategy and its keys to the tenant with the same name, and returns the task ID', async () => {
-    const ocp = await createStubClient({
-      [`POST ${TENANT_STRATEGY}`]: replyWithResult({ beSuccessful: true, taskIdList: [41] }),
-    });
-    expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual({ set: { taskId: 41 } });
-    const { id: _id, ...settings } = RECORD;
-    const obBackupObjectList = [{ clusterId: 5, tenantId: 9, backupDimension: 'TENANT' }];
-    expect(server.requestBodies).toEqual([{ ...settings, obBackupObjectList }]);
-    expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
-  });
-
-  it.each<[string, StubHandler]>([
-    ['a failure with HTTP 200', replyWithResult({ beSuccessful: false, hint: `no: ${KEY.accessKeySecret}` })],
-    ['a failure without a reason', replyWithResult({ beSuccessful: false })],
-    ['a rejection', replyWithError(400, 'BAK30008', JSON.stringify(KEY))],
-    [
-      'a failure that quotes the storage URL',
-      replyWithResult({ beSuccessful: false, hint: 'no access with SK/example+99' }),
-    ],
-    ['a server error', replyWithError(500, 'COM99999', encodeURIComponent(KEY.accessKeySecret))],
-    ['a malformed response', replyWithData([KEY])],
-  ])('reports %s as rejected without revealing keys', async (_name, handler) => {
-    const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: handler });
-    const outcome = await ocp.createBackupStrategy(5, clusterStrategy);
-    expect(outcome).toEqual({ rejected: expect.stringMatching(/OCP hz.*\."?$/) });
-    expect(server.loggedCalls.find(({ method }) => method === 'POST')?.traceId).toBeDefined();
-    expect(JSON.stringify([outcome, server.loggedCalls])).not.toMatch(SECRETS);
-    expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
-  });
-
-  it.each<[string, StubHandler]>([
-    ['the response is lost', (response) => response.destroy()],
-    ['OCP reports a duplicate', replyWithError(400, 'BAK21001', 'there is one')],
-  ])('succeeds if the strategy exists afterward, even when %s', async (_name, handler) => {
-    const ocp = await createStubClient({
-      [`POST ${CLUSTER_STRATEGY}`]: handler,
-      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(RECORD),
-    });
-    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toEqual({ set: {} });
-  });
-
-  it('recognizes its strategy even if an earlier version summarized it in other words', async () => {
-    const handler = replyWithError(400, 'BAK21001', 'there is one');
-    const ocp = await createStubClient({
-      [`POST ${CLUSTER_STRATEGY}`]: handler,
-      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(RECORD),
-    });
-    expect(await ocp.createBackupStrategy(5, { ...clusterStrategy, summary: 'weekly' })).toEqual({ set: {} });
-  });
-
-  it('is rejected when a different strategy already exists', async () => {
-    const other = {
-      ...RECORD,
-      obBackupScheduleConfig: { ...RECORD.obBackupScheduleConfig, backupScheduleEnabled: false },
-    };
-    const handler = replyWithError(400, 'BAK21001', 'there is one');
-    const ocp = await createStubClient({
-      [`POST ${CLUSTER_STRATEGY}`]: handler,
-      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(other),
-    });
-    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toHaveProperty('rejected');
-  });
-
-  it('throws without revealing keys when the response is lost and no strategy exists', async () => {
-    const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: (response) => response.destroy() });
-    const error = await captureOcpError(ocp.createBackupStrategy(5, clusterStrategy));
-    expect(error.outcome).toBe('unknown');
-    expect(`${error.stack}${JSON.stringify(error.failure)}${String(error.cause)}`).not.toMatch(SECRETS);
-  });
-
-  it.each<[string, Readonly<Record<string, StubHandler>>, object]>([
-    [
-      'a tenant that is still being created',
-      { [`${CLUSTER}/tenants`]: replyWithPage([{ id: 9, name: 'pay', status: 'CREATING' }]) },
-      { obstacle: 'not-ready' },
-    ],
-    ['an old OCP', { '/api/v2/info': replyWithVersion('4.3.1') }, { obstacle: 'ocp-too-old' }],
-  ])('sends nothing to %s', async (_name, handlers, outcome) => {
-    const ocp = await createStubClient(handlers);
-    expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual(outcome);
-    expect(server.requests.join()).not.toContain('POST');
-  });
+const REJECTED = { rejected: expect.any(String) };
+const SHARED = buildSettings({ config: { storageId: 26, configName: 'shared' } });
+const listClusters = (length: number) => ({
+  '/api/v2/ob/clusters': Array.from({ length }, (_, index) => ({ id: 100 + index, name: 'other' })),
 });
+const SHARED_WITH_OLDEST = { '/api/v2/ob/clusters/100/backup/config/backupStrategy': SHARED };
 
-describe('startBackup', () => {
-  const storage = { ...RECORD.obBackupServiceStorageConfig, storageId: 26 };
-  const [strategy] = toBackupReport({ ...RECORD, obBackupServiceStorageConfig: storage }, 'pay').strategies;
-  if (strategy === undefined) throw new Error('The strategy cannot be read.');
-  const CALL = `POST ${CLUSTER}/tenants/9/backup/backupNow`;
+it.each<[string, StubRoutes, object, object[]]>([
+  ['OCP accepts it', { [CREATE]: ACCEPTED }, { set: { taskId: 41 } }, [SETTINGS]],
+  ['OCP fails', { [CREATE]: SERVER_ERROR }, REJECTED, [SETTINGS]],
+  ['the response is malformed', { [CREATE]: S3_KEY, ...listClusters(1) }, REJECTED, [SETTINGS]],
+  [
+    'the response is lost',
+    { [CREATE]: dropConnection, ...listClusters(1) },
+    { outcome: 'unknown' },
+    [SETTINGS],
+  ],
+  [
+    'it exists after a lost response',
+    { [CREATE]: dropConnection, [PAY_STRATEGY]: SETTINGS },
+    { set: {} },
+    [SETTINGS],
+  ],
+  ['it exists already', { [PAY_STRATEGY]: SETTINGS }, { set: {} }, [SETTINGS]],
+  [
+    'another one exists',
+    { [PAY_STRATEGY]: buildSettings({ schedule: { startLogBackup: true } }) },
+    { rejected: expect.stringContaining('29023') },
+    [SETTINGS],
+  ],
+  ['the 20th newest cluster has its storage', listClusters(20), { set: {} }, [SETTINGS, SHARED]],
+  ['the 21st newest cluster has its storage', listClusters(21), REJECTED, [SETTINGS]],
+  [
+    'its own cluster has its storage',
+    { ...listClusters(21), [CLUSTER_STRATEGY]: SHARED },
+    { set: {} },
+    [SETTINGS, SHARED],
+  ],
+  [
+    'the tenant is being created',
+    { [TENANTS]: [{ ...PAY, status: 'CREATING' }] },
+    { obstacle: 'not-ready' },
+    [],
+  ],
+  ['the tenant is not listed', { [TENANTS]: [] }, { obstacle: 'not-ready' }, []],
+  ['OCP is too old', { [INFO]: { buildVersion: '4.3.1' } }, { obstacle: 'ocp-too-old' }, []],
+])(
+  "sends a strategy without the source's IDs, only as often as is safe, if %s",
+  async (_, routes, expected, sent) => {
+    const { ocp, requestBodies, loggedCalls } = await connect({
+      [CREATE]: replyInTurn(REFUSED, ACCEPTED),
+      [PAY_STRATEGY]: NO_STRATEGY,
+      ...SHARED_WITH_OLDEST,
+      ...routes,
+    });
+    const result = await ocp.createBackupStrategy(5, STRATEGY).catch((error: unknown) => error);
+    expect(result).toMatchObject(expected);
+    expect(requestBodies).toEqual(sent.map((settings) => ({ ...settings, obBackupObjectList: [OWNER] })));
+    expect(JSON.stringify([result, loggedCalls])).not.toContain('hidden');
+  },
+);
 
-  it("asks for a full backup to the strategy's storage", async () => {
-    const ocp = await createStubClient({ [CALL]: replyWithResult({ beSuccessful: true }) });
-    await ocp.startBackup(5, 9, strategy);
-    expect(server.requestBodies).toEqual([
+it.each<[string, StubReply, string | undefined]>([
+  ['rejected', REFUSED, '29023'],
+  ['unknown', S3_KEY, undefined],
+  ['unknown', dropConnection, undefined],
+])(
+  "asks once for a full backup to the strategy's storage, even if the outcome is %s",
+  async (outcome, reply, code) => {
+    const { ocp, requestBodies, loggedCalls } = await connect({ [`${TENANTS}/9/backup/backupNow`]: reply });
+    await expect(ocp.startBackup(5, 9, STRATEGY)).rejects.toMatchObject({
+      outcome,
+      message: expect.not.stringContaining('hidden'),
+    });
+    expect(loggedCalls).toMatchObject([{ code }]);
+    expect(requestBodies).toEqual([
       {
-        obBackupObject: { clusterId: 5, tenantId: 9, backupDimension: 'TENANT' },
+        obBackupObject: OWNER,
         backupMode: 'PHYSICAL_BACKUP',
         dataBackupMode: 'FULL_BACKUP',
-        obBackupServiceStorageConfig: storage,
+        obBackupServiceStorageConfig: { ...SETTINGS.obBackupServiceStorageConfig, storageId: 7 },
       },
     ]);
-  });
-
-  it.each<[string, string, StubHandler]>([
-    [
-      'a failure with HTTP 200',
-      'rejected',
-      replyWithResult({ beSuccessful: false, hint: KEY.accessKeySecret }),
-    ],
-    ['a malformed response', 'unknown', replyWithData([KEY])],
-    ['a lost response', 'unknown', (response) => response.destroy()],
-  ])('reports %s as %s, without revealing keys or calling again', async (_name, outcome, handler) => {
-    const ocp = await createStubClient({ [CALL]: handler });
-    const error = await captureOcpError(ocp.startBackup(5, 9, strategy));
-    expect(error.outcome).toBe(outcome);
-    expect(JSON.stringify(error.failure)).not.toMatch(SECRETS);
-    expect(server.requests).toHaveLength(1);
-  });
-});
+  },
+);

@@ -1,240 +1,220 @@
-/**
- * Parsing of clusters and hosts as OCP documents them. Unreadable data must throw, or a preflight check could
- * pass by mistake.
- */
-import { describe, expect, it } from 'vitest';
-import { listOtherServices } from '../../../../src/domain/cluster/cluster.ts';
+/** Reading clusters and hosts. Unreadable data must throw, or a preflight check could pass by mistake. */
+import { expect, it } from 'vitest';
 import {
   captureOcpError,
-  replyWithData,
+  denyAccess,
+  dropConnection,
+  replyInTurn,
   replyWithError,
-  replyWithJson,
   replyWithPage,
-  type StubHandler,
-  startStubOcpServer,
+  type StubReply,
+  type StubRoutes,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
 const CLUSTERS = '/api/v2/ob/clusters';
+const SERVERS = '/api/v2/ob/clusters/5/servers';
 const HOSTS = '/api/v2/compute/hosts';
-const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'RUNNING', zones: [] };
+const PROXIES = '/api/v2/obproxy/clusters';
+const ARBITRATION = '/api/v2/arbitration/services';
+const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'RUNNING' };
 const CRM = { ...SHOP, id: 6, name: 'crm' };
-const SHOP_SERVICE = { type: 'OB_CLUSTER', name: 'shop:1001' };
+const MOVED_OUT = {
+  id: 7,
+  name: 'old',
+  status: 'MOVED_OUT',
+  type: null,
+  rootServers: [{ address: 'stale' }],
+};
+const services = [{ type: 'OB_CLUSTER', name: 'shop:1001' }];
 
-const host = (id: number, innerIpAddress: string, services: unknown = [SHOP_SERVICE]) => ({
-  id,
-  name: `h${id}`,
-  innerIpAddress,
-  status: 'ONLINE',
-  services,
-});
-const replyWithServers = (...contents: object[]) =>
-  replyWithData({
-    contents: contents.map((server, id) => ({ id, zoneName: 'z1', ip: '10.0.0.1', ...server })),
-  });
-
-async function createStubClient(handlers: Readonly<Record<string, StubHandler>>) {
-  const defaults = {
-    [CLUSTERS]: replyWithPage([SHOP]),
-    [HOSTS]: replyWithPage([]),
-    [`${CLUSTERS}/5/servers`]: replyWithServers(),
-  };
-  const server = await startStubOcpServer({ ...defaults, ...handlers });
-  return server.createClient({}, { pageSize: 2 }).ocp;
-}
-
-describe('listClusters', () => {
-  const page = (totalElements: number) => ({ totalElements });
-
-  it('fetches every page', async () => {
-    const all = [SHOP, CRM, { ...SHOP, id: 7 }];
-    const ocp = await createStubClient({
-      [CLUSTERS]: (response, request) => {
-        const offset = request.url?.includes('page=1&') ? 0 : 2;
-        replyWithPage(all.slice(offset, offset + 2), page(3))(response, request);
-      },
-    });
-    expect((await ocp.listClusters()).map(({ id }) => id)).toEqual([5, 6, 7]);
-  });
-
-  it.each<[string, object[], object[], number]>([
-    ['an added cluster', [SHOP, CRM], [CRM, { ...SHOP, id: 7 }], 4],
-    ['a deleted cluster', [{ ...SHOP, id: 4 }, SHOP], [{ ...SHOP, id: 7 }], 3],
-  ])('throws when %s shifts the pages', async (_name, first, second, total) => {
-    const pages = [replyWithPage(first, page(4)), replyWithPage(second, page(total))];
-    const ocp = await createStubClient({ [CLUSTERS]: (...call) => pages.shift()?.(...call) });
-    expect((await captureOcpError(ocp.listClusters())).message).toContain('Try again');
-  });
-
-  it.each<[string, StubHandler]>([
-    ['that ends too early', replyWithPage([], page(2))],
-    ['that has more records than its total', replyWithPage([SHOP, CRM], page(1))],
-    ['with a duplicate record', replyWithPage([SHOP, CRM], page(4))],
-    ['without a total', replyWithData({ contents: [] })],
-    ['with an empty total', replyWithPage([], { totalElements: null })],
-    ['that is missing', replyWithJson(200, { successful: true })],
-    ['of clusters without a name', replyWithPage([{ ...SHOP, name: null }])],
-  ])('throws for a list %s', async (_name, handler) => {
-    const ocp = await createStubClient({ [CLUSTERS]: handler });
-    expect((await captureOcpError(ocp.listClusters())).outcome).toBe('unknown');
-  });
+const connect = (routes?: StubRoutes) =>
+  stubOcp({ [CLUSTERS]: [SHOP], [HOSTS]: [], [SERVERS]: [], [PROXIES]: [], ...routes });
+const shopWith = (fields: object) => ({ [CLUSTERS]: [MOVED_OUT, CRM, { ...SHOP, ...fields }] });
+const page = (totalElements: number, ...records: object[]) => replyWithPage(records, { totalElements });
+const proxy = (name: string, obClusterId: unknown) => ({
+  name,
+  obLinks: [{ clusterName: 'shop', obClusterId }],
 });
 
-it('replaces an unrecognized cluster status with UNKNOWN, because it could contain markup', async () => {
-  const ocp = await createStubClient({ [CLUSTERS]: replyWithPage([{ ...SHOP, status: '<!channel>' }, CRM]) });
-  expect((await ocp.listClusters()).map(({ status }) => status)).toEqual(['UNKNOWN', 'RUNNING']);
+it('lists the clusters of every page, with unknown values for what is unreadable', async () => {
+  const zones = [{ servers: [{}] }, { servers: [{ ip: 'a' }, { ip: 'b' }] }];
+  const rootServers = [{ address: 'b:2882' }, { address: '[2001:db8::1]:2882' }];
+  const odd = { id: 8, name: 'odd', status: '<!channel>', obVersion: 4, standbyClusters: [{ name: 'odd' }] };
+  const { ocp, requests } = await connect({
+    [CLUSTERS]: replyInTurn(
+      page(3, { ...SHOP, zones, rootServers, tenants: [{ name: 'pay' }] }),
+      page(3, odd, MOVED_OUT),
+    ),
+  });
+  expect(await ocp.listClusters()).toMatchObject([
+    { ...SHOP, addresses: ['a', 'b', '2001:db8::1'], listedTenants: ['pay'] },
+    { status: 'UNKNOWN', standbys: [], listedTenants: undefined },
+    { status: 'MOVED_OUT', addresses: [] },
+  ]);
+  expect(requests[1]).toContain('?page=2&size=2000');
 });
 
-it.each<[string, object, object]>([
-  ['obClusterId', { obClusterId: null }, {}],
-  ['type', { type: '' }, {}],
-  ['standbyClusters', { standbyClusters: ['shop:2'] }, {}],
-  ['innerIpAddress', {}, { innerIpAddress: null }],
-])('requires %s only of the cluster that is fetched', async (field, clusterFields, hostFields) => {
-  const ocp = await createStubClient({
-    [CLUSTERS]: replyWithPage([{ ...SHOP, ...clusterFields }, CRM]),
-    [HOSTS]: replyWithPage([{ ...host(1, 'a'), ...hostFields }]),
-    [`${CLUSTERS}/6/servers`]: replyWithServers(),
-  });
-  expect(await ocp.fetchCluster(6)).toMatchObject({ name: 'crm' });
-  expect((await captureOcpError(ocp.fetchCluster(5))).message).toContain(field);
+it.each<[string, StubReply]>([
+  ['ends too early', page(2)],
+  ['exceeds its total', page(1, SHOP, CRM)],
+  ['repeats a record', page(2, SHOP)],
+  ['shrinks between pages', replyInTurn(page(3, SHOP), page(2, CRM))],
+  ['has no total', { contents: [], page: {} }],
+  ['has a cluster without a name', [{ id: 5 }]],
+])('throws for a list that %s', async (_, reply) => {
+  const { ocp } = await connect({ [CLUSTERS]: reply });
+  await expect(ocp.listClusters()).rejects.toMatchObject({ outcome: 'unknown' });
 });
 
-it('lists incomplete clusters and hosts, with unknown values', async () => {
-  const ocp = await createStubClient({
-    [CLUSTERS]: replyWithPage([{ id: 5, name: 'shop', obVersion: 4, zones: [{ servers: [{}] }] }]),
-    [HOSTS]: replyWithPage([{ id: 1, name: '', sshPort: '', services: 'none' }]),
-  });
-  expect(await ocp.listClusters()).toMatchObject([{ status: 'UNKNOWN', addresses: [] }]);
-  expect(await ocp.listHosts()).toMatchObject([{ name: 'host-1', services: [{ type: 'UNKNOWN' }] }]);
-});
-
-describe('a cluster that was moved out', () => {
-  const MOVED_OUT = { id: 7, name: 'crm', status: 'MOVED_OUT', obVersion: '4.2.5', createTime: '2026-01-01' };
-
-  it.each<[string, object]>([
-    ['absent', {}],
-    ['null', { type: null, obClusterId: null, zones: null, tenants: null, standbyClusters: null }],
-    ['empty', { type: '', obClusterId: '', zones: '', tenants: '', standbyClusters: '' }],
-  ])('is listed along with the others when its remaining fields are %s', async (_name, rest) => {
-    const ocp = await createStubClient({ [CLUSTERS]: replyWithPage([SHOP, { ...MOVED_OUT, ...rest }]) });
-    const movedOut = { id: 7, name: 'crm', status: 'MOVED_OUT' };
-    expect(await ocp.listClusters()).toMatchObject([{ name: 'shop' }, movedOut]);
-    expect(await ocp.fetchCluster(7)).toMatchObject({ ...movedOut, hosts: [] });
-  });
-
-  it('no longer counts as a standby', async () => {
-    const standbyClusters = [{ id: 7, name: 'crm', obClusterId: 2 }, { id: 6 }];
-    const ocp = await createStubClient({
-      [CLUSTERS]: replyWithPage([{ ...SHOP, standbyClusters }, MOVED_OUT, CRM]),
-    });
-    expect((await ocp.listClusters())[0]?.standbys).toEqual([{ name: 'crm', obClusterId: 1001 }]);
-  });
-});
-
-describe('fetchCluster', () => {
-  it('uses only documented endpoints, and returns undefined for a missing cluster', async () => {
-    const ocp = await createStubClient({ [`${CLUSTERS}/5`]: (response) => response.end('<html>') });
-    expect(await ocp.fetchCluster(5)).toMatchObject({ name: 'shop' });
-    expect(await ocp.fetchCluster(6)).toBeUndefined();
-    const gone = await createStubClient({
-      [`${CLUSTERS}/5/servers`]: replyWithError(400, 'OBE11001', 'gone'),
-    });
-    expect(await gone.fetchCluster(5)).toBeUndefined();
-  });
-
-  it('matches hosts by ID even if another host has the same address', async () => {
-    const ocp = await createStubClient({
-      [`${CLUSTERS}/5/servers`]: replyWithServers({ hostId: 2 }),
-      [HOSTS]: replyWithPage([host(3, '10.0.0.1', []), host(2, '10.0.0.1', [])]),
-    });
-    expect((await ocp.fetchCluster(5))?.hosts).toMatchObject([{ id: 2, zone: 'z1' }]);
-  });
-
-  const createClientWithMissingHost = (status: string) =>
-    createStubClient({
-      [CLUSTERS]: replyWithPage([{ ...SHOP, status }]),
-      [`${CLUSTERS}/5/servers`]: replyWithServers({ hostId: 1 }),
-    });
-
-  it("throws if the host list omits a server's host", async () => {
-    const ocp = await createClientWithMissingHost('RUNNING');
-    expect((await captureOcpError(ocp.fetchCluster(5))).outcome).toBe('unknown');
-  });
-
-  it('tolerates missing hosts during a move-out', async () => {
-    const ocp = await createClientWithMissingHost('MOVINGOUT');
-    expect(await ocp.fetchCluster(5)).toMatchObject({ hosts: [] });
-  });
-
-  it('treats a host with unknown services as running other services', async () => {
-    const ocp = await createStubClient({
-      [`${CLUSTERS}/5/servers`]: replyWithServers({ hostId: 1 }, { hostId: 2 }),
-      [HOSTS]: replyWithPage([host(1, 'a'), host(2, 'b', null)]),
-    });
-    const cluster = await ocp.fetchCluster(5);
-    expect(cluster?.hosts.map((listedHost) => listOtherServices(listedHost, cluster).length === 0)).toEqual([
-      true,
-      false,
-    ]);
-  });
-
-  const zones = [{ name: 'z1', servers: [{ id: 1, ip: '10.0.0.1' }] }];
-  it.each<[string, object, readonly string[]]>([
-    ['no servers', { zones: null }, []],
-    ['servers', { zones }, ['10.0.0.1']],
-    ['only root servers', { rootServers: [{ address: '10.0.0.2:2882' }] }, ['10.0.0.2']],
-    ['IPv6 root servers', { rootServers: [{ address: '[2001:db8::1]:2882' }] }, ['2001:db8::1']],
-    ['servers and root servers', { zones, rootServers: [{ address: '10.0.0.1:2882' }] }, ['10.0.0.1']],
-  ])('has the addresses that identify a cluster from a listing with %s', async (_, overrides, expected) => {
-    const ocp = await createStubClient({ [CLUSTERS]: replyWithPage([{ ...SHOP, ...overrides }]) });
-    expect(await ocp.listClusters()).toMatchObject([{ addresses: expected }]);
-  });
-
-  it.each<[string, object, object]>([
-    ['OBProxy clusters', { obproxyClusters: [{ id: 3, name: 'edge' }] }, { proxyClusters: ['edge'] }],
-    ['an arbitration service from its info', { arbitrationServiceInfo: { id: 1 } }, { hasArbitration: true }],
-    ['an arbitration service from its group', { arbitrationServiceGroup: 'g' }, { hasArbitration: true }],
-    ['an arbitration service from its status', { obArbitrationStatus: 'ACTIVE' }, { hasArbitration: true }],
-    [
-      'a disabled arbitration service as absent',
-      { obArbitrationStatus: 'INACTIVE', arbitrationServiceInfo: null },
-      { hasArbitration: false },
-    ],
-  ])('reports %s', async (_name, overrides, expected) => {
-    const ocp = await createStubClient({ [CLUSTERS]: replyWithPage([{ ...SHOP, ...overrides }]) });
-    expect(await ocp.fetchCluster(5)).toMatchObject(expected);
-  });
-
-  it.each<[string, StubHandler, readonly string[] | undefined]>([
-    [
-      'a link to the cluster',
-      replyWithPage([{ name: 'edge', obLinks: [{ clusterName: 'shop', obClusterId: 1001 }] }]),
-      ['edge'],
-    ],
-    [
-      'links to other clusters',
-      replyWithPage([{ name: 'edge', obLinks: [{ clusterName: 'shop', obClusterId: 7 }] }]),
-      [],
-    ],
-    ['a web page', (response) => response.end('<html>'), undefined],
-    ['a list that omits the links', replyWithPage([{ name: 'edge' }]), undefined],
-  ])('derives the OBProxy clusters that a record does not name from %s', async (_name, handler, expected) => {
-    const ocp = await createStubClient({
-      [CLUSTERS]: replyWithPage([{ ...SHOP, obproxyClusters: [] }]),
-      '/api/v2/obproxy/clusters': handler,
-    });
-    expect((await ocp.fetchCluster(5))?.proxyClusters).toEqual(expected);
-  });
-});
-
-it('caches `recent` reads for two seconds, and never caches direct reads', async () => {
-  let now = new Date('2026-11-25T10:00:00Z');
-  const server = await startStubOcpServer({ [CLUSTERS]: replyWithPage([SHOP]), [HOSTS]: replyWithPage([]) });
-  const { ocp } = server.createClient({}, {}, () => now);
-  await Promise.all(Array.from({ length: 10 }, () => ocp.recent?.listClusters()));
-  expect(server.requests).toHaveLength(1);
-  now = new Date('2026-11-25T10:00:02Z');
-  await ocp.recent?.listClusters();
+it.each([
+  ['obClusterId', shopWith({ obClusterId: null })],
+  ['type', shopWith({ type: '' })],
+  ['standbyClusters', shopWith({ standbyClusters: ['shop:2'] })],
+  ['standbyClusters', shopWith({ standbyClusters: [CRM, { name: 'shop' }] })],
+  ['standbyClusters', shopWith({ standbyClusters: [{ obClusterId: 2 }] })],
+  ['innerIpAddress', { [HOSTS]: [{ id: 1, services }] }],
+  [
+    HOSTS,
+    {
+      [SERVERS]: [
+        { ip: 'a', hostId: 1 },
+        { ip: 'b', hostId: 2 },
+      ],
+      [HOSTS]: [{ id: 1, innerIpAddress: 'a' }],
+    },
+  ],
+])('lists a cluster with incomplete %s, but refuses to fetch it', async (field, routes) => {
+  const { ocp } = await connect(routes);
   await ocp.listClusters();
-  expect(server.requests).toHaveLength(3);
+  await expect(ocp.fetchCluster(5)).rejects.toThrow(field);
 });
+
+it.each<[string, StubRoutes, object]>([
+  [
+    'the hosts that its servers name by ID, or that name it',
+    {
+      [SERVERS]: [
+        { ip: 'a', hostId: 2, zoneName: 'z1', sqlPort: 3881 },
+        { ip: 'b', zoneName: 'z2' },
+        { ip: 'c', zoneName: 'z1' },
+      ],
+      [HOSTS]: [
+        { id: 1, innerIpAddress: 'a' },
+        { id: 2, innerIpAddress: 'a', sshPort: 2222, services: null },
+        { id: 3, innerIpAddress: 'b', sshPort: '', name: '', services },
+        {
+          id: 4,
+          innerIpAddress: 'c',
+          services: [
+            { type: 'OB_PROXY', name: 'shop:1001' },
+            { type: 'OB_CLUSTER', name: 'shop:10011' },
+          ],
+        },
+        { id: 5 },
+      ],
+    },
+    {
+      zones: ['z1', 'z2'],
+      addresses: ['a', 'c', 'b'],
+      hosts: [
+        { id: 2, zone: 'z1', sqlPort: 3881, sshPort: 2222, services: [{ type: 'UNKNOWN' }] },
+        { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, status: 'UNKNOWN' },
+      ],
+    },
+  ],
+  [
+    'missing hosts and fields during a move-out',
+    { ...shopWith({ status: 'MOVINGOUT', type: null }), [SERVERS]: [{ ip: 'a', hostId: 1 }] },
+    { hosts: [] },
+  ],
+  [
+    'no hosts after a move-out',
+    { ...shopWith({ status: 'MOVED_OUT' }), [SERVERS]: denyAccess },
+    { obClusterId: 1001, hosts: [] },
+  ],
+  [
+    'the standbys that have not moved out',
+    shopWith({ standbyClusters: [{ id: 7 }, { id: 6 }, { name: 'far', obClusterId: 2 }] }),
+    { standbys: [{ name: 'crm' }, { name: 'far' }] },
+  ],
+  ['an arbitration service', shopWith({ arbitrationServiceInfo: {} }), { hasArbitration: true }],
+  ['an arbitration group', shopWith({ arbitrationServiceGroup: 'g' }), { hasArbitration: true }],
+  ['active arbitration', shopWith({ obArbitrationStatus: 'ACTIVE' }), { hasArbitration: true }],
+  [
+    'inactive arbitration',
+    shopWith({ obArbitrationStatus: 'INACTIVE', arbitrationServiceInfo: null }),
+    { hasArbitration: false },
+  ],
+  [
+    'the OBProxies that it names',
+    shopWith({ obproxyClusters: [{ name: 'edge' }] }),
+    { proxyClusters: ['edge'] },
+  ],
+  [
+    'the OBProxies that link to it',
+    { ...shopWith({ obproxyClusters: [] }), [PROXIES]: [proxy('other', 7), proxy('edge', '1001')] },
+    { proxyClusters: ['edge'] },
+  ],
+  [
+    'unknown OBProxies if one omits its links',
+    { [PROXIES]: [proxy('other', 7), {}] },
+    { proxyClusters: undefined },
+  ],
+  ['unknown OBProxies if their list fails', { [PROXIES]: dropConnection }, { proxyClusters: undefined }],
+])('fetches a cluster with %s', async (_, routes, expected) => {
+  const { ocp } = await connect(routes);
+  expect(await ocp.fetchCluster(5)).toMatchObject(expected);
+});
+
+it('does not find a cluster that has gone since it was listed', async () => {
+  const { ocp } = await connect({ [SERVERS]: replyWithError(400, 'OBE11001', 'Gone.') });
+  expect(await ocp.fetchCluster(5)).toBeUndefined();
+});
+
+it.each(['listClusters', 'listHosts'] as const)(
+  'shares %s within a scope, and for two seconds among recent reads',
+  async (method) => {
+    const { ocp, requests, clock } = await connect();
+    const scope = {};
+    const counts = [];
+    for (const elapsedMs of [0, 1_999, 1]) {
+      clock.nowMs += elapsedMs;
+      await Promise.all([ocp[method](scope), ocp.recent?.[method](scope)]);
+      counts.push(requests.length);
+      await Promise.all([ocp[method](), ocp[method]({}), ocp.recent?.[method]()]);
+    }
+    expect([...counts, requests.length]).toEqual([1, 4, 6, 9]);
+  },
+);
+
+it('counts the resources whose details are unreadable', async () => {
+  const { ocp } = await connect({
+    [PROXIES]: [{ obLinks: [{}] }],
+    [HOSTS]: [
+      { id: 1, services: 'none' },
+      { id: 2, innerIpAddress: 'a', status: 'AVAILABLE' },
+    ],
+    [ARBITRATION]: replyInTurn(
+      { contents: [{ svrIp: 'a', svrPort: 2882 }, {}] },
+      replyWithError(500, 1, 'No.'),
+    ),
+  });
+  expect(await ocp.fetchResources()).toMatchObject({
+    proxies: [{ areLinksUnknown: true }],
+    hosts: [
+      { name: 'host-1', services: [{ type: 'UNKNOWN' }] },
+      { address: 'a', services: [] },
+    ],
+    arbitration: ['a:2882', 'unknown'],
+  });
+  expect(await ocp.fetchResources()).toHaveProperty('arbitration', undefined);
+});
+
+it.each([PROXIES, ARBITRATION])(
+  'throws instead of reporting no resources if %s fails without a reason',
+  async (path) => {
+    const { ocp } = await connect({ [path]: replyWithError(500, 0, '') });
+    await captureOcpError(ocp.fetchResources());
+  },
+);

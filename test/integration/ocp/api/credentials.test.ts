@@ -1,72 +1,48 @@
-import { describe, expect, it } from 'vitest';
+/** The credential export, whose response may echo the encryption key. */
+import { expect, it } from 'vitest';
 import {
   captureOcpError,
+  dropConnection,
+  replyWithData,
   replyWithError,
   replyWithJson,
-  type StubHandler,
-  type StubOcpServer,
-  startStubOcpServer,
+  replyWithText,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
 const KEY = 'Correct-horse-7';
-const SHOP = { ocp: 'hz', id: 5, name: 'shop/1', obClusterId: 1001 };
-const PATH = '/api/v2/own/{clusterId}/export?name={clusterName}&id={obClusterId}';
+const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };
+const credentialExport = { path: '/own/{clusterId}?name={clusterName}&id={obClusterId}' };
 
-let server: StubOcpServer;
-
-async function createStubClient(handler: StubHandler) {
-  server = await startStubOcpServer(handler);
-  const limits = { maxResponseBytes: 5_000, writeTimeoutMs: 5_000 };
-  return server.createClient({ credentialExport: { path: PATH } }, limits).ocp;
-}
-
-const replyWithFile =
-  (bytes: string | Buffer): StubHandler =>
-  (response) =>
-    response.end(bytes);
-
-describe('exportCredentials with a configured endpoint', () => {
-  it('sends the key in the body and returns a file that OCP can import', async () => {
-    const ocp = await createStubClient(replyWithFile(Buffer.alloc(5_000, 1)));
-    const { name, bytes } = await ocp.exportCredentials(SHOP, KEY);
-    expect([name, bytes.length]).toEqual(['shop_1-1001-credentials.osf', 5_000]);
-    expect(server.requests).toEqual(['POST /api/v2/own/5/export?id=1001&name=shop%2F1']);
-    expect(server.requestBodies).toEqual([{ secret: KEY }]);
+it('sends the key in the body, and returns the file under a safe name', async () => {
+  const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
+  expect(await ocp.exportCredentials(SHOP, KEY)).toEqual({
+    name: 'shop_a_b-1001-credentials.osf',
+    bytes: Buffer.from('cipher<'),
   });
-
-  it.each<[string, StubHandler]>([
-    ['a rejection that echoes the key', replyWithError(403, KEY, `no right to export with ${KEY}`)],
-    ['a JSON envelope', replyWithJson(200, { successful: true, data: {} })],
-    ['other JSON', replyWithJson(200, { a: KEY })],
-    ['an empty body', replyWithFile('')],
-    ['JSON null', replyWithJson(200, null)],
-    ['a web page', replyWithFile('<html>log in</html>')],
-    ['a file that is too large', replyWithFile(Buffer.alloc(5_001, 1))],
-    ['a file that is not encrypted', replyWithFile(`secret=${KEY}`)],
-    ['a redirect', (response) => response.writeHead(302, { location: `http://${KEY}/` }).end()],
-    ['a dropped connection', (response) => response.destroy()],
-  ])('throws for %s without retrying or revealing the key', async (_name, handler) => {
-    const ocp = await createStubClient(handler);
-    const error = await captureOcpError(ocp.exportCredentials(SHOP, KEY));
-    expect(
-      JSON.stringify([error.failure, String(error.cause), server.loggedCalls]).toLowerCase(),
-    ).not.toContain(KEY.toLowerCase());
-    expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
-  });
+  expect(requests).toEqual(['POST /own/5?id=1001&name=shop%2Fa%26b']);
+  expect(requestBodies).toEqual([{ secret: KEY }]);
 });
 
-it.each<[string, boolean, StubHandler]>([
-  ['OCP rejects it with HTTP 500', false, replyWithError(500, 'COM10001', 'The key is too short.')],
-  ['a gateway fails', true, (response) => response.writeHead(502).end('<html>')],
-])('classifies a failed export when %s (retryable: %s)', async (_, isRetryable, handler) => {
-  const ocp = await createStubClient(handler);
-  expect((await captureOcpError(ocp.exportCredentials(SHOP, KEY))).outcome === 'unknown').toBe(isRetryable);
+it.each([
+  ['an error that echoes the key', 'rejected', replyWithError(500, KEY, KEY)],
+  ['a JSON envelope', 'rejected', replyWithData({})],
+  ['JSON null', 'rejected', replyWithJson(200, null)],
+  ['an empty body', 'rejected', replyWithText(200, '')],
+  ['a web page', 'rejected', replyWithText(200)],
+  ['a file that contains the key', 'rejected', replyWithText(200, `secret=${KEY}`)],
+  ['a redirect', 'rejected', replyWithText(302, 'Found')],
+  ["a gateway's error", 'unknown', replyWithText(500)],
+  ['a dropped connection', 'unknown', dropConnection],
+])('reports %s as %s, without retrying or revealing the key', async (_, outcome, handler) => {
+  const { ocp, requests, loggedCalls } = await stubOcp(handler, { credentialExport });
+  const error = await captureOcpError(ocp.exportCredentials(SHOP, KEY));
+  expect([error.outcome, requests.length]).toEqual([outcome, 1]);
+  expect(JSON.stringify([error, String(error.cause), loggedCalls])).not.toContain(KEY);
 });
 
-it('provides console instructions and sends nothing when no export endpoint is configured', async () => {
-  server = await startStubOcpServer(replyWithJson(200, {}));
-  const { ocp } = server.createClient();
-  expect(ocp.manualExportInstructions).toMatch(/OCP hz.*Credential Management.*Batch Export/);
-  await captureOcpError(ocp.exportCredentials(SHOP, KEY));
-  expect(server.requests).toEqual([]);
+it('refers to the console if no export endpoint is configured', async () => {
+  const { ocp } = await stubOcp(dropConnection);
+  expect(ocp.manualExportInstructions).toContain('Batch Export');
+  await expect(ocp.exportCredentials(SHOP, KEY)).rejects.toMatchObject({ outcome: 'rejected' });
 });

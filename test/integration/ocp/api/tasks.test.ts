@@ -1,243 +1,130 @@
-/** Parsing of tasks as OCP documents them, and the body of a move-out request. */
-import { describe, expect, it } from 'vitest';
-import type { MoveOutParams } from '../../../../src/domain/cluster/cluster-plan.ts';
+/** Reading and controlling tasks, and what each version of OCP is sent. */
+import { expect, it } from 'vitest';
 import {
   captureOcpError,
+  replyInTurn,
   replyWithData,
-  replyWithError,
   replyWithJson,
   replyWithPage,
-  type StubHandler,
-  type StubOcpServer,
-  startStubOcpServer,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
-let server: StubOcpServer;
-
-const TASKS = '/api/v2/tasks/instances';
-
-async function createStubClient(handlers: Readonly<Record<string, StubHandler>>) {
-  server = await startStubOcpServer(handlers);
-  return server.createClient().ocp;
+async function fetchTask(fields: object) {
+  const { ocp } = await stubOcp(replyWithData({ id: 1, ...fields }));
+  return ocp.fetchTask(1);
 }
 
-const subtask = (id: number, upstreams: number[], overrides: object = {}) => ({
-  id,
-  name: `s${id}`,
-  status: 'PENDING',
-  operation: 'EXECUTE',
-  seriesId: 100 - id,
-  upstreams,
-  ...overrides,
-});
-const task = (subtasks: readonly object[]) => ({ id: 1, name: 'out', status: 'RUNNING', subtasks });
-
-describe('a task', () => {
-  it.each<[string, object[], number[]]>([
-    ['upstreams', [subtask(1, [2]), subtask(2, [3]), subtask(3, [])], [3, 2, 1]],
-    [
-      'parallelIdx',
-      [subtask(1, [9], { parallelIdx: 1 }), subtask(2, [9], { parallelIdx: 0 }), subtask(9, [])],
-      [9, 2, 1],
-    ],
-    [
-      'position if nothing else is readable',
-      [
-        { id: 2, runTime: 0.5, startTime: 7 },
-        { id: 1, upstreams: '' },
-      ],
-      [2, 1],
-    ],
-    ['the upstreams that are listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
-  ])('orders its subtasks by %s', async (_name, subtasks, ids) => {
-    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
-    expect((await ocp.fetchTask(1))?.subtasks.map(({ id }) => id)).toEqual(ids);
-  });
-
-  it('keeps all subtasks even if their dependencies form a cycle', async () => {
-    const ocp = await createStubClient({
-      [`${TASKS}/1`]: replyWithData(task([subtask(1, [2]), subtask(2, [1])])),
-    });
-    expect((await ocp.fetchTask(1))?.subtasks).toHaveLength(2);
-  });
-
-  const done = { status: 'SUCCESSFUL' };
-  it.each<[string, boolean, object, readonly object[]]>([
-    ['running', false, { status: 'READY' }, []],
-    ['running', false, { status: 'PENDING' }, [{}]],
-    ['running', true, { status: 'RUNNING', operation: 'ROLLBACK' }, [done]],
-    ['failed', false, { status: 'FAILED' }, [done]],
-    ['failed', true, { status: 'FAILED', operation: 'rollback' }, [done]],
-    ['succeeded', false, done, [done]],
-    ['succeeded', false, done, []],
-    ['succeeded', false, done, [done, {}]],
-    ['succeeded', false, done, [{ status: 'DISREGARDED' }]],
-    ['rolled-back', true, done, [{ operation: 'ROLLBACK' }]],
-    ['rolled-back', true, done, [{ status: 'DISREGARDED' }, {}]],
-    ['rolled-back', true, { ...done, operation: 'ROLLBACK' }, [done]],
-    ['aborted', false, { status: 'ABORTED' }, [done, {}]],
-    ['unknown', false, { status: 'SUSPENDED' }, [done, {}]],
-  ])('is %s (rollback: %s) for %j with subtasks %j', async (state, isRollback, overrides, subtasks) => {
-    const record = { ...task(subtasks.map((fields, index) => subtask(index, [], fields))), ...overrides };
-    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(record) });
-    expect(await ocp.fetchTask(1)).toMatchObject({ state, isRollback });
-  });
-
-  it('counts a subtask that was disregarded as skipped', async () => {
-    const ocp = await createStubClient({
-      [`${TASKS}/1`]: replyWithData(task([subtask(1, [], { status: 'DISREGARDED' })])),
-    });
-    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL' }]);
-  });
-
-  it("reports each subtask's host, run count and whether it can be skipped", async () => {
-    const tags = [{ clusterId: 5 }, { hostId: 1, svrIp: '10.0.0.1' }];
-    const subtasks = [subtask(1, [], { tags, runTime: 2, prohibitSkip: true }), subtask(2, [1])];
-    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
-    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([
-      { host: '10.0.0.1', runTime: 2, prohibitSkip: true },
-      { host: undefined, prohibitSkip: false },
-    ]);
-  });
-
-  it('is found in the list by its cluster, with its subtasks', async () => {
-    const subtasks = [{ id: 11, name: 's', status: 'PENDING', operation: 'execute' }];
-    const listedTask = (id: number, overrides: object) => ({
-      id,
-      name: 'out',
-      status: 'RUNNING',
-      subtasks,
-      ...overrides,
-    });
-    const ocp = await createStubClient({
-      [TASKS]: replyWithPage([
-        listedTask(1, { cluster: { id: 5 }, operation: 'rollback' }),
-        listedTask(3, { clusterId: 5 }),
-        { id: 0, clusterId: 6, subtasks: [{}] },
-        listedTask(2, { cluster: { id: 6 } }),
-        listedTask(4, { tags: [{ clusterId: 6 }, {}] }),
-      ]),
-    });
-    expect(await ocp.listTasks(5)).toMatchObject([
-      { id: 3, isRollback: false, subtasks: [{ id: 11, operation: 'EXECUTE' }] },
-      { id: 1, isRollback: true },
-    ]);
-  });
-
-  it("is searched for only among its cluster's newest tasks, because there may be thousands", async () => {
-    const ocp = await createStubClient({
-      [TASKS]: replyWithPage([{ id: 9, name: 'out', status: 'RUNNING' }], { totalElements: 5_000 }),
-    });
-    expect(await ocp.listTasks(5)).toMatchObject([{ id: 9 }]);
-    expect(server.requests).toEqual([`GET ${TASKS}?clusterId=5&page=1&size=50&sort=id%2Cdesc`]);
-  });
-
-  it.each(['4001', 'TSK10001', 1002, 'COM10002'])(
-    'is undefined when OCP responds with code %s',
-    async (code) => {
-      const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithError(400, code, 'no') });
-      expect(await ocp.fetchTask(1)).toBeUndefined();
-    },
-  );
-
-  it.each<[string, unknown, string | undefined]>([
-    ['the last line', { log: 'a\nb\n' }, 'b'],
-    [
-      'no passwords',
-      { log: `obclient -uroot -pS3cret {"rootSysPassword":"a b"} password=c, host=h` },
-      'obclient -uroot -p*** {"rootSysPassword":***} password=***, host=h',
-    ],
-    [
-      'the error above a bare state line',
-      { log: 'Disk full\nSet state for subtask: 4711, operation:EXECUTE, state: FAILED\n' },
-      'Disk full',
-    ],
-    [
-      'no shell-quoted passwords',
-      { log: String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed` },
-      'obclient -p*** pwd=*** failed',
-    ],
-    ['an empty log', null, undefined],
-  ])("extracts a subtask's failure reason from its log: %s", async (_name, data, expected) => {
-    const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(data) });
-    expect((await ocp.fetchSubtaskFailure(1, 2))?.detail).toBe(expected);
-  });
-
-  it('masks all of a known password that contains a separator', async () => {
-    const log = 'password=first,second failed';
-    const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log }) });
-    expect((await ocp.fetchSubtaskFailure(1, 2, ['first,second']))?.detail).toBe('password=*** failed');
-  });
-
-  it("skips OCP's trailing log lines, and never takes the reason from the context, which may contain passwords", async () => {
-    const line = (level: string, text: string) =>
-      `2026-01-02 03:04:05.678 ${level} 57 --- [pool-1,8ae3,d286] c.o.o.Some$Task : ${text}`;
-    const log = [
-      '############{EXECUTE}{2026-01-02T03:04:05.678+08:00}############',
-      line(' INFO', 'Run subtask, id=1, context=Context(parallelIdx=-1, stringMap={password=a'),
-      'b, host_id=3}, listMap={}), executor=10.0.0.1',
-      '',
-      line('ERROR', 'Task failed'),
-      'java.lang.IllegalStateException: wrapped',
-      '\tat c.o.o.Some.run(Some.java:5)',
-      'Caused by: java.net.ConnectException: 10.0.0.1 refused',
-      '\t... 12 more',
-      '',
-      line(' INFO', 'Set state for subtask: 1, current state: RUNNING, new state: FAILED'),
-      '',
-    ].join('\n');
-    const fetchReason = async (text = '') => {
-      const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
-      return (await ocp.fetchSubtaskFailure(1, 2))?.detail;
-    };
-    expect(await fetchReason(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
-    expect(await fetchReason(log.split('java')[0])).toBe('Task failed');
-    expect(await fetchReason(log.split(line('ERROR', ''))[0])).toBeUndefined();
+it.each([
+  ['READY EXECUTE', 'running', false],
+  ['PENDING EXECUTE PENDING', 'running', false],
+  ['CANCELING EXECUTE', 'running', false],
+  ['RUNNING ROLLBACK', 'running', true],
+  ['FAILED EXECUTE FAILED PENDING', 'failed', false],
+  ['FAILED rollback', 'failed', true],
+  ['SUCCESSFUL', 'succeeded', false],
+  ['SUCCESSFUL EXECUTE SUCCESSFUL PENDING', 'succeeded', false],
+  ['SUCCESSFUL EXECUTE DISREGARDED', 'succeeded', false],
+  ['SUCCESSFUL EXECUTE DISREGARDED PENDING', 'rolled-back', true],
+  ['SUCCESSFUL ROLLBACK SUCCESSFUL', 'rolled-back', true],
+  ['ABORTED EXECUTE', 'aborted', false],
+  ['CANCELED EXECUTE', 'aborted', false],
+  ['SUSPENDED EXECUTE', 'unknown', false],
+])('reads the status, operation and subtasks %j as %s (rollback: %s)', async (words, state, isRollback) => {
+  const [status, operation, ...statuses] = words.split(' ');
+  const subtasks = statuses.map((status, id) => ({ id, status }));
+  expect(await fetchTask({ status, operation, subtasks })).toMatchObject({
+    state,
+    isRollback,
+    prohibitRollback: false,
   });
 });
 
-describe('a move-out', () => {
-  const ALL_OPTIONS: MoveOutParams = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
-  const NO_OPTIONS: MoveOutParams = { deleteHostIds: [], skipHostIds: [] };
-
-  it.each<[string, MoveOutParams, object]>([
-    ['4.2.1', ALL_OPTIONS, { deleteHost: false }],
-    ['4.3.4', ALL_OPTIONS, { deleteHost: false }],
-    [
-      '4.3.5',
-      NO_OPTIONS,
-      { deleteHost: false, deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false },
+it('orders subtasks by their upstreams and parallel index, despite cycles and unreadable fields', async () => {
+  const name = 'Pre check for create host';
+  const task = await fetchTask({
+    tasks: [
+      { id: 1, upstreams: [3], parallelIdx: 1, name, status: 'DISREGARDED' },
+      { id: 2, upstreams: '', parallelIdx: 0, name, status: 'FAILED', runTime: 0.5, startTime: 7 },
+      { id: 3, upstreams: [77, 4], tags: [{}, { svrIp: 'a' }], runTime: 2, timeout: 60, prohibitSkip: true },
+      { id: 4, upstreams: [4], tags: [{ svrIp: 'a' }, { svrIp: 'b' }], timeout: 0 },
     ],
-    [
-      '4.3.10-20250101',
-      ALL_OPTIONS,
-      { deleteHost: false, deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true },
-    ],
-  ])('sends only the options that V%s supports', async (buildVersion, params, expected) => {
-    const startedTask = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };
-    const ocp = await createStubClient({
-      '/api/v2/info': replyWithJson(200, { buildVersion }),
-      '/api/v2/ob/clusters/5/moveOut': replyWithData(startedTask),
-    });
-    expect(await ocp.moveOut(5, params)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
-    expect(server.requestBodies).toEqual([expected]);
   });
+  expect(task?.subtasks).toMatchObject([
+    { id: 4, host: undefined, runTime: 0, timeoutSeconds: undefined, prohibitSkip: false },
+    { id: 3, host: 'a', runTime: 2, timeoutSeconds: 60, prohibitSkip: true },
+    { id: 2, failureKind: 'host-check-failed' },
+    { id: 1, failureKind: undefined, status: 'SUCCESSFUL' },
+  ]);
+});
 
-  it.each([{}, { buildVersion: '' }, { buildVersion: 'unknown' }, { buildVersion: '4' }])(
-    'is not sent when the version is unreadable: %j',
-    async (info) => {
-      const ocp = await createStubClient({ '/api/v2/info': replyWithJson(200, info) });
-      await captureOcpError(ocp.moveOut(5, ALL_OPTIONS));
-      expect(server.requests.join()).not.toContain('POST');
-    },
-  );
+it('lists the newest tasks that may belong to the cluster, even if OCP ignores the query', async () => {
+  const tasks = [
+    { id: 1 },
+    { id: 2, cluster: { id: 6 } },
+    { id: 3, clusterId: 5, tags: [{ clusterId: 6 }] },
+    { id: 4, tags: [{ clusterId: 6 }, {}], subtasks: [{}] },
+  ];
+  const { ocp, requests } = await stubOcp(replyWithPage(tasks, { totalElements: 5_000 }));
+  expect(await ocp.listTasks(5)).toMatchObject([{ id: 3 }, { id: 1 }]);
+  expect(requests).toEqual(['GET /api/v2/tasks/instances?clusterId=5&page=1&size=50&sort=id%2Cdesc']);
+});
 
-  it('is not sent until OCP reports its version', async () => {
-    let handler = replyWithError(500, 0, '');
-    const ocp = await createStubClient({ '/api/v2/info': (...call) => handler(...call) });
-    expect((await captureOcpError(ocp.moveOut(5, NO_OPTIONS))).outcome).toBe('unknown');
-    expect(server.requests.join()).not.toContain('POST');
-    handler = replyWithJson(200, { buildVersion: '4.3.5' });
-    expect(await ocp.hasMoveOutOptions()).toBe(true);
-  });
+const PREFIX = '2026-01-02 03:04:05.678  INFO 57 --- [pool-1,8ae3] c.o.o.Some$Task : ';
+const CONTEXT = [`${PREFIX}Run subtask, context=Context(stringMap={password=a`, 'b, host_id=3})'];
+
+it.each([
+  [['a', ' b\r', ''], 'b'],
+  [
+    ['Wrapped', 'Caused by: refused at noon', '\tat Some.run(Some.java:5)', '\t... 12 more'],
+    'Caused by: refused at noon',
+  ],
+  [['Disk full', `${PREFIX}Set state for subtask: 1, state: FAILED`, '####{RETRY}####'], 'Disk full'],
+  [[...CONTEXT, `${PREFIX}Task failed`, ...CONTEXT], 'Task failed'],
+  [[...CONTEXT, '####{RETRY}####', 'Failed again'], 'Failed again'],
+  [CONTEXT, undefined],
+  [['password=first,second failed'], 'password=*** failed'],
+  [
+    ['obclient -pS3cret {"rootSysPassword":"a b"} passwd = c, host=ob-prod'],
+    'obclient -p*** {"rootSysPassword":***} passwd = ***, host=ob-prod',
+  ],
+  [['secret: a access_key=b accessKeyId=c'], 'secret: *** access_key=*** accessKeyId=***'],
+  [[String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed`], 'obclient -p*** pwd=*** failed'],
+  [['first,second and more'.padStart(317, 'x')], '*** '.padStart(300, 'x')],
+  [undefined, undefined],
+])('takes the reason for a failure from the log %j, without passwords', async (lines, reason) => {
+  const { ocp } = await stubOcp({ '/api/v2/tasks/instances/1/subtasks/2/log': { log: lines?.join('\n') } });
+  expect((await ocp.fetchSubtaskFailure(1, 2, ['first,second']))?.detail).toBe(reason);
+});
+
+const PARAMS = { deleteHostIds: [1], skipHostIds: [2] };
+const OPTIONS = { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: false };
+
+it.each([
+  ['4.3.1', {}, false, false],
+  ['4.3.2', {}, true, false],
+  ['4.3.4', {}, true, false],
+  ['V4.3.5-20250101', OPTIONS, true, true],
+  ['4.3.10', OPTIONS, true, false],
+  ['4.4', OPTIONS, true, false],
+])(
+  'knows what version %s supports',
+  async (buildVersion, options, hasTenantStrategyApi, needsFirstBackups) => {
+    const { ocp, requestBodies } = await stubOcp(
+      replyInTurn(replyWithJson(200, { buildVersion }), { id: 77 }),
+    );
+    await ocp.moveOut(5, PARAMS);
+    expect(requestBodies).toEqual([{ deleteHost: false, ...options }]);
+    expect(await ocp.fetchBackupSupport()).toEqual({ hasTenantStrategyApi, needsFirstBackups });
+  },
+);
+
+it('sends no move-out until it knows the version, and notices an upgrade after five minutes', async () => {
+  const versions = ['4', '4.3.4', '4.3.5', '4.4.0'].map((buildVersion) => ({ buildVersion }));
+  const { ocp, requestBodies, clock } = await stubOcp(replyInTurn(...versions));
+  await captureOcpError(ocp.moveOut(5, PARAMS));
+  expect(requestBodies).toEqual([]);
+  expect(await ocp.hasMoveOutOptions()).toBe(false);
+  clock.nowMs += 300_000;
+  expect(await ocp.hasMoveOutOptions()).toBe(true);
+  expect(await ocp.fetchVersion()).toBe('4.4.0');
 });

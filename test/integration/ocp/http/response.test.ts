@@ -1,115 +1,115 @@
-/** Parsing of OCP's error responses: codes and reasons are kept, and login credentials are redacted. */
-import { describe, expect, it } from 'vitest';
-import type { OcpConnection } from '../../../../src/ocp/http/connection.ts';
+/** What a response says about the outcome of a call, and what users are told. */
+import { expect, it } from 'vitest';
 import {
   captureOcpError,
+  replyInTurn,
+  replyWithData,
   replyWithError,
   replyWithJson,
+  replyWithText,
   type StubHandler,
-  type StubOcpServer,
-  startStubOcpServer,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
-let server: StubOcpServer;
+const USER = { kind: 'user', username: 'ops', password: 'p4ss "word"/+&' } as const;
+const ACCESS_KEY = { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' } as const;
 
-async function createStubClient(handler: StubHandler, overrides: Partial<OcpConnection> = {}) {
-  server = await startStubOcpServer(handler);
-  return server.createClient(overrides).ocp;
-}
-
-describe('an error code', () => {
-  it.each<[string, StubHandler]>([
-    ['a number with HTTP 400', replyWithError(400, 4001, 'x')],
-    ['a string with HTTP 500', replyWithError(500, 'TSK10001', 'x')],
-    ['a string with HTTP 200', replyWithJson(200, { successful: false, error: { code: 'TSK10001' } })],
-    ['only HTTP 404', replyWithError(404, 0, 'x')],
-  ])('identifies a missing task: %s', async (_, handler) => {
-    const ocp = await createStubClient(handler);
-    expect(await ocp.fetchTask(7)).toBeUndefined();
-    expect(server.requests).toHaveLength(1);
+it.each<[string, string, string, StubHandler]>([
+  ['a client error', 'rejected', 'rejected', replyWithError(409, 0, '')],
+  ['a rejected access key, which OCP never locks', 'rejected', 'rejected', replyWithError(401, 0, '')],
+  ['a bare server error', 'unknown', 'unknown', replyWithError(500, 0, '')],
+  ['a server error with a reason', 'unknown', 'rejected', replyWithError(500, 0, 'A backup runs.')],
+  ['a server error with an ambiguous code', 'unknown', 'rejected', replyWithError(500, 'OBE11101', '')],
+  ['a server error with a definite code', 'rejected', 'rejected', replyWithError(500, 11252, '')],
+  ['a failure with HTTP 200', 'rejected', 'rejected', replyWithJson(200, { successful: false })],
+  [
+    'a server error with HTTP 200',
+    'unknown',
+    'unknown',
+    replyWithJson(200, { successful: false, status: 500 }),
+  ],
+  ['a success with HTTP 500', 'unknown', 'unknown', replyWithJson(500, { successful: true })],
+  ['JSON without an envelope', 'unknown', 'unknown', replyWithJson(200, { id: 7 })],
+  ['more than 16 MiB', 'unknown', 'unknown', replyWithData('x'.repeat(17_000_000))],
+  ['a redirect', 'unknown', 'unknown', (response) => response.writeHead(302, { location: '/login' }).end()],
+  ['a web page', 'unknown', 'unknown', replyWithText(200)],
+  ["a gateway's 403", 'unknown', 'unknown', replyWithText(403)],
+  ["a gateway's 404", 'unknown', 'unknown', replyWithText(404)],
+  ["a gateway's 429", 'unknown', 'unknown', replyWithText(429)],
+])('after %s, a read is %s and a write is %s, and each is sent once', async (_, read, write, handler) => {
+  const { ocp, requests } = await stubOcp(handler);
+  await expect(ocp.fetchTask(7)).rejects.toMatchObject({ outcome: read });
+  await expect(ocp.retryTask(7)).rejects.toMatchObject({
+    outcome: write,
+    message: expect.not.stringContaining('secret page'),
   });
-
-  it.each([
-    ['OBE11015', '', false],
-    [11252, '', false],
-    [0, 'A backup runs.', false],
-    [0, '', true],
-  ])('or a reason makes a server error a definite rejection: %j, %j', async (code, reason, isUnknown) => {
-    const ocp = await createStubClient(replyWithError(500, code, reason));
-    expect((await captureOcpError(ocp.retryTask(7))).outcome === 'unknown').toBe(isUnknown);
-  });
-
-  it.each([
-    [500, 'COM10000', 'unknown'],
-    [500, 'OBE11101', 'unknown'],
-    [500, 'IAM10017', 'rejected'],
-    [400, 'COM10000', 'rejected'],
-  ])('makes a failed read a rejection only if it is definite: HTTP %i, %s', async (status, code, outcome) => {
-    const ocp = await createStubClient(replyWithError(status, code, 'Something failed.'));
-    expect(await captureOcpError(ocp.listTasks(7))).toMatchObject({ outcome });
-  });
+  expect(requests).toHaveLength(2);
 });
 
-describe('a rejection', () => {
-  it('lists the sub-errors first, without duplicates', async () => {
-    const subErrors = [{ message: 'Host h3 is\n offline' }, null, { message: null }, { message: 'No.' }];
-    const error = { code: 'COM10001', message: 'No.', subErrors };
-    const ocp = await createStubClient(replyWithJson(400, { successful: false, error }));
-    const { failure } = await captureOcpError(ocp.retryTask(7));
-    expect(failure).toEqual({
-      detail: 'Host h3 is offline. No.',
-      ocp: 'hz',
+it.each([
+  [404, 0],
+  [500, 'TSK10001'],
+])('takes HTTP %i with code %s for a missing task', async (status, code) => {
+  const { ocp } = await stubOcp(replyWithError(status, code, 'No.'));
+  expect(await ocp.fetchTask(7)).toBeUndefined();
+});
+
+it('takes a web page for a missing endpoint only if other endpoints work, and this one never has', async () => {
+  const { ocp } = await stubOcp(
+    replyInTurn({ id: 7 }, replyWithText(200, 'OK'), replyWithText(403), replyWithText(200)),
+  );
+  await ocp.fetchTask(7);
+  for (const outcome of ['unknown', 'unknown', 'rejected'])
+    await expect(ocp.listClusters()).rejects.toMatchObject({ outcome });
+  await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
+  await expect(ocp.fetchTask(18)).rejects.toThrow('OCP_HZ_URL');
+});
+
+it.each([
+  [
+    'with its sub-errors first, and without duplicates',
+    {
       code: 'COM10001',
-    });
-  });
+      message: 'No',
+      subErrors: [{ message: 'Host h3 is\n offline ' }, null, { message: 'No.' }],
+    },
+    { code: 'COM10001', detail: 'Host h3 is offline. No.' },
+  ],
+  [
+    'up to the last whole character that fits',
+    { code: '<!channel>', message: `x${'😀'.repeat(300)}` },
+    { detail: `x${'😀'.repeat(199)}….` },
+  ],
+])('quotes a rejection %s', async (_, error, expected) => {
+  const { ocp } = await stubOcp(replyWithJson(400, { successful: false, error }));
+  await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', ...expected });
+});
 
-  it.each<[string, number, string | number, OcpConnection['login']]>([
-    ['Account locked.', 401, 'IAM10003', { kind: 'user', username: 'ops', password: 'p4ssw0rd' }],
-    ['Password expired.', 400, 'IAM10005', { kind: 'user', username: 'ops', password: 'p4ssw0rd' }],
-    ['Signature mismatch.', 401, 0, { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
-    ['Cannot decrypt.', 500, 'COM30000', { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
-  ])("gives OCP's reason before the settings to check: %s", async (reason, status, code, login) => {
-    const ocp = await createStubClient(replyWithError(status, code, reason), { login });
-    const { failure } = await captureOcpError(ocp.listClusters());
-    expect(failure.detail).toContain(reason);
-    expect(failure.message).toContain('OCP_HZ_');
-  });
+it.each([
+  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked.*5 minutes', USER],
+  ['IAM10004', 'quotes', { ...USER, password: "'p4ssw0rd'" }],
+  ['IAM10000', 'ACCESS_KEY_ID.*clocks', ACCESS_KEY],
+  ['COM30000', 'USERNAME.*ACCESS_KEY_ID', ACCESS_KEY],
+  ['COM30000', 'Because..$', USER],
+  ['IAM11000', 'GET /api/v2/ob/clusters', USER],
+])("gives OCP's reason for %s, and advice that matches %s", async (code, advice, login) => {
+  const { ocp } = await stubOcp(replyWithError(400, code, 'Because.'), { name: 'eu-west-1', login });
+  const { message } = await captureOcpError(ocp.listClusters());
+  expect(message).toContain('Because.');
+  expect(message).toMatch(new RegExp(advice));
+});
 
-  it('is truncated when it is long', async () => {
-    const long = 'no '.repeat(50_000);
-    const ocp = await createStubClient(
-      replyWithJson(400, { successful: false, error: { code: long, message: long } }),
-    );
-    expect(JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure).length).toBeLessThan(600);
-  });
-
-  const LOGINS: readonly OcpConnection['login'][] = [
-    { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' },
-    { kind: 'user', username: 'ops', password: 'p4ss "word"/+&' },
-  ];
-  const ECHOES: readonly [string, (header: string) => string][] = [
-    ['verbatim', (header) => `bad header Authorization: ${header}`],
-    ['without its scheme', (header) => `bad value ${header.slice(header.indexOf(' ') + 1)}`],
-    ['URL-encoded', (header) => encodeURIComponent(header)],
-    ['decoded', (header) => Buffer.from(header.split(' ')[1] ?? '', 'base64').toString()],
-  ];
-  const CASES = LOGINS.flatMap((login) => ECHOES.map(([form, echo]) => ({ login, form, echo })));
-
-  it.each(CASES)('redacts echoed login credentials: $login.kind, $form', async ({ login, echo }) => {
-    const ocp = await createStubClient(
-      (response, request) => {
-        const echoed = echo(request.headers.authorization ?? '');
-        const error = { code: echoed, message: echoed, subErrors: [{ message: echoed }] };
-        replyWithJson(400, { successful: false, error })(response, request);
-      },
-      { login },
-    );
-    const failureJson = JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure);
-    const secrets = login.kind === 'user' ? [login.password] : [login.id, login.secret];
-    for (const secret of secrets)
-      for (const encoded of [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])
-        expect(failureJson).not.toContain(encoded);
-    if (login.kind === 'user')
-      expect(failureJson).not.toContain(Buffer.from(`ops:${login.password}`).toString('base64').slice(0, 20));
-  });
+it.each([
+  [USER, USER.password],
+  [USER, btoa(`ops:${USER.password}`)],
+  [ACCESS_KEY, ACCESS_KEY.id],
+  [ACCESS_KEY, ACCESS_KEY.secret],
+])('masks a login that OCP echoes (%#)', async (login, secret) => {
+  const error = { code: secret, message: secret, subErrors: [{ message: encodeURIComponent(secret) }] };
+  const { ocp, loggedCalls } = await stubOcp(
+    replyWithJson(400, { successful: false, error, traceId: secret }),
+    { login },
+  );
+  await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', detail: '***.' });
+  expect(loggedCalls).toMatchObject([{ code: '***', traceId: '***' }]);
 });

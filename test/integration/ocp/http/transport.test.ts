@@ -1,74 +1,160 @@
-/** The transport distinguishes a call that was never sent, which is safe to retry, from a lost response. */
+/** What reaches an OCP and how often, directly or through a proxy. */
 
 import crypto from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { createServer } from 'node:net';
-import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { OcpClient } from '../../../../src/ports/ocp-client.ts';
-import { findFreePort } from '../../../support/free-port.ts';
+import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
 import {
   captureOcpError,
+  dropConnection,
+  replyWithData,
   replyWithPage,
-  type StubOcpServer,
+  replyWithText,
+  type StubHandler,
   startStubOcpServer,
+  stubOcp,
 } from '../../../support/stub-server.ts';
 
-const readTlsFile = (name: string) => readFileSync(join('test/fixtures/tls', name), 'utf8');
+const NOT_SENT = { outcome: 'not-sent', retryAfterMs: 2_000 };
+const [key, cert, expired] = ['key', 'cert', 'expired-cert'].map((name) =>
+  readFileSync(`test/fixtures/tls/localhost-${name}.pem`, 'utf8'),
+);
 
-/** Starts a server that closes connections before the TLS handshake, and returns its port. */
-async function startClosingServer(): Promise<number> {
-  const port = await findFreePort();
-  const server = createServer((socket) => socket.destroy());
-  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  onTestFinished(() => void server.close());
-  return port;
+async function startProxy(mode: ProxyMode) {
+  const proxy = await startHttpProxy(mode);
+  onTestFinished(proxy.stop);
+  return proxy;
 }
 
-const params = { address: '10.0.0.1', port: 2881, rootSysPassword: 'secret' };
-const connectTo = (server: StubOcpServer, url: string) => server.createClient({ url: new URL(url) }).ocp;
+it.each([dropConnection, replyWithText(502), replyWithText(503), replyWithText(504)])(
+  'attempts a read three times, and a write once (fault %#)',
+  async (handler) => {
+    const { ocp, requests } = await stubOcp(handler);
+    for (const call of [ocp.fetchTask, ocp.retryTask])
+      await expect(call(7)).rejects.toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
+    expect(
+      requests
+        .join()
+        .match(/GET|POST/g)
+        ?.join(),
+    ).toBe('GET,GET,GET,POST');
+  },
+);
 
-it.each<[string, (server: StubOcpServer) => Promise<OcpClient> | OcpClient]>([
-  [
-    'nothing listens on the port',
-    async (server) => connectTo(server, `http://127.0.0.1:${await findFreePort()}`),
-  ],
-  ['the host name does not resolve', (server) => connectTo(server, 'http://ocp.invalid:8080')],
-  ['the certificate has expired', (server) => connectTo(server, `https://localhost:${server.port}`)],
-  [
-    'the server closes the connection before the TLS handshake',
-    async (server) => connectTo(server, `https://127.0.0.1:${await startClosingServer()}`),
-  ],
-])('reports a call as not sent when %s', async (_, createClient) => {
-  const tls = { key: readTlsFile('localhost-key.pem'), cert: readTlsFile('localhost-expired-cert.pem') };
-  const server = await startStubOcpServer(replyWithPage([]), tls);
-  const ocp = await createClient(server);
-  for (const call of [() => ocp.takeOver(params), () => ocp.retryTask(7)])
-    expect(await captureOcpError(call())).toMatchObject({ outcome: 'not-sent', retryAfterMs: 2_000 });
-  expect(server.requests).toEqual([]);
+it("keeps the URL's prefix, asks for English, and closes the connection after a write", async () => {
+  const handler = vi.fn(replyWithPage([]));
+  const { createClient, port } = await startStubOcpServer(handler);
+  await createClient({ url: new URL(`http://127.0.0.1:${port}/ocp/`) }).ocp.retryTask(7);
+  expect(handler.mock.lastCall?.[1]).toMatchObject({
+    url: '/ocp/api/v2/tasks/instances/7/retry',
+    headers: { connection: 'close', 'accept-language': 'en-US' },
+  });
+});
+
+it('times out even if bytes keep trickling in', async () => {
+  const trickle: StubHandler = (response) => {
+    const timer = setInterval(() => response.write(' '), 20);
+    response.on('close', () => clearInterval(timer));
+  };
+  const { ocp } = await stubOcp(trickle, {}, { writeTimeoutMs: 200 });
+  await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
+});
+
+it.each([
+  ['nothing listens on the port', '127.0.0.1:2', 'ECONNREFUSED.*OCP_HZ_URL.$'],
+  ['the host name does not resolve', 'ocp.invalid', 'OCP_HZ_URL'],
+  ['the CA is unknown', 'localhost:PORT', 'OCP_HZ_CA_FILE'],
+  ['the certificate has expired', 'localhost:PORT', 'CERT_HAS_EXPIRED.*Renew', expired],
+  ['the certificate is for another name', '127.0.0.1:PORT', 'ALTNAME_INVALID.*host name', cert],
+])('sends nothing and names the fix if %s', async (_, host, advice, ca?: string) => {
+  const { createClient, port } = await startStubOcpServer({}, { key, cert: ca ?? cert });
+  const { ocp } = createClient({ ca, url: new URL(`https://${host.replace('PORT', String(port))}`) });
+  await expect(ocp.retryTask(7)).rejects.toMatchObject({
+    ...NOT_SENT,
+    message: expect.stringMatching(advice),
+  });
 });
 
 it('reports a request that cannot be signed as not sent, with the cause', async () => {
-  const server = await startStubOcpServer(replyWithPage([]));
-  const { ocp } = server.createClient({ login: { kind: 'access key', id: 'key-id', secret: 'key-secret' } });
+  const { ocp } = await stubOcp({});
   const cause = new Error('MD5 is disabled for FIPS');
-  const createHash = vi.spyOn(crypto, 'createHash').mockImplementation(() => {
-    throw cause;
-  });
+  const createHash = vi.spyOn(crypto, 'createHash').mockThrow(cause);
   syncBuiltinESMExports();
   onTestFinished(() => {
     createHash.mockRestore();
     syncBuiltinESMExports();
   });
-  const error = await captureOcpError(ocp.takeOver(params));
-  expect(error).toMatchObject({ code: 'ocp-not-sent', cause, failure: { origin: 'moveout' } });
-  expect(error.message).toContain(cause.message);
-  expect(server.requests).toEqual([]);
+  await expect(ocp.deleteHosts([1])).rejects.toMatchObject({
+    code: 'ocp-not-sent',
+    cause,
+    failure: { origin: 'moveout' },
+  });
 });
 
-it('reports an unknown outcome when the connection closes after the call was sent', async () => {
-  const server = await startStubOcpServer((response) => response.destroy());
-  const error = await captureOcpError(server.createClient().ocp.takeOver(params));
-  expect(error).toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
+it('trusts a private CA, with and without a proxy', async () => {
+  const { createClient, port } = await startStubOcpServer(replyWithPage([]), { key, cert });
+  const { url, tunnels } = await startProxy('allow');
+  for (const proxy of [undefined, url]) await createClient({ proxy, ca: cert }).ocp.retryTask(7);
+  expect(tunnels).toEqual([`localhost:${port}`]);
+});
+
+it.each<ProxyMode>(['refuse', 'hang-up'])(
+  'tries a failing proxy once, and names its setting (%s)',
+  async (mode) => {
+    const { url, tunnels } = await startProxy(mode);
+    const { ocp } = await stubOcp({}, { proxy: url });
+    await expect(ocp.retryTask(7)).rejects.toMatchObject({
+      ...NOT_SENT,
+      message: expect.stringContaining('OCP_HZ_PROXY'),
+    });
+    expect(tunnels).toHaveLength(1);
+  },
+);
+
+it('gives up on a write after two minutes if the proxy hangs, and does not send it later', async () => {
+  const { url, tunnels, releasePendingTunnels } = await startProxy('wait');
+  const { ocp, createClient, requests } = await stubOcp({}, { proxy: url });
+  const deadline = new AbortController();
+  const startTimeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(deadline.signal);
+  onTestFinished(() => startTimeout.mockRestore());
+  const write = ocp.retryTask(7);
+  await expect.poll(() => tunnels).toHaveLength(1);
+  deadline.abort(new DOMException('Aborted', 'TimeoutError'));
+  await expect(write).rejects.toMatchObject({ ...NOT_SENT, message: expect.stringContaining('in time') });
+  releasePendingTunnels();
+  // A request sent through the released tunnel would arrive before these two complete.
+  for (const id of [1, 2]) await createClient().ocp.fetchTask(id);
+  expect(requests).toHaveLength(2);
+  expect(startTimeout.mock.calls.flat()).toEqual([120_000, 20_000, 20_000]);
+});
+
+it('lets no write of a read-only client leave the process', async () => {
+  const { ocp, requests } = await stubOcp(replyWithData({ buildVersion: '4.3.5' }), {
+    isReadOnly: true,
+    credentialExport: { path: '/export' },
+  });
+  const params = { address: '10.0.0.1', port: 2881, rootSysPassword: 'example-sys' };
+  const writes = [
+    ocp.moveOut(1, { deleteHostIds: [], skipHostIds: [] }),
+    ocp.precheckTakeover(params),
+    ocp.takeOver(params),
+    ocp.retryTask(7),
+    ocp.skipSubtask(7, 8),
+    ocp.rollBackTask(7),
+    ocp.abortTask(7),
+    ocp.deleteHosts([1]),
+    ocp.exportCredentials({ ocp: 'hz', id: 1, name: 'shop', obClusterId: 1001 }, 'key'),
+  ];
+  for (const error of await Promise.all(writes.map(captureOcpError)))
+    expect(error).toMatchObject({ outcome: 'rejected', message: expect.stringContaining('read-only') });
+  expect(requests).toEqual(['GET /api/v2/info']);
+});
+
+it('is the only module that can call an OCP', () => {
+  const httpCallPattern = /\bfetch\(|from 'undici'|import \{[^}]*\brequest\b[^}]*\} from 'node:https?'/;
+  const senders = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /^(ocp|engine|domain|ports|app|practice|simulators\/ocp)\/.*\.ts$/.test(file))
+    .filter((file) => httpCallPattern.test(readFileSync(`src/${file}`, 'utf8')));
+  expect(senders).toEqual(['ocp/http/transport.ts']);
 });

@@ -12,8 +12,7 @@ it.each<[unknown, boolean]>([
     true,
   ],
   [{ ob_startup_mode: 'normal' }, false],
-  [[{ name: 'cluster', value: 'shared_storage' }], false],
-  [{}, false],
+  [[{ name: 'cluster', value: 'shared_storage' }, { name: 'ob_startup_mode' }], false],
   [undefined, false],
 ])('reads the startup parameters %j as shared storage: %s', (parameters, expected) => {
   expect(usesSharedStorage(parameters)).toBe(expected);
