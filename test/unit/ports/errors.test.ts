@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
 import {
+  DamagedRecordError,
   describeError,
   ignoreDamagedRecord,
   ignoreOperationalError,
+  isStorageError,
   SlackError,
   StorageError,
+  WriteOutcomeUnknownError,
 } from '../../../src/ports/errors.ts';
 import { toFailure } from '../../../src/ports/failure-mapping.ts';
 import { requireReportedFailure } from '../../../src/ports/ocp-client.ts';
@@ -21,7 +24,14 @@ it.each([ignoreOperationalError, requireReportedFailure, toFailure])(
   },
 );
 
-it('never takes an outage for a damaged record', () => {
+it('tells a storage outage from a damaged record', () => {
+  const damage = new DamagedRecordError();
+  expect([outage, new WriteOutcomeUnknownError(cause), damage].map(isStorageError)).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect(ignoreDamagedRecord(damage)).toBeUndefined();
   expect(() => ignoreDamagedRecord(outage)).toThrow('Down');
 });
 

@@ -8,6 +8,7 @@ import {
   replyInTurn,
   replyWithData,
   replyWithError,
+  replyWithPage,
   type StubReply,
   type StubRoutes,
   stubOcp,
@@ -27,7 +28,9 @@ const NO_STRATEGY = replyWithError(400, 'BAK21006', 'There is none.');
 const SERVER_ERROR = replyWithError(500, 'COM99999', JSON.stringify(S3_KEY));
 const ACCEPTED = { backupObjectOpsResultList: [{ beSuccessful: true, taskIdList: [41, 42] }] };
 const REFUSED = {
-  backupObjectOpsResultList: [{ beSuccessful: false, errorCode: 29023, hint: 'hidden/1 hidden-2 AK-hidden' }],
+  backupObjectOpsResultList: [
+    { beSuccessful: false, errorCode: 29023, hint: 'hidden/1 hidden-2 AK-hidden SK/hidden+88' },
+  ],
 };
 
 const connect = (routes: StubRoutes) =>
@@ -206,3 +209,15 @@ it.each<[string, StubReply, string | undefined]>([
     ]);
   },
 );
+
+it('quotes a storage path that holds no key', async () => {
+  const storageUrl = 'file:///obbackup/pay';
+  const { ocp } = await stubOcp(replyWithError(400, 'BAK30008', storageUrl));
+  await expect(ocp.startBackup(5, 9, parseStrategy({ storage: { storageUrl } }))).rejects.toThrow(storageUrl);
+});
+
+it('reads the latest backups only on request, and the tenants of every page', async () => {
+  const pages = [{ id: 1, name: 'sys' }, PAY].map((tenant) => replyWithPage([tenant], { totalElements: 2 }));
+  const { ocp } = await connect({ [TENANTS]: replyInTurn(...pages) });
+  expect(await ocp.fetchBackups(5)).toMatchObject({ tenantNames: ['sys', 'pay'], firstBackups: [] });
+});

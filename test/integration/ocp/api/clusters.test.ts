@@ -40,7 +40,13 @@ const proxy = (name: string, obClusterId: unknown) => ({
 it('lists the clusters of every page, with unknown values for what is unreadable', async () => {
   const zones = [{ servers: [{}] }, { servers: [{ ip: 'a' }, { ip: 'b' }] }];
   const rootServers = [{ address: 'b:2882' }, { address: '[2001:db8::1]:2882' }];
-  const odd = { id: 8, name: 'odd', status: '<!channel>', obVersion: 4, standbyClusters: [{ name: 'odd' }] };
+  const odd = {
+    id: 8,
+    name: 'odd',
+    status: '<!channel>',
+    obVersion: 4,
+    standbyClusters: [{ name: 'odd' }, { obClusterId: 2 }],
+  };
   const { ocp, requests } = await connect({
     [CLUSTERS]: replyInTurn(
       page(3, { ...SHOP, zones, rootServers, tenants: [{ name: 'pay' }] }),
@@ -158,7 +164,7 @@ it.each<[string, StubRoutes, object]>([
   ],
   [
     'unknown OBProxies if one omits its links',
-    { [PROXIES]: [proxy('other', 7), {}] },
+    { [PROXIES]: [proxy('other', 7), { id: '' }, { id: '' }] },
     { proxyClusters: undefined },
   ],
   ['unknown OBProxies if their list fails', { [PROXIES]: dropConnection }, { proxyClusters: undefined }],
@@ -167,9 +173,20 @@ it.each<[string, StubRoutes, object]>([
   expect(await ocp.fetchCluster(5)).toMatchObject(expected);
 });
 
-it('does not find a cluster that has gone since it was listed', async () => {
+it.each([HOSTS, PROXIES])('never takes the first page of %s for the whole list', async (path) => {
+  const { ocp } = await connect({ [path]: page(2, { id: 1 }) });
+  await expect(ocp.fetchResources()).rejects.toThrow(path);
+});
+
+it('reads hosts afresh for the decommissioning verdict and the takeover', async () => {
+  const { ocp } = await connect({ [HOSTS]: replyInTurn([], denyAccess), '/api/v2/compute/hostTypes': [] });
+  await ocp.recent?.listHosts();
+  for (const read of [ocp.fetchResources, ocp.fetchHostOptions]) await captureOcpError(read());
+});
+
+it('does not find a cluster that is not listed, or has gone since', async () => {
   const { ocp } = await connect({ [SERVERS]: replyWithError(400, 'OBE11001', 'Gone.') });
-  expect(await ocp.fetchCluster(5)).toBeUndefined();
+  for (const id of [5, 6]) expect(await ocp.fetchCluster(id)).toBeUndefined();
 });
 
 it.each(['listClusters', 'listHosts'] as const)(
@@ -194,6 +211,8 @@ it('counts the resources whose details are unreadable', async () => {
     [HOSTS]: [
       { id: 1, services: 'none' },
       { id: 2, innerIpAddress: 'a', status: 'AVAILABLE' },
+      { id: 3, status: 'AVAILABLE', services: [{}, ...services] },
+      { id: 4, status: 'OFFLINE' },
     ],
     [ARBITRATION]: replyInTurn(
       { contents: [{ svrIp: 'a', svrPort: 2882 }, {}] },
@@ -205,9 +224,12 @@ it('counts the resources whose details are unreadable', async () => {
     hosts: [
       { name: 'host-1', services: [{ type: 'UNKNOWN' }] },
       { address: 'a', services: [] },
+      { services: [{ type: 'UNKNOWN' }, ...services] },
+      { services: [{ type: 'UNKNOWN' }] },
     ],
     arbitration: ['a:2882', 'unknown'],
   });
+  expect((await ocp.listHosts())[1]).toMatchObject({ id: 2, address: 'a' });
   expect(await ocp.fetchResources()).toHaveProperty('arbitration', undefined);
 });
 

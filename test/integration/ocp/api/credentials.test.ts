@@ -21,6 +21,7 @@ it('sends the key in the body, and returns the file under a safe name', async ()
     bytes: Buffer.from('cipher<'),
   });
   expect(requests).toEqual(['POST /own/5?id=1001&name=shop%2Fa%26b']);
+  expect(ocp.manualExportInstructions).toBeUndefined();
   expect(requestBodies).toEqual([{ secret: KEY }]);
 });
 
@@ -33,6 +34,7 @@ it.each([
   ['a file that contains the key', 'rejected', replyWithText(200, `secret=${KEY}`)],
   ['a redirect', 'rejected', replyWithText(302, 'Found')],
   ["a gateway's error", 'unknown', replyWithText(500)],
+  ['a rate limit', 'not-sent', replyWithError(429, 0, KEY)],
   ['a dropped connection', 'unknown', dropConnection],
 ])('reports %s as %s, without retrying or revealing the key', async (_, outcome, handler) => {
   const { ocp, requests, loggedCalls } = await stubOcp(handler, { credentialExport });

@@ -66,6 +66,19 @@ it.each([
   expect(requests).toHaveLength(2);
 });
 
+it('passes a precheck without logging a problem', async () => {
+  const { ocp, loggedCalls } = await stubOcp(
+    replyWithData({ result: { valid: true }, servers: [{ ip: 'a' }] }),
+  );
+  expect(await ocp.precheckTakeover(PARAMS)).toEqual({
+    valid: true,
+    objections: [],
+    unknownHosts: ['a'],
+    conflicts: [],
+  });
+  expect(loggedCalls[0]).not.toHaveProperty('error');
+});
+
 it('sends SSH details with a takeover only if it has new hosts', async () => {
   const { ocp, requestBodies } = await stubOcp(replyWithData({ id: 77 }));
   await ocp.takeOver(PARAMS);

@@ -96,6 +96,17 @@ it.each([
   expect((await ocp.fetchSubtaskFailure(1, 2, ['first,second']))?.detail).toBe(reason);
 });
 
+it('guesses the cause of a failure from its reason, not from earlier lines', async () => {
+  const { ocp } = await stubOcp(replyWithData({ log: 'Checked the clock diff\nssh failed' }));
+  expect(await ocp.fetchSubtaskFailure(1, 2)).toMatchObject({ kind: 'wrong-ssh-credential' });
+});
+
+it('skips the given subtask of the given task', async () => {
+  const { ocp, requests } = await stubOcp(replyWithData(null));
+  await ocp.skipSubtask(7, 8);
+  expect(requests).toEqual(['POST /api/v2/tasks/instances/7/subtasks/8/skip']);
+});
+
 const PARAMS = { deleteHostIds: [1], skipHostIds: [2] };
 const OPTIONS = { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: false };
 

@@ -64,11 +64,11 @@ it.each<[string, StubReply, object]>([
   ],
   [
     'a response that does not parse',
-    { result: ['Hunter-22'], servers: [{}, {}] },
+    { result: ['Hunter-22'], servers: [{}, {}, 'Hunter-22'] },
     {
       level: 'error',
       error: expect.not.stringContaining('Hunter'),
-      fields: 'data.result (array), data.servers[].ip (missing)',
+      fields: 'data.result (array), data.servers[].ip (missing), data.servers[] (string)',
     },
   ],
 ])('logs %s in one line, without secrets', async (_, reply, expected) => {

@@ -80,15 +80,16 @@ it.each([
     { code: '<!channel>', message: `x${'😀'.repeat(300)}` },
     { detail: `x${'😀'.repeat(199)}….` },
   ],
+  ['by its status if it has no reason', null, { message: expect.stringContaining('HTTP 400') }],
 ])('quotes a rejection %s', async (_, error, expected) => {
   const { ocp } = await stubOcp(replyWithJson(400, { successful: false, error }));
   await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', ...expected });
 });
 
 it.each([
-  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked.*5 minutes', USER],
+  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked(?!.*quote).*5 minutes', { ...USER, password: "'p4ssw0rd" }],
   ['IAM10004', 'quotes', { ...USER, password: "'p4ssw0rd'" }],
-  ['IAM10000', 'ACCESS_KEY_ID.*clocks', ACCESS_KEY],
+  ['IAM10000', 'ACCESS_KEY_ID.*clocks(?!.*minutes)', ACCESS_KEY],
   ['COM30000', 'USERNAME.*ACCESS_KEY_ID', ACCESS_KEY],
   ['COM30000', 'Because..$', USER],
   ['IAM11000', 'GET /api/v2/ob/clusters', USER],
@@ -113,3 +114,18 @@ it.each([
   await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', detail: '***.' });
   expect(loggedCalls).toMatchObject([{ code: '***', traceId: '***' }]);
 });
+
+it('knows that an endpoint exists once it has rejected a call, whatever the IDs', async () => {
+  const { ocp } = await stubOcp(replyInTurn(replyWithError(400, 1, 'No.'), replyWithText(200)));
+  await captureOcpError(ocp.fetchSubtaskFailure(1, 2));
+  await expect(ocp.fetchSubtaskFailure(3, 4)).rejects.toMatchObject({ outcome: 'unknown' });
+  await expect(ocp.fetchTask(1)).rejects.toMatchObject({ outcome: 'rejected' });
+});
+
+it.each([replyWithText(200), replyWithJson(403, {})])(
+  'names the URL setting if a gateway answers for the version (%#)',
+  async (handler) => {
+    const { ocp } = await stubOcp(handler);
+    await expect(ocp.fetchVersion()).rejects.toThrow('OCP_HZ_URL');
+  },
+);

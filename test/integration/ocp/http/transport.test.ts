@@ -4,11 +4,13 @@ import crypto from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { signRequest } from '../../../../src/ocp/http/auth.ts';
 import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
 import {
   captureOcpError,
   dropConnection,
   replyWithData,
+  replyWithError,
   replyWithPage,
   replyWithText,
   type StubHandler,
@@ -42,14 +44,30 @@ it.each([dropConnection, replyWithText(502), replyWithText(503), replyWithText(5
   },
 );
 
-it("keeps the URL's prefix, asks for English, and closes the connection after a write", async () => {
+it("keeps and signs the URL's prefix, asks for English, and closes the connection after a write", async () => {
   const handler = vi.fn(replyWithPage([]));
   const { createClient, port } = await startStubOcpServer(handler);
   await createClient({ url: new URL(`http://127.0.0.1:${port}/ocp/`) }).ocp.retryTask(7);
-  expect(handler.mock.lastCall?.[1]).toMatchObject({
-    url: '/ocp/api/v2/tasks/instances/7/retry',
-    headers: { connection: 'close', 'accept-language': 'en-US' },
+  const request = handler.mock.lastCall?.[1];
+  const url = '/ocp/api/v2/tasks/instances/7/retry';
+  const { date = '', host = '' } = request?.headers ?? {};
+  const signature = signRequest(
+    { method: 'POST', contentType: 'application/json', date, host, pathAndQuery: url },
+    'secret-half-of-the-key',
+  );
+  expect(request).toMatchObject({
+    url,
+    headers: {
+      authorization: `OCP-ACCESS-KEY-HMACSHA1 AK:${signature}`,
+      connection: 'close',
+      'accept-language': 'en-US',
+    },
   });
+});
+
+it("keeps OCP's reason when the last attempt of a read fails", async () => {
+  const { ocp } = await stubOcp(replyWithError(503, 1, 'Upgrading.'));
+  await expect(ocp.fetchTask(7)).rejects.toThrow('Upgrading.');
 });
 
 it('times out even if bytes keep trickling in', async () => {
@@ -92,11 +110,13 @@ it('reports a request that cannot be signed as not sent, with the cause', async 
   });
 });
 
-it('trusts a private CA, with and without a proxy', async () => {
-  const { createClient, port } = await startStubOcpServer(replyWithPage([]), { key, cert });
+it('trusts a private CA, with and without a proxy, and closes the tunnel after a write', async () => {
+  const handler = vi.fn(replyWithPage([]));
+  const { createClient, port } = await startStubOcpServer(handler, { key, cert });
   const { url, tunnels } = await startProxy('allow');
   for (const proxy of [undefined, url]) await createClient({ proxy, ca: cert }).ocp.retryTask(7);
   expect(tunnels).toEqual([`localhost:${port}`]);
+  expect(handler.mock.lastCall?.[1].headers.connection).toBe('close');
 });
 
 it.each<ProxyMode>(['refuse', 'hang-up'])(

@@ -65,3 +65,24 @@ it.each([
 ])('shows the storage URL %s without keys, as %s', (storageUrl, shown) => {
   expect(stripStorageKeys(storageUrl)).toBe(shown);
 });
+
+it("finds a separate log storage in the storage's settings, and summarizes it without keys", () => {
+  const logBackupStorageBaseInfo = { storageUrl: 'logs?key=hidden' };
+  expect(parseStrategy({ config: { logBackupStorageBaseInfo } })).toMatchObject({
+    hasSeparateLogStorage: true,
+    summary: expect.stringMatching(/ logs$/),
+  });
+});
+
+it.each(['OSS', 'COS'])('finds the key and the endpoint of a bucket in %s', (type) => {
+  const parseAt = (endpoint: string) =>
+    parseStrategy({
+      config: { storageId: 26 },
+      storage: {
+        backupStorageType: `BACKUP_STORAGE_${type}`,
+        [`${type.toLowerCase()}AccessKey`]: { ...S3_KEY, endpoint },
+      },
+    });
+  expect(parseAt('east').isKeyMissing).toBe(false);
+  expect(withListedStorage(parseAt('east'), [parseAt('west')])).toBeUndefined();
+});
