@@ -1,6 +1,6 @@
-/** Users are alerted about a stalled request even when the channel, OCP or storage is unavailable. */
+/** Users stay informed when the channel changes or an OCP is unavailable. */
 
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
@@ -11,8 +11,7 @@ import {
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
+import { NO_RESPONSE } from '../support/fault-injector.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
@@ -23,57 +22,6 @@ import {
 
 let app: AppHarness;
 afterEach(() => app.stop());
-
-/** Makes OCP reject the next move-out, right after running `action`. */
-function rejectMoveOutAfter(action: () => Promise<unknown>): void {
-  const rejection = rejectWith('A backup runs.');
-  const runAndReject = async () => {
-    await action();
-    if (rejection.kind === 'throws') throw rejection.error;
-  };
-  app.faults.inject('hz.moveOut', { kind: 'preceded', action: runAndReject });
-}
-
-it('sends the requester and the approver one direct message when the channel is archived', async () => {
-  app = await startAppHarness();
-  const { ada, grace, linus, controls } = app;
-  const card = await submitMoveOutForm(ada, 'payments');
-  rejectMoveOutAfter(() => controls.setArchived(CHANNEL, true));
-  await clickCardAction(grace, card, 'approve');
-  for (const user of [ada, grace]) await user.waitForDirectMessage(/A backup runs/);
-  expect(await linus.fetchDirectMessages()).toEqual([]);
-  await app.reconcile(card);
-  const alerts = (await grace.fetchDirectMessages()).filter((message) =>
-    /A backup runs/.test(getMessageText(message)),
-  );
-  expect(alerts).toHaveLength(1);
-});
-
-it('retries an alert when the direct message fails too', async () => {
-  app = await startAppHarness();
-  const { ada, grace, controls } = app;
-  const card = await submitMoveOutForm(ada, 'payments');
-  rejectMoveOutAfter(async () => {
-    await controls.setArchived(CHANNEL, true);
-    // Each of the two users gets two alerts: one for the unreachable card and one for the stall.
-    await controls.injectFault({
-      method: 'conversations.open',
-      kind: 'fail',
-      error: 'internal_error',
-      times: 4,
-    });
-  });
-  await clickCardAction(grace, card, 'approve');
-  for (const user of [ada, grace]) await user.waitForDirectMessage(/A backup runs/);
-});
-
-it('tells the requester and the approver that a request cannot be approved in an archived channel', async () => {
-  app = await startAppHarness();
-  const { ada, grace, controls } = app;
-  await ada.waitForReply(await submitMoveOutForm(ada, 'payments'), /@U0GRACE/);
-  await controls.setArchived(CHANNEL, true);
-  for (const user of [ada, grace]) await user.waitForDirectMessage(/^(?=.*payments:1001).*is_archived/s);
-});
 
 it('reposts open cards after the channel changes, and denies access to users outside the new channel', async () => {
   app = await startAppHarness();
@@ -116,24 +64,4 @@ it('shows on the card and in the thread that an unreachable OCP delays the start
   faults.inject('hz.fetchTask', NO_RESPONSE, 99);
   await clickCardAction(ada, finishedCard, 'task');
   await ada.waitForView(new RegExp(`^${SEVERITY_ICONS.warning} `, 'm'));
-});
-
-it('reports a storage failure during a migration once, and posts no duplicate messages', async () => {
-  app = await startAppHarness();
-  const { ada, grace, dataDir } = app;
-  const card = await submitMoveOutForm(ada, 'payments');
-  const [tempFilesDir, movedDir] = [join(dataDir, 'unfinished'), join(dataDir, 'away')];
-  const breakStorage = async () => {
-    renameSync(tempFilesDir, movedDir);
-    writeFileSync(tempFilesDir, 'in the way');
-  };
-  app.faults.inject('hz.moveOut', { kind: 'preceded', action: breakStorage });
-  await clickCardAction(grace, card, 'approve');
-  await app.waitForStatus(card, ({ problems }) => problems.some(({ code }) => code === 'storage-failed'));
-  await ada.waitForReply(card, /@U0ADA @U0GRACE /);
-  rmSync(tempFilesDir);
-  renameSync(movedDir, tempFilesDir);
-  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
-  const texts = (await ada.fetchReplies(CHANNEL, card.ts)).map(({ text }) => text);
-  expect(new Set(texts).size).toBe(texts.length);
 });

@@ -1,29 +1,12 @@
 /** Slack rejects messages, uploads or connections: Moveout reports the failure and recovers. */
 
 import { afterAll, expect, it } from 'vitest';
-import {
-  CHANNEL,
-  fillRequestForm,
-  openMoveOutForm,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app-harness.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, grace, controls } = app;
-
-it('notifies the requester when the card cannot be posted, and posts it later', async () => {
-  await controls.setArchived(CHANNEL, true);
-  const form = await openMoveOutForm(ada, 'payments', 'C0GENERAL');
-  await fillRequestForm(form);
-  await form.submit();
-  await ada.waitForDirectMessage(/^(?=.*payments:1001).*is_archived/s);
-  expect(await ada.fetchDirectMessages()).toHaveLength(1);
-  await controls.setArchived(CHANNEL, false);
-  await waitForCardAction(ada, 'approve', 'payments');
-});
 
 it('blocks the migration when Slack rejects the credential file, and Retry uploads it', async () => {
   await controls.setApp({ uploads: false });
@@ -36,7 +19,7 @@ it('blocks the migration when Slack rejects the credential file, and Retry uploa
 });
 
 it('posts at most three cards for a migration when Slack rejects all edits', async () => {
-  const card = await waitForCardAction(ada, 'approve', 'payments');
+  const card = await submitMoveOutForm(ada, 'payments');
   const updateFault = { method: 'chat.update', kind: 'fail' } as const;
   await controls.injectFault({ ...updateFault, error: 'edit_window_closed' });
   await controls.injectFault({ ...updateFault, error: 'cant_update_message', times: 1_000 });

@@ -41,6 +41,9 @@ export const CARD_SAMPLES: readonly Sample[] = [
   })),
   {
     name: 'awaiting-approval (private)',
-    content: renderCard(buildFixture('awaiting-approval').view, { isPrivate: true }),
+    content: renderCard(buildFixture('awaiting-approval').view, {
+      isPrivate: true,
+      notice: 'This is <practice>.',
+    }),
   },
 ];

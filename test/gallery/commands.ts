@@ -30,7 +30,6 @@ import {
   renderRequestControls,
   renderRequestStatus,
   renderStatusOverview,
-  SKIPPED_RECORDS_WARNING,
 } from '../../src/slack/views/commands.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
 import { FOLLOW_UP_CONFIRMATIONS } from '../../src/slack/views/follow-up-confirmation.ts';
@@ -45,7 +44,7 @@ import {
   type RequestFixture,
   type Size,
 } from './requests.ts';
-import type { Sample } from './sample.ts';
+import { nameSamples, type Sample } from './sample.ts';
 
 const toListed = ({ view }: RequestFixture): ListedRequest => ({
   ...view,
@@ -118,38 +117,41 @@ const FOLLOW_UP_SAMPLES: readonly Sample[] = [
       isLimitsOnly: true,
     },
   ]),
-  { name: 'checklist: manual steps', content: formatManualSteps() },
-  {
-    name: 'marked as taken over',
-    content: {
+  ...nameSamples({
+    'checklist: 50 clusters': {
+      blocks: buildSections(formatChecklistLines(listed('follow-up-first-backup', 'large')), {
+        maxBlocks: 20,
+      }),
+    },
+    'checklist: manual steps': formatManualSteps(),
+    'marked as taken over': {
       blocks: renderFollowUps(
         [{ cluster: { ...TRACKED_CLUSTER, externalOcp: { ocp: 'OCP bj', by: ADA } }, followUps: [] }],
         CONTEXT,
       ),
     },
-  },
-  { name: 'Mark as Taken Over', content: renderPrompt('mark-taken-over') },
-  { name: 'Dismiss', content: renderPrompt('dismiss-backups') },
-  { name: 'reply to Dismiss', content: formatReply('dismiss-backups') },
-  {
-    name: 'credential imports, exported by Moveout and in the console',
-    content: {
+    'Mark as Taken Over': renderPrompt('mark-taken-over'),
+    Dismiss: renderPrompt('dismiss-backups'),
+    'reply to Dismiss': formatReply('dismiss-backups'),
+    'credential imports, exported by Moveout and in the console': {
       blocks: renderFollowUps([], CONTEXT, [
         IMPORT,
         { ...IMPORT, requestId: 'MO-7K3F2A', files: [], isExportedInConsole: true },
       ]),
     },
-  },
-  { name: 'credential import: reminder', content: formatImportReminder(listed('completed')) },
-  { name: 'credential import: Dismiss', content: { blocks: renderPrompt('dismiss-import').blocks } },
-  { name: 'credential import: done', content: formatReply('complete-import') },
-  { name: 'credential import: dismissed', content: formatReply('dismiss-import') },
+    'credential import: reminder': formatImportReminder(listed('completed')),
+    'credential import: Dismiss': { blocks: renderPrompt('dismiss-import').blocks },
+    'credential import: done': formatReply('complete-import'),
+    'credential import: dismissed': formatReply('dismiss-import'),
+  }),
   ...(['already-resolved', 'more-clusters-arrived'] as const).map((denial) => ({
     name: `credential import: ${denial}`,
     content: formatFollowUpDenial(denial, 'complete-import', '#oncall'),
   })),
-  { name: 'reply to Mark as Taken Over', content: formatReply('mark-taken-over') },
-  { name: 'reply to Undo', content: formatReply('undo-taken-over') },
+  ...nameSamples({
+    'reply to Mark as Taken Over': formatReply('mark-taken-over'),
+    'reply to Undo': formatReply('undo-taken-over'),
+  }),
   ...FOLLOW_UP_ACTION_KINDS.map((action) => ({
     name: `decision: ${action}`,
     content: formatDecision(
@@ -212,27 +214,28 @@ const BUSY_OCP: DecommissionReport = {
   clustersWithFollowUps: tracked('follow-up-unmanaged'),
 };
 
-const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
+const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionReport>({
   empty: EMPTY_OCP,
   'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
   'one cluster left': ONE_CLUSTER_LEFT,
   'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
   'backups off': {
     ...EMPTY_OCP,
-    verdict: 'no' as const,
+    verdict: 'no',
     clustersWithFollowUps: tracked('follow-up-backups-off'),
   },
   'first backup running': {
     ...EMPTY_OCP,
-    verdict: 'no' as const,
+    verdict: 'no',
     clustersWithFollowUps: tracked('follow-up-backup-pending'),
   },
-  'damaged file': { ...EMPTY_OCP, verdict: 'no' as const, hasSkippedRecords: true },
+  'damaged file': { ...EMPTY_OCP, verdict: 'no', hasSkippedRecords: true },
   'steps left': BUSY_OCP,
-  'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' as const },
+  'steps left, with a known metadata cluster': { ...BUSY_OCP, metadataCluster: 'search:1006' },
+  'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' },
   'unusual OBProxies': {
     ...EMPTY_OCP,
-    verdict: 'no' as const,
+    verdict: 'no',
     proxyGroups: [
       {
         proxies: [ORDERS_PROXY, { ...ORDERS_PROXY, name: 'odp-reports' }],
@@ -243,7 +246,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
       { proxies: [{ name: 'odp-old', serves: [], areLinksUnknown: true }], migrations: [], omitted: [] },
     ],
   },
-  'credential import left': { ...EMPTY_OCP, verdict: 'no' as const, credentialImports: [IMPORT] },
+  'credential import left': { ...EMPTY_OCP, verdict: 'no', credentialImports: [IMPORT] },
   large: {
     ...BUSY_OCP,
     proxyGroups: [
@@ -280,68 +283,62 @@ const LISTINGS = [
       ORDERS_CLUSTER,
       { ...ORDERS_CLUSTER, obClusterId: 1003, type: 'STANDBY' },
       { ...ORDERS_CLUSTER, name: 'search', obClusterId: 1004, status: 'UNAVAILABLE' },
+      { ...ORDERS_CLUSTER, name: 'Order9' },
+      { ...ORDERS_CLUSTER, name: 'gone', status: 'MOVED_OUT' },
     ],
   },
+  { ocp: 'sh', unreadable: { message: 'OCP sh did not respond.' } },
 ];
 
 /** The samples of this area. */
 export const COMMAND_SAMPLES: readonly Sample[] = [
   ...FOLLOW_UP_SAMPLES,
-  {
-    name: 'status',
-    content: renderStatusOverview({
+  ...nameSamples({
+    status: renderStatusOverview({
       ...CONTEXT,
       openRequests: OPEN_REQUESTS,
       trackedClusters: tracked('follow-up-backups-off'),
       credentialImports: [IMPORT],
     }),
-  },
-  {
-    name: 'status: nothing open',
-    content: renderStatusOverview({
+    'status: nothing open': renderStatusOverview({
       ...CONTEXT,
       openRequests: [],
       trackedClusters: [],
       credentialImports: [],
       lastFinished: listed('completed'),
     }),
-  },
-  {
-    name: 'status (large)',
-    content: renderStatusOverview({
+    'status (large)': renderStatusOverview({
       ...CONTEXT,
       openRequests: LARGE_REQUESTS,
       trackedClusters: LARGE_TRACKED,
       credentialImports: LARGE_IMPORTS,
     }),
-    isLimitsOnly: true,
-  },
+  }),
   ...listFixtures().map((fixture) => ({
     name: `list entry: ${fixture.title}`,
     content: { blocks: buildSections([formatListEntry(toListed(fixture))], { maxBlocks: 5 }) },
     isLimitsOnly: true,
   })),
-  {
-    name: 'status payments: ambiguous',
-    content: renderAmbiguousStatus('payments', OPEN_REQUESTS.slice(0, 2)),
-  },
-  {
-    name: 'status payments: in a batch',
-    content: renderRequestStatus(buildFixture('running', 'batch').view, 'payments'),
-  },
-  { name: 'pause', content: renderRequestControls(OPEN_REQUESTS.slice(0, 2)) },
+  ...nameSamples({
+    'status payments: ambiguous': renderAmbiguousStatus('payments', OPEN_REQUESTS.slice(0, 2)),
+    'status payments: in a batch': renderRequestStatus(buildFixture('running', 'batch').view, 'payments'),
+    'status LEDGER: migrated': renderRequestStatus(listed('running', 'batch'), 'LEDGER'),
+    'status logistics: possibly taken over': renderRequestStatus(
+      listed('takeover-outcome-unknown', 'batch'),
+      'logistics',
+    ),
+    'pause (large)': renderRequestControls(LARGE_REQUESTS),
+    pause: renderRequestControls([...Array(7).fill(listed('awaiting-approval')), ...OPEN_REQUESTS]),
+  }),
   ...DECOMMISSION_SAMPLES,
-  { name: 'history', content: renderHistory(FINISHED.map((request) => formatListLine(request))) },
-  {
-    name: 'history payments',
-    content: renderHistory(
+  ...nameSamples({
+    history: renderHistory(FINISHED.map((request) => formatListLine(request))),
+    'history payments': renderHistory(
       FINISHED.map((request) => formatListLine(request, request.status.clusters[0]?.key)),
     ),
-  },
-  { name: 'list', content: renderClusterList([], renderClusterListings(LISTINGS, '')) },
-  {
-    name: 'doctor',
-    content: renderDoctorReport([
+    'list HZ ORD': { blocks: renderClusterListings(LISTINGS, 'HZ ORD') },
+    list: renderClusterList([], renderClusterListings(LISTINGS, '')),
+    doctor: renderDoctorReport([
       { name: 'Slack permissions', kind: 'passed' },
       { name: 'OCP sh', kind: 'passed', message: 'Version 4.3.5, 2 clusters.' },
       {
@@ -356,15 +353,14 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       },
       { name: 'Slack channel', kind: 'failed', message: 'Run /invite @Moveout in that channel.' },
     ]),
-  },
-  { name: 'skipped records', content: SKIPPED_RECORDS_WARNING },
-  { name: 'help', content: renderHelp() },
-  { name: 'mistyped command', content: formatTypoHint(listSimilarCommands('stauts')) },
-  {
-    name: 'App Home',
-    content: renderHome(
+    help: renderHelp(),
+    'mistyped command': formatTypoHint(
+      ['stauts', 'Histroy payments', 'payments'].flatMap(listSimilarCommands),
+    ),
+    'App Home': renderHome(
       {
         ...CONTEXT,
+        hasSkippedRecords: true,
         approvable: [listed('awaiting-approval')],
         openRequests: [listed('running', 'batch')],
         recentRequests: [listed('completed')],
@@ -373,10 +369,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       },
       BUTTON,
     ),
-  },
-  {
-    name: 'App Home (large)',
-    content: renderHome(
+    'App Home (large)': renderHome(
       {
         ...CONTEXT,
         approvable: LARGE_REQUESTS.slice(0, 30),
@@ -387,6 +380,5 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       },
       BUTTON,
     ),
-    isLimitsOnly: true,
-  },
+  }),
 ];

@@ -18,12 +18,29 @@ function listViolations(sample: Sample): string[] {
   ].map((violation) => `${sample.name}: ${violation}`);
 }
 
+/** Shortens each hidden sample of a small request to the lines that no other has, apart from names and numbers. */
+function selectShown(samples: readonly Sample[]): Sample[] {
+  const seen = new Set<string>();
+  function takeNewLines(sample: Sample): string[] {
+    return formatSample(sample)
+      .split('\n')
+      .filter((line) => {
+        const key = line.replaceAll(/`.*?`(,? and |, )?|\d+|^\(notification.*/g, '');
+        return !seen.has(key) && seen.add(key);
+      });
+  }
+  const shown = samples.filter(({ isLimitsOnly }) => !isLimitsOnly);
+  shown.forEach(takeNewLines);
+  const excerpts = samples
+    .filter(({ name }) => /^(?!reply).*\((single|pair|batch)/.test(name))
+    .map((sample) => ({ name: `excerpt of ${sample.name}`, content: takeNewLines(sample).join('\n') }));
+  return [...shown, ...excerpts.filter(({ content }) => content !== '')];
+}
+
 it('matches the snapshot', async () => {
   const sections = Object.entries(GALLERY).flatMap(([area, samples]) => [
     `## ${area}`,
-    ...samples
-      .filter(({ isLimitsOnly }) => !isLimitsOnly)
-      .map((sample) => `### ${sample.name}\n\n~~~\n${formatSample(sample)}\n~~~`),
+    ...selectShown(samples).map((sample) => `### ${sample.name}\n\n~~~\n${formatSample(sample)}\n~~~`),
   ]);
   await expect(`${['# Gallery', ...sections].join('\n\n')}\n`).toMatchFileSnapshot('gallery.snap.md');
 });

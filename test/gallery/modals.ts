@@ -1,5 +1,6 @@
 /** Confirmations, Details, the Summary, View Task, and the messages for denied and failed actions. */
 
+import { needsOcpCheck } from '../../src/domain/actions/actions.ts';
 import type { Denial } from '../../src/domain/actions/decision.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
 import type { ActionKind } from '../../src/domain/request/events.ts';
@@ -17,8 +18,8 @@ import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/vi
 import { formatDetails } from '../../src/slack/views/details.ts';
 import { formatSummary } from '../../src/slack/views/summary.ts';
 import { formatTask } from '../../src/slack/views/task.ts';
-import { buildFixture, type FixtureName, listFixtures, type RequestFixture, type Size } from './requests.ts';
-import type { Sample } from './sample.ts';
+import { buildFixture, type FixtureName, listFixtures, type RequestFixture } from './requests.ts';
+import { nameSamples, type Sample } from './sample.ts';
 
 function toConfirmation(
   kind: ActionKind,
@@ -28,7 +29,7 @@ function toConfirmation(
   const label = formatSubmitLabel(kind, view.status);
   const blocks = renderConfirmation(kind, view, unreachableOcps);
   return {
-    name: `${kind}: ${title}${unreachableOcps.length > 0 ? ', with an unreachable OCP' : ''}`,
+    name: `${kind}: ${title}${unreachableOcps.length > 0 ? ', with unreachable OCPs' : ''}`,
     content: buildModal({
       title: label,
       submit: label,
@@ -44,49 +45,47 @@ function toTextModal(title: string, name: string, lines: readonly string[]): Sam
   return { name: `${title}: ${name}`, content: buildModal({ title, callbackId: title, blocks }) };
 }
 
-const toDetails = ({ title, view }: RequestFixture) => toTextModal('Details', title, formatDetails(view));
-const toSummary = ({ title, view }: RequestFixture) => toTextModal('Summary', title, formatSummary(view));
-
-const CONFIRMATIONS: readonly (readonly [ActionKind, FixtureName, Size, string[]?])[] = [
-  ['approve', 'awaiting-approval', 'single'],
-  ['approve', 'awaiting-approval', 'batch'],
-  ['reject', 'awaiting-approval', 'pair'],
-  ['retry', 'problem-task-failed', 'batch', ['hz']],
-  ['retry', 'problem-credentials-rejected', 'single'],
-  ['take-over-anyway', 'problem-hosts-not-deleted', 'single'],
-  ['resend', 'problem-outcome-unknown', 'single'],
-  ['retry-blocked', 'problem-preflight-failed', 'batch'],
-  ['skip', 'problem-host-offline', 'batch'],
-  ['roll-back', 'problem-host-offline', 'batch'],
-  ['roll-back', 'problem-task-failed', 'single'],
-  ['roll-back', 'problem-ocp-unreachable', 'large', ['sh']],
-  ['roll-forward', 'rolling-back', 'batch'],
-  ['pause', 'running', 'batch'],
-  ['resume', 'pause-canary', 'batch'],
-  ['resume', 'pause-downtime', 'single'],
-  ['cancel', 'scheduled', 'single'],
-  ['cancel', 'running', 'batch'],
-  ['hand-off', 'problem-host-offline', 'batch'],
-  ['hand-off', 'problem-task-failed', 'single'],
-  ['hand-off', 'problem-managed-twice', 'single'],
-  ['hand-off', 'problem-managed-by-other-ocp', 'pair'],
+/** The snapshot has the whole of each modal whose name contains one of these. */
+const SHOWN = [
+  'approve: awaiting-approval (',
+  'unusual (single)',
+  'unusual-off-peak (single)',
+  'without-target (single)',
+  ': running (batch)',
+  'Details: running (pair)',
+  'scheduled (single)',
+  'host-offline (batch)',
+  'problem-task-failed (single)',
+  'problem-managed-twice (single)',
+  'other-ocp (pair)',
+  'move-out-rejected (pair)',
+  'rolling-back (batch)',
+  'pause-requested (batch)',
+  'canary (batch)',
+  'Summary: completed-with-follow-ups',
+  'Summary: handed-off (single)',
 ];
 
+const APPROVAL_DENIALS = [
+  'not-full-member',
+  'not-in-channel',
+  'not-on-allowlist',
+  'channel-inaccessible',
+  'slack-app-misconfigured',
+  'unknown',
+  'own-request',
+  'requester-deactivated',
+  'requester-unknown',
+] as const;
+
 const DENIALS: readonly (readonly [Denial, ActionKind, FixtureName])[] = [
-  ['not-full-member', 'approve', 'awaiting-approval'],
-  ['not-in-channel', 'approve', 'awaiting-approval'],
-  ['not-on-allowlist', 'approve', 'awaiting-approval'],
-  ['channel-inaccessible', 'approve', 'awaiting-approval'],
-  ['slack-app-misconfigured', 'approve', 'awaiting-approval'],
-  ['unknown', 'approve', 'awaiting-approval'],
-  ['own-request', 'approve', 'awaiting-approval'],
-  ['requester-deactivated', 'approve', 'awaiting-approval'],
-  ['requester-unknown', 'approve', 'awaiting-approval'],
+  ...APPROVAL_DENIALS.map((denial) => [denial, 'approve', 'awaiting-approval'] as const),
+  ['stale-card', 'approve', 'canceled-after-approval'],
   ['reason-missing', 'reject', 'awaiting-approval'],
   ['observation-unconfirmed', 'retry', 'needs-attention'],
   ['stale-card', 'retry', 'running'],
   ['action-unavailable', 'reject', 'running'],
-  ['action-unavailable', 'approve', 'canceled'],
+  ['action-unavailable', 'approve', 'canceled-after-approval'],
   ['action-unavailable', 'approve', 'expired'],
   ['action-unavailable', 'cancel', 'completed'],
 ];
@@ -112,47 +111,38 @@ function listTaskSamples(): Sample[] {
   const report = { migrationIndex: 2, ocp: 'sh', task };
   return [
     toTextModal('OCP Task', 'running', formatTask(view, report)),
+    toTextModal('OCP Task', 'none', formatTask(view, { migrationIndex: 3 })),
     toTextModal('OCP Task', 'unreachable', formatTask(view, { ...report, error: 'OCP sh did not respond.' })),
   ];
 }
 
-/** Every modal of every state, at the largest size. */
-function listLimitSamples(): Sample[] {
-  return listFixtures(['large'])
-    .flatMap((fixture) => [
-      ...fixture.view.status.actions.map(({ kind }) => toConfirmation(kind, fixture, ['hz'])),
-      toDetails(fixture),
-      toSummary(fixture),
-    ])
-    .map((sample) => ({ ...sample, name: `limits of ${sample.name}`, isLimitsOnly: true }));
-}
-
 /** The samples of this area. */
 export const MODAL_SAMPLES: readonly Sample[] = [
-  toConfirmation('approve', {
-    ...buildFixture('awaiting-approval', 'single', { target: undefined }),
-    title: 'no target',
-  }),
-  ...CONFIRMATIONS.map(([kind, name, size, ocps]) => toConfirmation(kind, buildFixture(name, size), ocps)),
-  toDetails(buildFixture('running', 'pair')),
-  toSummary(buildFixture('completed-with-follow-ups', 'batch')),
-  toSummary(buildFixture('rolled-back', 'batch')),
-  toSummary(buildFixture('move-out-aborted')),
-  toSummary(buildFixture('incomplete')),
-  toSummary(buildFixture('handed-off')),
-  toSummary(buildFixture('migrated-again-later')),
+  ...listFixtures()
+    .flatMap((fixture) => [
+      ...fixture.view.status.actions.flatMap(({ kind }) => [
+        toConfirmation(kind, fixture),
+        ...(needsOcpCheck(fixture.request, kind) ? [toConfirmation(kind, fixture, ['hz', 'sh'])] : []),
+      ]),
+      toTextModal('Details', fixture.title, formatDetails(fixture.view)),
+      toTextModal('Summary', fixture.title, formatSummary(fixture.view)),
+    ])
+    .map((sample) => ({ ...sample, isLimitsOnly: !SHOWN.some((part) => sample.name.includes(part)) })),
   ...listTaskSamples(),
   ...DENIALS.map(([denial, kind, name]) => ({
     name: `${denial}: ${kind} when ${name}`,
     content: formatDenial(denial, kind, buildFixture(name).view.status, '#oncall'),
   })),
-  { name: 'not saved', content: formatNotSaved('The disk is full.') },
+  ...nameSamples({
+    'not saved': formatNotSaved('The disk is full.'),
+  }),
   ...(['maybe-saved', 'operational', 'internal'] as const).map((kind) => ({
     name: `failed action: ${kind}`,
     content: ACTION_FAILURES[kind],
   })),
-  { name: 'expired dialog', content: SESSION_EXPIRED_MESSAGE },
-  { name: "another user's dialog", content: WRONG_USER_MESSAGE },
-  { name: 'duplicate card', content: formatOutdatedCard('<https://example.slack.com/p1|MO-7K3F2A>') },
-  ...listLimitSamples(),
+  ...nameSamples({
+    'expired dialog': SESSION_EXPIRED_MESSAGE,
+    "another user's dialog": WRONG_USER_MESSAGE,
+    'duplicate card': formatOutdatedCard('<https://example.slack.com/p1|MO-7K3F2A>'),
+  }),
 ];

@@ -7,18 +7,10 @@ import type { RequestEvent, RequestSpec } from '../../src/domain/request/events.
 import type { MigrationRequest } from '../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
 import type { Pause, RequestPhase } from '../../src/domain/status/status.ts';
 import type { RequestView } from '../../src/slack/messages/view-context.ts';
-import {
-  ADA,
-  buildClusterSpec,
-  CONSOLES,
-  EXAMPLE_SPEC,
-  GRACE,
-  PAYMENTS,
-  UNRESTRICTED_SCHEDULE,
-} from '../fixtures/requests.ts';
+import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, PAYMENTS } from '../fixtures/requests.ts';
+import { createSnapshotView } from '../support/memory-thread.ts';
 import { Story } from './story.ts';
 
 /** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them Chinese. */
@@ -62,8 +54,10 @@ const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: n
   large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
 };
 
+type Tell = (story: Story) => Story;
+
 interface CardScenario {
-  readonly tell: (story: Story) => Story;
+  readonly tell: Tell;
   readonly spec?: Partial<RequestSpec>;
   /** The state needs a queued migration, so a request with only one gets a second. */
   readonly needsQueue?: true;
@@ -118,13 +112,13 @@ const withFollowUp = (followUp: FollowUp): CardScenario => ({
 
 /** One scenario per phase. */
 export const PHASE_SCENARIOS = {
-  'awaiting-approval': { tell: (story) => story },
+  'awaiting-approval': (story) => story,
   scheduled: {
     spec: { start: { kind: 'at', at: '2026-11-05T01:00:00.000Z' } },
     tell: (story) => story.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
   },
-  running: { tell: takingOver },
-  'needs-attention': { tell: failedMoveOut },
+  running: takingOver,
+  'needs-attention': failedMoveOut,
   paused: {
     needsQueue: true,
     tell: (story) =>
@@ -134,7 +128,7 @@ export const PHASE_SCENARIOS = {
         .takeOver()
         .record({ type: 'ended', outcome: 'migrated' }),
   },
-  completed: { tell: (story) => migrated(story).track(() => []) },
+  completed: (story) => migrated(story).track(() => []),
   incomplete: {
     needsQueue: true,
     tell: (story) =>
@@ -144,13 +138,11 @@ export const PHASE_SCENARIOS = {
         .next()
         .migrateRest(),
   },
-  'rolled-back': { tell: (story) => cancel(failedTakeoverFirst(story)) },
-  rejected: {
-    tell: (story) => story.add({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }),
-  },
-  canceled: { tell: cancel },
-  expired: { tell: (story) => story.wait(24 * 60).add({ type: 'closed', outcome: 'expired' }, 'moveout') },
-} as const satisfies Record<RequestPhase, CardScenario>;
+  'rolled-back': (story) => cancel(failedTakeoverFirst(story)),
+  rejected: (story) => story.add({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }),
+  canceled: cancel,
+  expired: (story) => story.wait(24 * 60).add({ type: 'closed', outcome: 'expired' }, 'moveout'),
+} as const satisfies Record<RequestPhase, CardScenario | Tell>;
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
 function failedTakeoverFirst(story: Story): Story {
@@ -170,129 +162,98 @@ export const PAUSE_SCENARIOS = {
     tell: (story) => story.approve().migrate(),
   },
   'pause-after-failure': { needsQueue: true, tell: rolledBack },
-  'pause-downtime': {
-    tell: (story) => {
-      const downSince = story.begin().now;
-      return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
-    },
+  'pause-downtime': (story) => {
+    const downSince = story.begin().now;
+    return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
   },
-} as const satisfies Record<`pause-${Pause['reason']}`, CardScenario>;
+} as const satisfies Record<`pause-${Pause['reason']}`, CardScenario | Tell>;
 
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
-  'problem-preflight-failed': { tell: blocked },
-  'problem-rejected': {
-    tell: (story) => rejectTakeover(story, { detail: 'The OceanBase version is not supported.' }),
-  },
-  'problem-credentials-rejected': {
-    tell: (story) =>
-      rejectTakeover(story, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
-  },
-  'problem-record-exists': {
-    tell: (story) => rejectTakeover(story, { detail: 'The cluster already exists.', kind: 'record-exists' }),
-  },
-  'problem-task-failed': { tell: failedTakeover },
-  'problem-clock-skew': {
-    tell: (story) =>
-      failTask(
-        takingOver(story),
-        { detail: 'clockdiff failed.', kind: 'clock-skew' },
-        { name: 'Pre check for create host' },
-      ),
-  },
-  'problem-host-check-failed': {
-    tell: (story) =>
-      failTask(
-        takingOver(story),
-        { detail: 'Check failed.', kind: 'host-check-failed' },
-        { name: 'Pre check for create host' },
-      ),
-  },
-  'problem-host-offline': { tell: failedMoveOut },
-  'problem-task-rolled-back': {
-    tell: (story) => takingOver(story).record({ type: 'operation-rolled-back', location: 'none' }),
-  },
-  'problem-outcome-unknown': {
-    tell: (story) => story.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
-  },
-  'problem-listing-mismatch': {
-    tell: (story) =>
-      takingOver(story)
-        .record({ type: 'operation-succeeded' })
-        .stall({ reason: 'listing-mismatch' })
-        .observe({ locations: story.locate('none') }),
-  },
-  'problem-ocp-unreachable': {
-    tell: (story) => story.begin().moveOut().wait(5).stall({ reason: 'unreachable', failure: TIMEOUT }),
-  },
-  'problem-non-ocp-failure': {
-    tell: (story) =>
-      story.begin().stall({
-        reason: 'unreachable',
-        failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
-      }),
-  },
-  'problem-hosts-not-deleted': { tell: (story) => stallOnHosts(story) },
-  'problem-hosts-unreadable': { tell: (story) => stallOnHosts(story, { isInventoryUnreadable: true }) },
-  'problem-managed-twice': {
-    tell: (story) => takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
-  },
+  'problem-preflight-failed': blocked,
+  'problem-rejected': (story) => rejectTakeover(story, { detail: 'The OceanBase version is not supported.' }),
+  'problem-credentials-rejected': (story) =>
+    rejectTakeover(story, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
+  'problem-record-exists': (story) =>
+    rejectTakeover(story, { detail: 'The cluster already exists.', kind: 'record-exists' }),
+  'problem-task-failed': failedTakeover,
+  'problem-clock-skew': (story) =>
+    failTask(
+      takingOver(story),
+      { detail: 'clockdiff failed.', kind: 'clock-skew' },
+      { name: 'Pre check for create host' },
+    ),
+  'problem-host-check-failed': (story) =>
+    failTask(
+      takingOver(story),
+      { detail: 'Check failed.', kind: 'host-check-failed' },
+      { name: 'Pre check for create host' },
+    ),
+  'problem-host-offline': failedMoveOut,
+  'problem-task-rolled-back': (story) =>
+    takingOver(story).record({ type: 'operation-rolled-back', location: 'none' }),
+  'problem-outcome-unknown': (story) =>
+    story.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
+  'problem-listing-mismatch': (story) =>
+    takingOver(story)
+      .record({ type: 'operation-succeeded' })
+      .stall({ reason: 'listing-mismatch' })
+      .observe({ locations: story.locate('none') }),
+  'problem-ocp-unreachable': (story) =>
+    story.begin().moveOut().wait(5).stall({ reason: 'unreachable', failure: TIMEOUT }),
+  'problem-non-ocp-failure': (story) =>
+    story.begin().stall({
+      reason: 'unreachable',
+      failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
+    }),
+  'problem-hosts-not-deleted': (story) => stallOnHosts(story),
+  'problem-hosts-unreadable': (story) => stallOnHosts(story, { isInventoryUnreadable: true }),
+  'problem-managed-twice': (story) =>
+    takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
-  'problem-managed-by-other-ocp': {
-    tell: (story) => {
-      const primary = story.begin().moveOut().keys.at(-1) ?? '';
-      const locations = { ...story.locate('none'), [primary]: 'other' } as const;
-      return story
-        .stall({ reason: 'moved-externally', locations })
-        .observe({ locations, thirdOcps: { [primary]: 'bj' } });
-    },
+  'problem-managed-by-other-ocp': (story) => {
+    const primary = story.begin().moveOut().keys.at(-1) ?? '';
+    const locations = { ...story.locate('none'), [primary]: 'other' } as const;
+    return story
+      .stall({ reason: 'moved-externally', locations })
+      .observe({ locations, thirdOcps: { [primary]: 'bj' } });
   },
-  'problem-moved-externally': {
-    tell: (story) =>
-      story
-        .begin()
-        .start()
-        .stall({ reason: 'moved-externally', locations: story.locate('none') }),
+  'problem-moved-externally': (story) =>
+    story
+      .begin()
+      .start()
+      .stall({ reason: 'moved-externally', locations: story.locate('none') }),
+  'problem-ocp-inconclusive': (story) =>
+    takingOver(story).stall({
+      reason: 'unreachable',
+      failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
+    }),
+  'problem-slow-subtask': (story) => {
+    const since = takingOver(story).now;
+    return story.wait(35).observe({
+      slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
+    });
   },
-  'problem-ocp-inconclusive': {
-    tell: (story) =>
-      takingOver(story).stall({
-        reason: 'unreachable',
-        failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
-      }),
+  'problem-no-progress': (story) => {
+    const watchedSince = movingOut(story).now;
+    return story.wait(3).observe({
+      watchedSince,
+      delay: {
+        failure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
+        since: watchedSince,
+        isLasting: true,
+      },
+      inconclusiveOcps: ['hz'],
+    });
   },
-  'problem-slow-subtask': {
-    tell: (story) => {
-      const since = takingOver(story).now;
-      return story.wait(35).observe({
-        slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
-      });
-    },
+  'problem-storage-failed': (story) => {
+    const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
+    return movingOut(story).observe({
+      delay: { failure, since: story.now, isStorage: true, isLasting: true },
+    });
   },
-  'problem-no-progress': {
-    tell: (story) => {
-      const watchedSince = movingOut(story).now;
-      return story.wait(3).observe({
-        watchedSince,
-        delay: {
-          failure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
-          since: watchedSince,
-          isLasting: true,
-        },
-        inconclusiveOcps: ['hz'],
-      });
-    },
-  },
-  'problem-storage-failed': {
-    tell: (story) => {
-      const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
-      return movingOut(story).observe({
-        delay: { failure, since: story.now, isStorage: true, isLasting: true },
-      });
-    },
-  },
-  'problem-internal-error': { tell: (story) => movingOut(story).observeRequest({ hasInternalError: true }) },
-} as const satisfies Record<`problem-${ProblemCode}`, CardScenario>;
+  'problem-internal-error': (story) => movingOut(story).observeRequest({ hasInternalError: true }),
+} as const satisfies Record<`problem-${ProblemCode}`, CardScenario | Tell>;
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
@@ -304,13 +265,11 @@ export const FOLLOW_UP_SCENARIOS = {
   'follow-up-backup-pending': withFollowUp({ kind: 'backup-pending', strategy: STRATEGY }),
   'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { scope: 'points' } }),
   'follow-up-location-unknown': { ...withFollowUp({ kind: 'location-unknown' }), spec: NO_TARGET },
-  'follow-up-handoff-task-failed': {
-    tell: (story) =>
-      cancel(handOff(failedMoveOut(story))).track(({ handoff }) =>
-        handoff ? [{ kind: 'handoff-task-failed' }] : [],
-      ),
-  },
-} as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario>;
+  'follow-up-handoff-task-failed': (story) =>
+    cancel(handOff(failedMoveOut(story))).track(({ handoff }) =>
+      handoff ? [{ kind: 'handoff-task-failed' }] : [],
+    ),
+} as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario | Tell>;
 
 const sourceEmptied = (story: Story) =>
   story
@@ -319,29 +278,92 @@ const sourceEmptied = (story: Story) =>
     .send('move-out')
     .stall({ reason: 'unreachable', failure: { cause: { code: 'empty-lists', ocp: 'hz' }, ocp: 'hz' } });
 
+/** Keeps all of its hosts, and needs every kind of work on its backups. */
+const UNUSUAL_CLUSTER = buildClusterSpec({
+  status: 'UNAVAILABLE',
+  hostsToDelete: [],
+  retainedHosts: buildCluster('payments', 1).hostsToDelete.map((host, index) =>
+    index === 0 ? { ...host, isOffline: true, deleteIfOnline: true } : host,
+  ),
+  backups: { recreated: ['app', 'web'], manual: ['crm'], firstBackups: ['app'] },
+});
+const UNUSUAL_SPEC: Partial<RequestSpec> = {
+  migrations: [[UNUSUAL_CLUSTER]],
+  approvers: [],
+  requiredApprovals: 2,
+  exportedInConsole: true,
+  keepClusterInfo: true,
+  hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_800 }] },
+};
+
 const OTHER_SCENARIOS = {
-  'source-emptied': { tell: sourceEmptied },
-  'source-emptied-without-target': { spec: NO_TARGET, tell: sourceEmptied },
-  'busy-after-takeover': {
-    tell: (story) =>
-      takingOver(story)
-        .record({ type: 'operation-succeeded' })
-        .stall({
-          reason: 'listing-mismatch',
-          failure: {
-            cause: { code: 'cluster-busy', ocp: 'sh', cluster: PAYMENTS, status: 'OPERATING' },
-            ocp: 'sh',
-          },
-        })
-        .observe({ locations: story.locate('target') }),
+  unusual: { spec: UNUSUAL_SPEC, tell: (story) => story },
+  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (story) => story },
+  'unusual-completed': {
+    spec: UNUSUAL_SPEC,
+    tell: (story) => story.add({ type: 'approved' }, 'U0LINUS').approve().migrate(),
   },
+  'hosts-retained': {
+    spec: NO_TARGET,
+    tell: (story) =>
+      movingOut(story)
+        .confirm()
+        .record({ type: 'hosts-retained', hosts: story.hosts.slice(1), reason: { code: 'in-use' } })
+        .record({
+          type: 'hosts-retained',
+          hosts: story.hosts.slice(0, 1),
+          reason: { code: 'unknown', unreadableOcps: ['bj'] },
+        }),
+  },
+  'step-skipped': (story) =>
+    failedMoveOut(story).record(
+      { type: 'recovery-chosen', action: 'skip', skip: [7], locations: {}, clusters: story.keys },
+      GRACE,
+    ),
+  'last-move-out-rejected': (story) =>
+    (story.keys.length > 1 ? movingOut(story).confirm() : story.begin().start())
+      .send('move-out', { cluster: `${story.keys.at(-1)}` })
+      .record({ type: 'operation-rejected', failure: {} }),
+  'source-down-during-rollback': (story) =>
+    returning(story).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
+  'managed-twice-while-running': {
+    needsQueue: true,
+    tell: (story) =>
+      story
+        .begin()
+        .migrate()
+        .track(() => [{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]),
+  },
+  'paused-before-canary': {
+    needsQueue: true,
+    spec: { pauseAfterFirst: true },
+    tell: (story) => story.approve().stall({ reason: 'blocked' }).add({ type: 'paused' }, 'moveout'),
+  },
+  'stalled-with-pause-requested': (story) => failedTakeover(story).add({ type: 'paused' }),
+  'canceled-after-approval': (story) => cancel(story.approve()),
+  'expired-after-approval': (story) => story.approve().add({ type: 'closed', outcome: 'expired' }, 'moveout'),
+  'ssh-credential-rejected': (story) => rejectTakeover(story, { kind: 'wrong-ssh-credential' }),
+  'proxyro-password-rejected': (story) => rejectTakeover(story, { kind: 'wrong-proxyro-password' }),
+  'source-emptied': sourceEmptied,
+  'source-emptied-without-target': { spec: NO_TARGET, tell: sourceEmptied },
+  'busy-after-takeover': (story) =>
+    takingOver(story)
+      .record({ type: 'operation-succeeded' })
+      .stall({
+        reason: 'listing-mismatch',
+        failure: {
+          cause: { code: 'cluster-busy', ocp: 'sh', cluster: PAYMENTS, status: 'OPERATING' },
+          ocp: 'sh',
+        },
+      })
+      .observe({ locations: story.locate('target') }),
   'awaiting-second-approval': {
     spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
-    tell: (story) => story.approve(),
+    tell: (story) => story.approve().add({ type: 'reminded' }, 'moveout'),
   },
   'awaiting-approval-without-target': { spec: NO_TARGET, tell: (story) => story },
-  'moving-out': { tell: movingOut },
-  'rolling-back': { tell: (story) => returning(story).run('takeover', { ocp: 'source' }) },
+  'moving-out': movingOut,
+  'rolling-back': (story) => returning(story).run('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
     tell: (story) => takingOver(story).add({ type: 'paused' }),
@@ -351,53 +373,39 @@ const OTHER_SCENARIOS = {
     needsQueue: true,
     tell: (story) => blocked(story).next().start().run('move-out'),
   },
-  'brief-outage': {
-    tell: (story) =>
-      takingOver(story).observe({
-        delay: { failure: TIMEOUT, since: story.now, isStorage: false, isLasting: true },
-      }),
-  },
-  'brief-outage-before-start': {
-    tell: (story) =>
-      story.begin().observe({ delay: { failure: TIMEOUT, since: story.now, isLasting: true } }),
-  },
-  'blocked-by-password': {
-    tell: (story) =>
-      story.begin().stall({
-        reason: 'blocked',
-        failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
-      }),
-  },
-  'source-down-during-move-out': {
-    tell: (story) => movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
-  },
+  'brief-outage': (story) =>
+    takingOver(story).observe({
+      delay: { failure: TIMEOUT, since: story.now, isStorage: false, isLasting: true },
+    }),
+  'brief-outage-before-start': (story) =>
+    story.begin().observe({ delay: { failure: TIMEOUT, since: story.now, isLasting: true } }),
+  'blocked-by-password': (story) =>
+    story.begin().stall({
+      reason: 'blocked',
+      failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
+    }),
+  'source-down-during-move-out': (story) =>
+    movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
     tell: (story) =>
       handOff(failedTakeover(story)).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
   },
-  'all-failed-with-long-errors': {
-    tell: (story) => {
-      story.approve();
-      while (story.clusters.length > 0)
-        story
-          .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
-          .next();
-      return story;
-    },
+  'all-failed-with-long-errors': (story) => {
+    story.approve();
+    while (story.clusters.length > 0)
+      story
+        .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
+        .next();
+    return story;
   },
-  'target-down-after-failed-takeover': {
-    tell: (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
-  },
-  'target-down-with-old-record': {
-    tell: (story) => rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
-  },
-  'handed-off-while-moving-out': {
-    tell: (story) =>
-      cancel(handOff(movingOut(story))).track(({ handoff }) =>
-        handoff ? [{ kind: 'handoff-task-failed' }] : [],
-      ),
-  },
+  'target-down-after-failed-takeover': (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
+  'target-down-with-old-record': (story) =>
+    rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
+  'handed-off-while-moving-out': (story) =>
+    cancel(handOff(movingOut(story))).track(({ handoff }) =>
+      handoff ? [{ kind: 'handoff-task-failed' }] : [],
+    ),
   'stalled-after-hand-off': {
     needsQueue: true,
     tell: (story) =>
@@ -406,12 +414,10 @@ const OTHER_SCENARIOS = {
         {},
       ).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
   },
-  'failed-again': {
-    tell: (story) =>
-      failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
-        detail: 'No space left on device.',
-      }),
-  },
+  'failed-again': (story) =>
+    failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
+      detail: 'No space left on device.',
+    }),
   'rollback-failed-without-target': {
     spec: NO_TARGET,
     tell: (story) =>
@@ -421,25 +427,20 @@ const OTHER_SCENARIOS = {
         { name: 'Uninstall agent', isOffline: true },
       ),
   },
-  'takeover-outcome-unknown': {
-    tell: (story) => story.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
-  },
-  'managed-twice-during-rollback': {
-    tell: (story) =>
-      takingOver(story)
-        .stall({ reason: 'unreachable' })
-        .choose('roll-back')
-        .stall({ reason: 'managed-twice', locations: story.locate('both') }),
-  },
-  'move-out-unanswered': {
-    tell: (story) =>
-      story
-        .begin()
-        .start()
-        .send('move-out')
-        .stall({ reason: 'outcome-unknown' })
-        .observe({ locations: story.locate('source') }),
-  },
+  'takeover-outcome-unknown': (story) =>
+    story.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
+  'managed-twice-during-rollback': (story) =>
+    takingOver(story)
+      .stall({ reason: 'unreachable' })
+      .choose('roll-back')
+      .stall({ reason: 'managed-twice', locations: story.locate('both') }),
+  'move-out-unanswered': (story) =>
+    story
+      .begin()
+      .start()
+      .send('move-out')
+      .stall({ reason: 'outcome-unknown' })
+      .observe({ locations: story.locate('source') }),
   'stalled-with-follow-ups': {
     needsQueue: true,
     tell: (story) =>
@@ -468,13 +469,11 @@ const OTHER_SCENARIOS = {
       },
     },
   }),
-  'move-out-aborted': { tell: abortMoveOut },
-  'handed-off': {
-    tell: (story) =>
-      cancel(handOff(failedTakeover(story))).track(({ locations }) =>
-        locations.sh ? [] : [{ kind: 'unmanaged' }],
-      ),
-  },
+  'move-out-aborted': abortMoveOut,
+  'handed-off': (story) =>
+    cancel(handOff(failedTakeover(story))).track(({ locations }) =>
+      locations.sh ? [] : [{ kind: 'unmanaged' }],
+    ),
   'completed-with-follow-ups': {
     spec: { excluded: [SEARCH] },
     tell: (story) =>
@@ -487,41 +486,35 @@ const OTHER_SCENARIOS = {
             ],
       ),
   },
-  'old-record-identified': {
-    tell: (story) =>
-      rejectTakeover(story, {
-        kind: 'record-exists',
-        cause: {
-          code: 'stale-record',
-          ocp: 'sh',
-          cluster: 'payments:1001',
-          status: 'taking-over',
-          proxies: [],
-        },
-      }),
+  'old-record-identified': (story) =>
+    rejectTakeover(story, {
+      kind: 'record-exists',
+      cause: {
+        code: 'stale-record',
+        ocp: 'sh',
+        cluster: 'payments:1001',
+        status: 'taking-over',
+        proxies: [],
+      },
+    }),
+  'preflight-failed-after-console-move': (story) =>
+    story
+      .begin()
+      .stall({ reason: 'moved-externally', locations: { [story.keys[0] ?? '']: 'none' } })
+      .choose('retry')
+      .stall({ reason: 'blocked', failure: otherTask(story.keys.at(-1)) }),
+  'migrated-again-later': (story) => {
+    const { trackedClusters = [] } = migrated(story).track(() => []).observations;
+    const later = { request: 'MO-8ZZ2B4', source: 'sh', locations: { sh: false, bj: true } };
+    return story.observeRequest({
+      trackedClusters: trackedClusters.map((entry) => ({
+        ...entry,
+        ocp: 'bj',
+        cluster: { ...entry.cluster, ...later },
+      })),
+    });
   },
-  'preflight-failed-after-console-move': {
-    tell: (story) =>
-      story
-        .begin()
-        .stall({ reason: 'moved-externally', locations: { [story.keys[0] ?? '']: 'none' } })
-        .choose('retry')
-        .stall({ reason: 'blocked', failure: otherTask(story.keys.at(-1)) }),
-  },
-  'migrated-again-later': {
-    tell: (story) => {
-      const { trackedClusters = [] } = migrated(story).track(() => []).observations;
-      const later = { request: 'MO-8ZZ2B4', source: 'sh', locations: { sh: false, bj: true } };
-      return story.observeRequest({
-        trackedClusters: trackedClusters.map((entry) => ({
-          ...entry,
-          ocp: 'bj',
-          cluster: { ...entry.cluster, ...later },
-        })),
-      });
-    },
-  },
-} as const satisfies Record<string, CardScenario>;
+} as const satisfies Record<string, CardScenario | Tell>;
 
 const SCENARIOS = {
   ...PHASE_SCENARIOS,
@@ -552,7 +545,8 @@ export function buildFixture(
   size: Size = 'single',
   overrides: Partial<RequestSpec> = {},
 ): RequestFixture {
-  const scenario: CardScenario = SCENARIOS[name];
+  const entry = SCENARIOS[name];
+  const scenario: CardScenario = 'tell' in entry ? entry : { tell: entry };
   const layout = LAYOUTS[size];
   const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
   const { target, startsFirstBackups } = { ...EXAMPLE_SPEC, ...scenario.spec, ...overrides };
@@ -572,12 +566,9 @@ export function buildFixture(
   };
   const story = scenario.tell(new Story(spec, layout.leadCount));
   // As in the engine, the clusters of ended migrations are always tracked.
-  const { events, request, observations, now } = story.observations.trackedClusters
-    ? story
-    : story.track(() => []);
-  const context = { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 24 * 3_600_000 };
-  const status = deriveRequestStatus(request, observations, context);
-  const view = { spec, status, now: context.now, timezone: context.calendar.timezone, consoles: CONSOLES };
+  if (!story.observations.trackedClusters) story.track(() => []);
+  const { events, request, observations } = story;
+  const view = createSnapshotView(request, story);
   return { name, size, title: `${name} (${size})`, events, request, observations, view };
 }
 

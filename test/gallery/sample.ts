@@ -15,7 +15,7 @@ export interface Sample {
   readonly name: string;
   /** A string is a message in mrkdwn. */
   readonly content: string | SampleMessage | ModalView | HomeView;
-  /** Checks the sample against Slack's limits, but leaves it out of the snapshot. */
+  /** Checks the sample against Slack's limits, but puts at most an excerpt in the snapshot. */
   readonly isLimitsOnly?: boolean;
   /** When it is read, for the relative times in its picture. */
   readonly now?: Date;
@@ -88,4 +88,13 @@ function formatElement(element: Json | undefined): string {
       return `${mark} ${getText(text)}${description === undefined ? '' : ` (${getText(description)})`}`;
     })
     .join('\n  ');
+}
+
+/** Makes a sample of each entry. Those named `(large)` are checked only against Slack's limits. */
+export function nameSamples(contents: Readonly<Record<string, Sample['content']>>): Sample[] {
+  return Object.entries(contents).map(([name, content]) => ({
+    name,
+    content,
+    isLimitsOnly: name.endsWith('(large)'),
+  }));
 }

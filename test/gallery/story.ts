@@ -86,9 +86,9 @@ export class Story {
     return this;
   }
 
-  /** Makes the next migration the current one. */
-  next(): this {
-    this.#index += 1;
+  /** Makes the next migration the current one, or the one at this offset. */
+  next(offset = 1): this {
+    this.#index += offset;
     return this;
   }
 

@@ -1,4 +1,5 @@
 /** Threads, alerts and direct messages. */
+import { buildSections } from '../../src/slack/blocks/builders.ts';
 import {
   formatAlert,
   formatAllClear,
@@ -13,8 +14,30 @@ import {
 import { formatOperatorMentions, formatPublishFailure } from '../../src/slack/messages/timeline.ts';
 import { renderReply } from '../../src/slack/views/reply.ts';
 import { MemoryThread } from '../support/memory-thread.ts';
-import { buildFixture, type FixtureName, listFixtures, type RequestFixture, type Size } from './requests.ts';
-import type { Sample } from './sample.ts';
+import { buildFixture, listFixtures, type RequestFixture } from './requests.ts';
+import { nameSamples, type Sample } from './sample.ts';
+
+/** The threads that the snapshot has in full. */
+const SHOWN = [
+  'scheduled (single)',
+  'running (batch)',
+  'completed (single)',
+  'incomplete (batch)',
+  'rolled-back (single)',
+  'move-out-aborted (single)',
+  'move-out-aborted (batch)',
+  'two-stalled (batch)',
+  'rejected (single)',
+  'expired (single)',
+  'pause-canary (batch)',
+  'pause-after-failure (batch)',
+  'pause-downtime (single)',
+  'follow-up-unmanaged (pair)',
+  'follow-up-managed-twice (single)',
+  'follow-up-handoff-task-failed (single)',
+  'first-backup-rejected (single)',
+  'stalled-with-follow-ups (single)',
+];
 
 /** Renders a fixture's whole thread: in the snapshot as one text, and for Slack's limits reply by reply. */
 async function renderThread({ title, size, events, observations, view }: RequestFixture): Promise<Sample[]> {
@@ -25,9 +48,10 @@ async function renderThread({ title, size, events, observations, view }: Request
     content: renderReply(reply),
     isLimitsOnly: true,
   }));
+  const blocks = buildSections([thread.texts.join('\n---\n')], { maxBlocks: 50 });
   return size === 'large'
     ? replies
-    : [{ name: `thread: ${title}`, content: thread.texts.join('\n---\n') }, ...replies];
+    : [{ name: `thread: ${title}`, content: { blocks }, isLimitsOnly: !SHOWN.includes(title) }, ...replies];
 }
 
 function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
@@ -35,40 +59,28 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
   if (problem === undefined) return [];
   const mentions = formatOperatorMentions(view);
   const alert = formatAlert(view, problem, mentions);
-  const recovery = {
-    ...problem,
-  };
-  const isLimitsOnly = size !== 'single' && !(size === 'pair' && problem.code === 'managed-by-other-ocp');
+  const isLimitsOnly = size !== 'single';
   return [
-    { name: `alert: ${title}`, content: renderReply(alert), now: view.now, isLimitsOnly },
-    { name: `all-clear: ${title}`, content: formatAllClear(view, recovery, mentions).text, isLimitsOnly },
+    {
+      name: `alert: ${title}`,
+      content: renderReply({ ...alert, isBroadcast: view.status.severity === 'critical' }),
+      now: view.now,
+      isLimitsOnly,
+    },
+    { name: `all-clear: ${title}`, content: formatAllClear(view, problem, mentions).text, isLimitsOnly },
   ];
 }
 
-const THREADS: readonly (readonly [FixtureName, Size])[] = [
-  ['scheduled', 'single'],
-  ['running', 'batch'],
-  ['completed', 'single'],
-  ['incomplete', 'batch'],
-  ['rolled-back', 'single'],
-  ['move-out-aborted', 'single'],
-  ['move-out-aborted', 'batch'],
-  ['two-stalled', 'batch'],
-  ['rejected', 'single'],
-  ['expired', 'single'],
-  ['pause-canary', 'batch'],
-  ['pause-after-failure', 'batch'],
-  ['pause-downtime', 'single'],
-  ['follow-up-unmanaged', 'pair'],
-  ['follow-up-managed-twice', 'single'],
-  ['follow-up-handoff-task-failed', 'single'],
-  ['first-backup-rejected', 'single'],
-  ['stalled-with-follow-ups', 'single'],
-  ['follow-up-backups-off', 'large'],
-  ['all-failed-with-long-errors', 'large'],
-];
-
-const threads = await Promise.all(THREADS.map(([name, size]) => renderThread(buildFixture(name, size))));
+const threads = await Promise.all(
+  [
+    ...listFixtures(['single', 'batch']),
+    buildFixture('follow-up-unmanaged', 'pair'),
+    buildFixture('follow-up-backups-off', 'large'),
+    buildFixture('all-failed-with-long-errors', 'large'),
+  ]
+    .filter(({ name }) => !name.startsWith('problem-'))
+    .map(renderThread),
+);
 const stalled = buildFixture('problem-task-failed').view;
 const { spec } = buildFixture('running').request;
 
@@ -82,18 +94,18 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     name: 'an alert in the channel that a reminder has replaced',
     content: renderReply(formatReplacedAlert(stalled, problem, formatOperatorMentions(stalled))),
   })),
-  { name: 'a click on an earlier alert', content: formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n') },
-  { name: 'publishing failed', content: formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text },
-  { name: 'credential file', content: formatCredentialComment(spec, 'payments:1001', '(How to import it.)') },
-  { name: 'credential files of several clusters', content: formatCredentialThreadIntro('hz', 5) },
-  {
-    name: 'the channel rejects posts',
-    content: formatChannelFallback({
+  ...nameSamples({
+    'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),
+    'a reply that is too long': renderReply({ text: `${'集'.repeat(999)}\n`.repeat(9) }),
+    'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,
+    'credential file': formatCredentialComment(spec, 'payments:1001', '(How to import it.)'),
+    'credential files of several clusters': formatCredentialThreadIntro('hz', 5),
+    'the channel rejects posts': formatChannelFallback({
       requestId: 'MO-3QF0T1',
       clusterLabels: ['payments:1001'],
       channel: 'C0ONCALL',
       errorCode: 'is_archived',
       texts: ['(The pending replies.)'],
     }),
-  },
+  }),
 ];

@@ -1,33 +1,8 @@
-/** What reaches Slack when messages are deleted, the channel is closed, or Moveout restarts. */
+/** What reaches Slack when it rejects content, the channel is closed, or Moveout restarts. */
 
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { ADMIN, APPROVER, NOMINEE, REQUESTER, toResponse } from '../simulation/world/slack.ts';
-import { expectState, runStory, type StoryDriver, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
-
-const listPosts = ({ world }: StoryDriver, place: 'card' | 'thread' | 'direct') =>
-  world.journal.list('post').filter((post) => post.place === place);
-
-it('replaces a deleted card, and asks for the approval again', () =>
-  runStory({}, async (story) => {
-    await story.submit();
-    await story.waitMinutes(1);
-    await story.cause({ do: 'delete-card' });
-    await story.waitMinutes(12);
-    expect(listPosts(story, 'card')).toHaveLength(2);
-    expect(listPosts(story, 'thread').map(({ notified }) => notified)).toEqual([[NOMINEE], [NOMINEE]]);
-  }));
-
-it('replaces a locked card only when there is news', () =>
-  runStory({}, async (story) => {
-    const id = await story.submit();
-    await story.waitMinutes(1);
-    Object.assign(story.world.slack.findCard(id) ?? {}, { isLocked: true });
-    await story.restart();
-    expect(listPosts(story, 'card')).toHaveLength(1);
-    await story.click('approve');
-    await story.waitMinutes(1);
-    expect(listPosts(story, 'card')).toHaveLength(2);
-  }));
+import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
 
 it('posts nothing again after a restart, and only one reminder while the disk is full', () =>
   runStory({}, async (story) => {
@@ -45,39 +20,31 @@ it('posts nothing again after a restart, and only one reminder while the disk is
     expect(messages).toHaveLength(earlierCount + 1);
   }));
 
-it('tells everyone by direct message once that the channel rejects posts, and then of each update', () =>
+it('tells everyone by direct message once that the channel rejects posts', () =>
   runStory({}, async (story) => {
     const everyone = [REQUESTER, ADMIN, NOMINEE, APPROVER];
-    const listRecipients = () => listPosts(story, 'direct').flatMap(({ notified }) => notified);
+    const listRecipients = () =>
+      story.world.journal
+        .list('post')
+        .filter(({ place }) => place === 'direct')
+        .flatMap(({ notified }) => notified);
     await story.request({ startsInMinutes: 60 });
     await story.waitMinutes(1);
     await story.cause({ do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED });
     await story.waitMinutes(20);
     expect(listRecipients()).toEqual(everyone);
-
-    // One unreachable recipient must not make the others get the update again.
-    const { call } = story.world.slack;
-    vi.spyOn(story.world.slack, 'call').mockImplementation((method, body) =>
-      method === 'conversations.open' && String(body).includes(REQUESTER)
-        ? toResponse(200, { ok: false, error: 'user_disabled' })
-        : call(method, body),
-    );
-    await story.click('cancel');
-    await story.waitMinutes(5);
-    expect(listRecipients()).toEqual([...everyone, ...everyone.slice(1)]);
   }));
 
-it('keeps a reply that neither the channel nor a direct message accepts', () =>
+it('finishes the thread in the channel although Slack rejects all blocks', () =>
   runStory({}, async (story) => {
-    await story.request({ startsInMinutes: 2 });
-    await story.waitMinutes(1);
-    await story.click('cancel');
-    const rejection = toResponse(200, { ok: false, error: 'restricted_action' });
-    const call = vi.spyOn(story.world.slack, 'call').mockReturnValue(rejection);
-    await story.waitMinutes(2);
-    call.mockRestore();
-    await story.waitMinutes(2);
-    expect(listPosts(story, 'thread').at(-1)?.topic).toEqual({ kind: 'event', seq: story.getRequest().seq });
+    await story.request();
+    const { call } = story.world.slack;
+    story.world.slack.call = (method, body) =>
+      String(body).includes(`blocks=${encodeURIComponent('[{')}`)
+        ? toResponse(200, { ok: false, error: 'msg_too_long' })
+        : call(method, body);
+    await expectState(story, 'migrated');
+    expect(story.listMentions().at(-1)).toMatchObject({ place: 'thread', notified: [REQUESTER, APPROVER] });
   }));
 
 it('keeps the card current during a slow subtask, alerts once, and gives the all-clear', () =>

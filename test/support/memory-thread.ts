@@ -21,7 +21,7 @@ export interface RequestSnapshot {
 }
 
 /** Returns a request's view at the time of a snapshot. */
-function createSnapshotView(request: MigrationRequest, snapshot: RequestSnapshot) {
+export function createSnapshotView(request: MigrationRequest, snapshot: Omit<RequestSnapshot, 'events'>) {
   const now = new Date(snapshot.now);
   const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, snapshot.observations, context);
@@ -33,6 +33,7 @@ export class MemoryThread implements Thread {
   readonly replies: Reply[] = [];
   /** The replies as they were posted, before any edit. */
   readonly posts: Reply[] = [];
+  editResult: EditResult = 'updated';
   #cursor: Cursor = { postedSeq: 0 };
 
   get texts(): string[] {
@@ -53,8 +54,8 @@ export class MemoryThread implements Thread {
   }
 
   async edit(ts: string, reply: Reply): Promise<EditResult> {
-    this.replies[Number(ts)] = reply;
-    return 'updated';
+    if (this.editResult === 'updated') this.replies[Number(ts)] = reply;
+    return this.editResult;
   }
 
   /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */

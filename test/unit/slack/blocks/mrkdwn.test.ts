@@ -1,10 +1,9 @@
 /** Untrusted text is displayed literally, cannot mention anyone, and fits Slack's limits. */
 import { expect, it } from 'vitest';
-import { parseMessageBlocks } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
-import type { Json } from '../../../../src/simulators/slack/shared/protocol.ts';
-import { buildSections } from '../../../../src/slack/blocks/builders.ts';
+import { buildSections, formatLink } from '../../../../src/slack/blocks/builders.ts';
 import {
   escapeText,
+  formatChannel,
   formatCode,
   formatMention,
   getTextLength,
@@ -19,14 +18,13 @@ it.each([
   ['<!channel> <@U0ADA>', '&lt;!channel&gt; &lt;@U0ADA&gt;'],
   ['*bold* :skull: said', '`*bold* :skull: said`'],
   ['a\nb\r\n\tc\u2028d\u0000', 'a b c d'],
-  ['abc\u202egpj.exe', 'abcgpj.exe'],
+  ['abc\u202egpj\u2066.exe', 'abcgpj.exe'],
+  ['~a', '`~a`'],
+  ['a_', '`a_`'],
+  [':x:', '`:x:`'],
 ])('escapes %j as %j', (text, formatted) => {
   expect(escapeText(text)).toBe(formatted);
   expect(stripMrkdwn(formatted)).toBe(toSingleLine(text));
-});
-
-it('does not let user text open a code block', () => {
-  expect(escapeText('Upgrade ```shop:7 moves```')).toBe("`Upgrade '''shop:7 moves'''`");
 });
 
 it.each([
@@ -41,6 +39,11 @@ it.each([
 
 it.each([
   [formatCode('a`b\n<c>'), "`a'b &lt;c&gt;`"],
+  [escapeText('a ```b```'), "`a '''b'''`"],
+  [formatMention('W0ADA'), '<@W0ADA>'],
+  [formatChannel('C1> <!here'), 'C1&gt; &lt;!here'],
+  [formatLink('https://a?b&c&d', 'e'), '<https://a?b&amp;c&amp;d|e>'],
+  [truncate('𝒳𝒳𝒳', 3), '𝒳𝒳𝒳'],
   [formatCode(' '), '`(no name)`'],
   [formatMention('U0ADA'), '<@U0ADA>'],
   [formatMention('U0ADA> <!here'), 'U0ADA&gt; &lt;!here'],
@@ -65,8 +68,8 @@ it.each([
   ['one very long word', `⚠ ${'x'.repeat(9_000)}`, 0],
 ])('splits an oversized line across sections without splitting a name: %s', (_, line, nameCount) => {
   const blocks = buildSections(['first', line, 'last'], { maxBlocks: 10 });
-  expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   const texts = blocks.map(({ text }) => text?.text ?? '');
   expect(texts.flatMap((text) => text.match(/`\d+ x+`/g) ?? [])).toHaveLength(nameCount);
+  expect(Math.max(...texts.map(getTextLength))).toBeLessThanOrEqual(3_000);
   expect(texts.at(-1)).toMatch(/last$/);
 });

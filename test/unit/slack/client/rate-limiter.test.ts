@@ -1,79 +1,71 @@
-/** The message queue counts a message with a lost response as sent, and retries rate-limited messages. */
-import { LogLevel, WebClient } from '@slack/web-api';
-import { expect, it, onTestFinished } from 'vitest';
+import { WebAPIHTTPError, WebAPIRateLimitedError, WebClient } from '@slack/web-api';
+import { expect, it, vi } from 'vitest';
 import { createMessageQueue } from '../../../../src/slack/client/rate-limiter.ts';
+import { now, runInVirtualTime } from '../../../simulation/virtual-time.ts';
 
-const message = () => ({ text: 'Can you approve?', blocks: [] });
-
-/**
- * Creates a queue whose first Slack call gets `firstResponse`, while all later calls succeed. `sent`
- * records the time of each call.
- */
-function createTestQueue(minuteMs: number, firstResponse: () => Response) {
-  const sent: number[] = [];
-  const client = new WebClient('xoxb-test', {
-    retryConfig: { retries: 0 },
-    rejectRateLimitedCalls: true,
-    logLevel: LogLevel.ERROR,
-    fetch: async () => {
-      sent.push(performance.now());
-      return sent.length === 1 ? firstResponse() : Response.json({ ok: true, ts: '1.2' });
-    },
-  });
-  return { sent, ...createMessageQueue(client, minuteMs) };
+/** Creates a queue whose first call fails with `error`. `sent` has the time at which each message was rendered. */
+function createQueue(error?: Error) {
+  const client = new WebClient();
+  const call = vi.fn().mockResolvedValue({ ts: '1.2' });
+  if (error) call.mockRejectedValueOnce(error);
+  Object.assign(client.chat, { postMessage: call, update: call });
+  const { post, edit, stop } = createMessageQueue(client);
+  const sent: string[] = [];
+  function send(text: string, isUrgent = () => false) {
+    const render = () => {
+      sent.push(`${text} ${(now() / 1_000).toFixed(1)}`);
+      return { text, blocks: [] };
+    };
+    return text === 'edit'
+      ? edit({ channel: 'C1', ts: '1.2', isUrgent }, render)
+      : post('C1', render, '1.1', isUrgent);
+  }
+  return { send, sent, stop, call };
 }
 
 it.each([
-  ['waits a minute after a lost response', 'ECONNRESET', 600, true],
-  ['does not wait when the request never reached Slack', 'ECONNREFUSED', 30_000, false],
-])('the next message %s', async (_, code, minuteMs, isDelayed) => {
-  const { post, sent } = createTestQueue(minuteMs, () => {
-    throw new TypeError('fetch failed', { cause: Object.assign(new Error('No details.'), { code }) });
-  });
-  await expect(post('C0ONCALL', message)).rejects.toThrow('fetch failed');
-  await post('C0ONCALL', message);
-  const [firstMs = 0, secondMs = 0] = sent;
-  expect(secondMs - firstMs > minuteMs / 2).toBe(isDelayed);
-});
+  [
+    'paces posts and edits separately, even after a failure',
+    new Error(),
+    'post 0.0, edit 0.0, post 1.1, edit 1.3',
+  ],
+  [
+    'waits a minute after a post whose response is lost',
+    new WebAPIHTTPError(502, '', {}),
+    'post 0.0, post 60.0',
+  ],
+  [
+    'does not wait longer after an edit whose response is lost',
+    new WebAPIHTTPError(502, '', {}),
+    'edit 0.0, edit 1.3',
+  ],
+])('%s', (_, error, expected) =>
+  runInVirtualTime(async () => {
+    const { send, sent } = createQueue(error);
+    await Promise.allSettled(expected.match(/post|edit/g)?.map((text) => send(text)) ?? []);
+    expect(sent.join(', ')).toBe(expected);
+  }),
+);
 
-it('sends urgent messages first, including one that became urgent while queued', async () => {
-  const { post } = createTestQueue(300, () => Response.json({ ok: true, ts: '1.2' }));
-  const order: string[] = [];
-  const urgent = new Set(['alert']);
-  const send = (text: string) =>
-    post('C0ONCALL', message, undefined, () => urgent.has(text)).then(() => order.push(text));
-  const posts = ['first', 'second', 'third', 'stall', 'alert'].map(send);
-  await posts[0];
-  urgent.add('stall');
-  await Promise.all(posts);
-  expect(order).toEqual(['alert', 'first', 'stall', 'second', 'third']);
-});
+it('retries after Retry-After, and sends urgent messages first, including one that became urgent', () =>
+  runInVirtualTime(async () => {
+    const { send, sent, call } = createQueue(new WebAPIRateLimitedError(7));
+    await Promise.all([
+      send('first'),
+      send('second'),
+      send('stall', () => now() > 9_000),
+      send('alert', () => true),
+    ]);
+    expect(sent.join(', ')).toBe('alert 0.0, alert 7.0, first 8.1, stall 9.2, second 10.3');
+    expect(call.mock.lastCall).toMatchObject([{ unfurl_links: false, unfurl_media: false }]);
+  }));
 
-it('rejects queued messages on shutdown', async () => {
-  const { post, stop } = createTestQueue(60_000, () => Response.json({ ok: true, ts: '1.2' }));
-  await post('C0ONCALL', message);
-  const waiting = [false, true].map((isUrgent) => post('C0ONCALL', message, undefined, () => isUrgent));
+it('rejects all queued messages on shutdown, and causes no Node.js warning however many there are', async () => {
+  const warn = vi.spyOn(process, 'emitWarning');
+  const { send, stop } = createQueue();
+  const posts = Array.from({ length: 13 }, () => send('post').catch(() => 'rejected'));
+  await posts.shift();
   stop();
-  const results = await Promise.allSettled(waiting);
-  expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
-});
-
-it('causes no Node.js warning when many messages are queued', async () => {
-  const warnings: Error[] = [];
-  const recordWarning = (warning: Error) => warnings.push(warning);
-  process.on('warning', recordWarning);
-  onTestFinished(() => void process.off('warning', recordWarning));
-  const { post } = createTestQueue(60, () => Response.json({ ok: true, ts: '1.2' }));
-  await Promise.all(Array.from({ length: 12 }, () => post('C0ONCALL', message)));
-  expect(warnings).toEqual([]);
-});
-
-it('retries a rate-limited message after the Retry-After delay', async () => {
-  const { post, sent } = createTestQueue(
-    60,
-    () => new Response('', { status: 429, headers: { 'retry-after': '1' } }),
-  );
-  await expect(post('C0ONCALL', message)).resolves.toBe('1.2');
-  const [firstMs = 0, secondMs = 0] = sent;
-  expect(secondMs - firstMs).toBeGreaterThan(990);
+  expect(await Promise.all(posts)).toEqual(Array(12).fill('rejected'));
+  expect(warn).not.toHaveBeenCalled();
 });

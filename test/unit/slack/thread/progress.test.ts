@@ -1,40 +1,67 @@
-/** The thread's progress messages and its checklist. */
-import { expect, it } from 'vitest';
-import { buildFixture, type Size } from '../../../gallery/requests.ts';
-import { Story } from '../../../gallery/story.ts';
+/** The whole thread after the approval. A progress message appears as the icons of its clusters. */
+import { it } from 'vitest';
 import { MemoryThread } from '../../../support/memory-thread.ts';
+import { createStory, playScript, type ScriptRow } from '../../../support/thread-script.ts';
 
-function startThread(size: Size) {
-  const story = new Story(buildFixture('running', size).request.spec, 0).approve();
-  return { story, thread: new MemoryThread() };
-}
-
-const countResults = (text: string) => text.match(/^✓ /gm)?.length ?? 0;
-const listResultCounts = ({ texts }: MemoryThread) => texts.map(countResults).filter((count) => count > 0);
-
-it('posts four replies for a trouble-free migration, and keeps its steps', async () => {
-  const { story, thread } = startThread('single');
-  await thread.sync(story.moveOut());
-  await thread.sync(story.takeOver().record({ type: 'ended', outcome: 'migrated' }));
-  await thread.sync(story);
-  expect(thread.texts).toHaveLength(4);
-  expect(thread.texts[2]).toContain('payments-a1');
-});
-
-it('lists each cluster once, and starts a new message every 20 clusters', async () => {
-  const { story, thread } = startThread('large');
-  for (let index = 0; index < 21; index += 1) await thread.sync(story.migrate().next());
-  // The remaining clusters are migrated during a Slack outage.
-  await thread.sync(story.migrateRest());
-  expect(listResultCounts(thread)).toEqual([20, 20, 10]);
-});
-
-it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
-  const { story, thread } = startThread('single');
-  await thread.sync(
-    story.migrate().track(() => [{ kind: 'backups-unknown', strategy: { scope: 'points' } }]),
-  );
-  expect(thread.texts.filter((text) => text.includes('points'))).toEqual([thread.texts.at(-1)]);
-  expect(await thread.sync(story.track(() => []))).toEqual([]);
-  expect(thread.texts.join()).not.toContain('points');
+it.each<ScriptRow>([
+  [
+    'edits one progress message until the result',
+    `start => [▶️]
+     run, confirm, finish, next, start => [✓▶️]
+     migrate the rest => [✓✓✓✓✓], event`,
+  ],
+  [
+    'lists each cluster once, 20 to a message, even after a Slack outage',
+    `migrate, start => [✓▶️]
+     migrate the rest => [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓], event`,
+    'large',
+  ],
+  [
+    'keeps an alert last until its all-clear, even if the progress cannot be edited',
+    `migrate, move out, sh down => [✓🚨], alert
+     1 min (locked) => [✓🚨], alert
+     clear => [✓▶️], alert
+     1 min => [✓], alert, all-clear, [▶️]`,
+  ],
+  [
+    'starts no progress message below an alert',
+    `migrate => [✓]
+     start, run, disk full => [✓], alert`,
+  ],
+  [
+    'continues below the alert of a blockage, and lists results in the order of their ends',
+    `busy, next, start => alert, [▶️]
+     migrate, previous, previous, give up => alert, [✓⚠️]`,
+  ],
+  [
+    'lists the results of a deleted message again, but not those of a locked one',
+    `migrate => [✓]
+     migrate (locked) => [✓], [✓]
+     migrate (deleted) => [✓], [✓], [✓✓]`,
+  ],
+  [
+    'marks an earlier result while its backups are off, even after a failed read',
+    `migrate, backups unknown => checklist, [✓]
+     backups off, start => checklist, [⚠️], backups-off, [▶️]
+     backups unknown => checklist, [⚠️], backups-off, [▶️]
+     fixed => resolved checklist, [✓], backups-off, [▶️]`,
+  ],
+  [
+    'posts one checklist after the result, and none for a credential import',
+    `migrate, fixed => [✓], event
+     backups off => [⚠️], event, backups-off, checklist
+     fixed => [✓], event, backups-off, resolved checklist`,
+    'single',
+  ],
+])('%s', (_, script, size) => {
+  const story = createStory(size).approve();
+  const thread = new MemoryThread();
+  return playScript(script, story, async (condition) => {
+    thread.editResult = condition === 'locked' || condition === 'deleted' ? condition : 'updated';
+    await thread.sync(story);
+    return thread.replies.slice(2).map(({ text, topic: { kind } = { kind: 'alert' } }) => {
+      if (kind === 'progress') return `[${text.match(/^[^\w\s]+/gm)?.join('')}]`;
+      return kind === 'checklist' && !text.includes('points') ? 'resolved checklist' : kind;
+    });
+  });
 });

@@ -1,54 +1,196 @@
-import { expect, it, vi } from 'vitest';
+import { WebAPIPlatformError } from '@slack/web-api';
+import { it } from 'vitest';
+import type { Engine } from '../../../../src/ports/engine.ts';
+import type { Cursor } from '../../../../src/ports/storage.ts';
+import type { MessageContent } from '../../../../src/slack/blocks/builders.ts';
 import { createPublisher } from '../../../../src/slack/thread/publisher.ts';
-import { APPROVER, REQUESTER, toResponse } from '../../../simulation/world/slack.ts';
-import { expectState, runStory, type StoryDriver, stallOnRejectedTakeover } from '../../../stories/story.ts';
+import type { Story } from '../../../gallery/story.ts';
+import { runStory, type StoryDriver } from '../../../stories/story.ts';
+import { ADMIN, createSnapshotView } from '../../../support/memory-thread.ts';
 import { createSlackContext } from '../../../support/slack-context.ts';
+import { createStory, playScript } from '../../../support/thread-script.ts';
 
-/** Runs a second publisher from the first event on, and returns whether each post and edit was urgent. */
-async function listUrgencies(story: StoryDriver): Promise<boolean[]> {
-  const urgencies: boolean[] = [];
-  const cursors = { loadCursor: async () => ({ postedSeq: 0 }), saveCursor: async () => undefined };
-  const interactive = { conversations: { open: async () => ({}) }, chat: { postMessage: async () => ({}) } };
-  const slack = createSlackContext(story.getContext(), {
+/**
+ * Returns a function that publishes the story under a condition, and lists what Slack has accepted.
+ * A condition such as `edit|post: is_archived` makes Slack reject those calls.
+ */
+function startPublisher(story: Story, driver: StoryDriver) {
+  let condition = '';
+  let cursor: Cursor = { postedSeq: 0 };
+  let callCount = 0;
+  const calls: string[] = [];
+
+  async function receive(call: string, isUrgent?: () => boolean) {
+    const [pattern = '', error] = condition.split(': ');
+    if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
+    calls.push(call, isUrgent?.() ? 'urgent' : 'routine');
+    return String(++callCount);
+  }
+
+  const engine: Engine = {
+    ...driver.getEngine(),
+    loadRequest: async () => story,
+    checkLocations: async () => (condition === 'unconfirmed' ? condition : 'checked'),
+    getActivity: (request) => ({
+      ...driver.getEngine().getActivity(request),
+      requestCount: condition === 'ten requests' ? 10 : 0,
+    }),
+    getStatus(request) {
+      if (condition === 'broken') throw new TypeError('A bug.');
+      return createSnapshotView(request, story).status;
+    },
+  };
+  const clock = { now: () => new Date(story.now) };
+  const postMessage = ({ channel = '', text = '' }) =>
+    receive(`tell ${channel}${text.includes('☐') ? ' the checklist' : ''}`);
+  const slack = createSlackContext(driver.getContext(), {
+    engine,
+    clock,
+    monotonicClock: clock,
     channel: 'C0ONCALL',
-    cursors,
-    clients: { interactive },
+    admins: [ADMIN, 'S0ONCALL'],
+    cursors: {
+      loadCursor: async () => cursor,
+      saveCursor: async (_: string, next: Cursor) => (cursor = next),
+    },
+    clients: { interactive: { conversations: { open: async () => ({}) }, chat: { postMessage } } },
   });
   const publish = createPublisher(slack, {
-    post: async (_channel, _render, _thread, isUrgent) => `1.${urgencies.push(isUrgent?.() === true)}`,
-    async edit({ isUrgent }) {
-      urgencies.push(isUrgent?.() === true);
+    post: async (_, render, threadTs, isUrgent) =>
+      receive(`post ${threadTs ? describeMessage(render()) : 'card'}`, isUrgent),
+    async edit({ ts, isUrgent }, render) {
+      const description = describeMessage(render());
+      await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, isUrgent);
       return { ok: true };
     },
-    stop: () => undefined,
+    stop() {},
   });
-  await publish(story.getRequest().id);
-  return urgencies;
+  return async (nextCondition: string) => {
+    condition = nextCondition;
+    const outcome = await publish(story.request.id).then(
+      (time) => (time ? `again in ${(Number(time) - Date.parse(story.now)) / 1_000} s` : 'never again'),
+      () => 'failure',
+    );
+    return [...calls.splice(0), outcome];
+  };
 }
 
-it('posts the messages of a stalled request as urgent, until its migration is handed off', () =>
-  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-    await stallOnRejectedTakeover(story);
-    expect(new Set(await listUrgencies(story))).toEqual(new Set([true]));
-    await story.click('hand-off');
-    await story.click('resume');
-    expect(new Set(await listUrgencies(story))).toEqual(new Set([false]));
-  }));
+function describeMessage({ text, blocks }: MessageContent): string {
+  const { kind = 'reply' } = JSON.parse(blocks[0]?.block_id ?? '{}');
+  return kind === 'progress' ? kind : [kind, ...(text.match(/(?<=[@^].0)\w+/g) ?? [])].join(' ');
+}
 
+// Each row ends with the calls and outcomes that it is about.
 it.each([
-  ['chat.update', 'msg_too_long'],
-  ['chat.postMessage', 'invalid_blocks'],
-])('finishes the thread in the channel although each %s with blocks fails with %s', (failingMethod, error) =>
-  runStory({}, async (story) => {
-    await story.request();
-    const { call } = story.world.slack;
-    vi.spyOn(story.world.slack, 'call').mockImplementation((method, body) => {
-      const hasBlocks = new URLSearchParams(String(body)).get('blocks')?.startsWith('[{');
-      return method === failingMethod && hasBlocks
-        ? toResponse(200, { ok: false, error })
-        : call(method, body);
-    });
-    await expectState(story, 'migrated');
-    expect(story.listMentions().at(-1)).toMatchObject({ place: 'thread', notified: [REQUESTER, APPROVER] });
+  [
+    'replaces a deleted card, and asks again only for an approval that is missing',
+    `0 min => post card, post event GRACE
+     5 min (edit card: message_not_found) => post card, post event GRACE
+     approve, migrate, backups unknown, start => post event GRACE, post checklist, post progress
+     5 min (edit card: message_not_found) => post card, post checklist, post progress`,
+    /post/,
+  ],
+  [
+    'replaces a locked card only for a new reply to an event',
+    `approve => post card
+     start, run (edit card: edit_window_closed) => nothing
+     task fails (edit card: cant_update_message) => post card
+     15 min (edit card: edit_window_closed) => nothing`,
+    /post card/,
+  ],
+  [
+    'repeats an identical edit only after five minutes or a failure',
+    `0 min => nothing
+     0 min => edit card
+     4 min => nothing
+     1 min (edit: internal_error) => failure
+     0 min => edit card`,
+    /edit|failure/,
+  ],
+  [
+    'posts only the missing replies after a transient failure',
+    `approve, busy (post alert: internal_error) => post card, post event GRACE
+     0 min => post alert ADA GRACE`,
+    /post|tell/,
+  ],
+  [
+    'sends direct messages once for each outage of the channel, and for each update',
+    `0 min (post: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
+     5 min (post: is_archived) => nothing
+     5 min => post card, post event GRACE
+     5 min (edit: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
+     approve, migrate, backups unknown (edit|tell U0AD: is_archived) => tell U0GRACE
+     cancel (edit|tell U0AD: is_archived) => tell U0GRACE the checklist`,
+    /tell|post/,
+  ],
+  [
+    'keeps a reply that no one can receive, and is silent about an ended request',
+    `approve => post card, post event GRACE
+     cancel (edit|tell: restricted_action) => nothing
+     0 min => post event ADA GRACE
+     5 min (edit: is_archived) => nothing`,
+    /tell|post/,
+  ],
+  [
+    'alerts hourly while it cannot render a request, and gives the all-clear after a minute',
+    `approve => post card, post event GRACE
+     0 min (broken) => post reply ADA GRACE ADMIN ONCALL
+     59 min (broken) => nothing
+     1 min (broken) => post reply ADA GRACE ADMIN ONCALL
+     5 min (broken) => nothing
+     0.5 min => nothing
+     0.5 min => post reply ADA GRACE ADMIN ONCALL
+     5 min => nothing`,
+    /post/,
+  ],
+  [
+    'removes the buttons at once, but holds the closing message up to ten minutes for a location',
+    `approve, downtime => post event ADA GRACE, edit reply ADA GRACE, again in 300 s
+     cancel (unconfirmed) => edit card, edit reply ADA GRACE, again in 60 s
+     9 min (unconfirmed) => edit card, again in 60 s
+     1 min (unconfirmed) => post event ADA GRACE, never again`,
+    /edit [cr]|event ADA|again/,
+  ],
+  [
+    'posts one reminder each morning, until nothing is left',
+    `approve, migrate the rest, unmanaged => nothing
+     720 min => post daily-reminder ADA GRACE ADMIN ONCALL
+     60 min => nothing
+     1440 min => post daily-reminder ADA GRACE ADMIN ONCALL
+     fixed, 1440 min => nothing`,
+    /daily/,
+  ],
+  [
+    "returns as often as the request can change and Slack's limit allows",
+    `0 min => again in 300 s
+     approve, busy, downtime => again in 60 s
+     resume, next, start, run => again in 3 s
+     0 min (ten requests) => again in 30 s
+     task fails => again in 15 s
+     0 min (ten requests) => again in 30 s
+     hand off, cancel => never again
+     0 min (unconfirmed) => never again
+     0 min (broken) => nothing
+     0 min => again in 60 s`,
+    /again/,
+  ],
+  [
+    'lets the messages of a request jump the queue while it needs someone',
+    `approve, downtime => urgent
+     resume, migrate, start, run => routine
+     slow subtask => urgent
+     restart, managed twice => urgent
+     fixed, task fails => urgent
+     hand off, resume => routine
+     0 min (broken) => urgent`,
+    /urgent|routine/,
+  ],
+])('%s', (_, script, pattern) =>
+  runStory({}, (driver) => {
+    const story = createStory();
+    const publish = startPublisher(story, driver);
+    return playScript(script, story, async (condition) =>
+      [...new Set(await publish(condition))].filter((call) => pattern.test(call)),
+    );
   }),
 );

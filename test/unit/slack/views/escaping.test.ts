@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { formatListEntry } from '../../../../src/slack/messages/request-list.ts';
+import { formatFinalMessage } from '../../../../src/slack/messages/timeline.ts';
+import { renderCard } from '../../../../src/slack/views/card.ts';
+import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts';
+import { formatDetails } from '../../../../src/slack/views/details.ts';
+import { formatSummary } from '../../../../src/slack/views/summary.ts';
+import { listFixtures } from '../../../gallery/requests.ts';
+
+/** Matches a word in each name, address, reason and error that comes from a user or an OCP. */
+const EXTERNAL_WORD =
+  /payments|orders|search|coupons|points|10\.0\.|4\.2\.5| (4812|sale|agent|device|denied|supported|Sunday|seconds)/g;
+
+it('lets no text from a user or an OCP mention anyone', () => {
+  for (const { title, view: original } of listFixtures(['pair', 'batch'])) {
+    const view = {
+      ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
+      now: original.now,
+    };
+    const contents = [
+      [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
+        render(view),
+      ),
+      original.status.actions.map(({ kind }) => renderConfirmation(kind, view)),
+    ];
+    // Slack does not parse the labels of buttons.
+    const json = JSON.stringify(contents, (_, value) => (value?.type === 'actions' ? undefined : value));
+    expect(json.match(/<!here>.{20}|"verbatim":false/), title).toBeNull();
+  }
+});
