@@ -13,7 +13,11 @@ import {
   formatFollowUpDenial,
   formatFollowUpReply,
 } from '../../src/slack/messages/follow-up-actions.ts';
-import { formatChecklistLines, formatImportReminder } from '../../src/slack/messages/follow-ups.ts';
+import {
+  formatChecklistLines,
+  formatFollowUpLines,
+  formatImportReminder,
+} from '../../src/slack/messages/follow-ups.ts';
 import {
   formatListEntry,
   formatListLine,
@@ -118,6 +122,10 @@ const FOLLOW_UP_SAMPLES: readonly Sample[] = [
     },
   ]),
   ...nameSamples({
+    'one line for 50 clusters': formatFollowUpLines(
+      listed('follow-up-first-backup', 'large').status.followUps,
+      CONTEXT,
+    ).join('\n'),
     'checklist: 50 clusters': {
       blocks: buildSections(formatChecklistLines(listed('follow-up-first-backup', 'large')), {
         maxBlocks: 20,

@@ -303,6 +303,19 @@ const OTHER_SCENARIOS = {
     spec: UNUSUAL_SPEC,
     tell: (story) => story.add({ type: 'approved' }, 'U0LINUS').approve().migrate(),
   },
+  'two-nights': {
+    needsQueue: true,
+    spec: {
+      start: { kind: 'off-peak' },
+      hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_360 }] },
+    },
+    tell: (story) =>
+      story.approve().migrate().next().record({ type: 'scheduled', until: '2026-11-02T22:00:00.000Z' }),
+  },
+  'two-blocked': {
+    needsQueue: true,
+    tell: (story) => blocked(story).next().stall({ reason: 'unreachable', failure: TIMEOUT }),
+  },
   'hosts-retained': {
     spec: NO_TARGET,
     tell: (story) =>

@@ -83,6 +83,12 @@ const STEPS: Readonly<Record<string, Step>> = {
   'backups off': (story) => story.track(() => [{ kind: 'backups-off', strategy }]),
   'backups unknown': (story) => story.track(() => [{ kind: 'backups-unknown', strategy }]),
   'managed twice': (story) => story.track(() => [{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]),
+  // An OCP that does not respond has not released the cluster.
+  'hz silent': (story) =>
+    story.track(({ locations }) => {
+      Object.assign(locations, { hz: true });
+      return [];
+    }),
   unmanaged: (story) => story.track(() => [{ kind: 'unmanaged' }]),
   fixed: (story) => story.track(() => []),
 };

@@ -1,8 +1,5 @@
 /** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
-import { expect, it } from 'vitest';
-import type { TrackedCluster } from '../../../../src/domain/follow-up/cluster-record.ts';
-import { deriveFollowUps } from '../../../../src/domain/follow-up/follow-up.ts';
-import { buildFixture } from '../../../gallery/requests.ts';
+import { it } from 'vitest';
 import { MemoryThread } from '../../../support/memory-thread.ts';
 import { createStory, describeReply, playScript, type ScriptRow } from '../../../support/thread-script.ts';
 
@@ -140,7 +137,7 @@ it.each<ScriptRow>([
   [
     'does not repeat the alert about a blockage while other migrations proceed',
     `busy => ❌ @operators
-     upgrading => nothing
+     clear, hz down => nothing
      next, start, run, 61 min => nothing
      previous, give up, 2 min => nothing`,
   ],
@@ -193,10 +190,13 @@ it.each<ScriptRow>([
      1 min => ✅ @operators`,
   ],
   [
-    'clears an internal error during a stall',
-    `start, run, task fails, bug => ❌ @operators, ❌ @operators
+    'reminds of a blockage during an internal error, and clears only the error',
+    `busy, bug => ❌ @operators, ❌ @operators
+     15 min => ❌ @operators @admin
+     45 min => ❌ @operators @admin
      restart => nothing
      1 min => ✅ @operators`,
+    'single',
   ],
   [
     'clears a slow subtask only when the task has moved on, although a restart resets its timer',
@@ -221,6 +221,8 @@ it.each<ScriptRow>([
     'tells the channel when two OCPs manage a migrated cluster, and when one does',
     `migrate => ✅ @operators
      managed twice => 🚨 @operators @admin #channel
+     hz silent => nothing
+     managed twice => nothing
      fixed => ✅ #channel
      managed twice => 🚨 @operators @admin #channel
      unmanaged => nothing`,
@@ -237,31 +239,4 @@ it.each<ScriptRow>([
       .map(describeReply)
       .filter((marks) => /@operators|❌|✅/.test(marks));
   });
-});
-
-it('mentions everyone once each time that two OCPs manage a cluster whose request has ended', async () => {
-  const { events, observations, view } = buildFixture('follow-up-managed-twice');
-  const thread = new MemoryThread();
-  const sync = (ocps: readonly string[], locations: TrackedCluster['locations']) => {
-    const trackedClusters = observations.trackedClusters?.map(({ cluster }) => ({
-      cluster: { ...cluster, locations },
-      followUps: deriveFollowUps(cluster, { ocps, isCertain: true }),
-      ocp: ocps[0],
-    }));
-    return thread.sync({
-      events,
-      observations: { trackedClusters: trackedClusters ?? [] },
-      now: view.now.toISOString(),
-    });
-  };
-  const alert = expect.stringMatching(`^🚨 <@U0ADA> <@U0GRACE> <@U0ADMIN> [^]*Never use Delete`);
-  await sync(['sh'], { hz: false, sh: true });
-  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toContainEqual(alert);
-  // An OCP that does not respond has not released the cluster.
-  expect(await sync(['sh'], { hz: true, sh: true })).toEqual([]);
-  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toEqual([]);
-  expect(await sync(['sh'], { hz: false, sh: true })).toEqual([
-    expect.stringMatching(/^✅ Two OCPs no longer/),
-  ]);
-  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toEqual([alert]);
 });

@@ -64,6 +64,11 @@ it.each<[string, ReturnType<typeof getReminder>, unknown]>([
     getReminder(1, {}),
     { isLast: true, text: expect.stringMatching(/^✅/) },
   ],
+  [
+    'stays open while a first backup runs',
+    getReminder(1, {}, [{ kind: 'backup-pending', strategy: { scope: 'points' } }]),
+    { isLast: false },
+  ],
   ['waits while an observation is unconfirmed', getReminder(1, {}, [], true), undefined],
   [
     'ends when an external OCP manages the cluster',

@@ -26,7 +26,8 @@ it.each<ScriptRow>([
   [
     'starts no progress message below an alert',
     `migrate => [✓]
-     start, run, disk full => [✓], alert`,
+     start, run, disk full => [✓], alert
+     restart, bug, confirm, finish, next, start => [✓], alert, all-clear, alert, [✓▶️]`,
   ],
   [
     'continues below the alert of a blockage, and lists results in the order of their ends',

@@ -23,7 +23,9 @@ function startPublisher(story: Story, driver: StoryDriver) {
   async function receive(call: string, isUrgent?: () => boolean) {
     const [pattern = '', error] = condition.split(': ');
     if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
-    calls.push(call, isUrgent?.() ? 'urgent' : 'routine');
+    const priority = isUrgent?.() ? 'urgent' : 'routine';
+    if (!calls.includes(priority)) calls.push(priority);
+    calls.push(call);
     return String(++callCount);
   }
 
@@ -42,7 +44,7 @@ function startPublisher(story: Story, driver: StoryDriver) {
   };
   const clock = { now: () => new Date(story.now) };
   const postMessage = ({ channel = '', text = '' }) =>
-    receive(`tell ${channel}${text.includes('☐') ? ' the checklist' : ''}`);
+    receive(`tell ${channel}${/canceled.*☐/s.test(text) ? ' the result and the checklist' : ''}`);
   const slack = createSlackContext(driver.getContext(), {
     engine,
     clock,
@@ -57,7 +59,10 @@ function startPublisher(story: Story, driver: StoryDriver) {
   });
   const publish = createPublisher(slack, {
     post: async (_, render, threadTs, isUrgent) =>
-      receive(`post ${threadTs ? describeMessage(render()) : 'card'}`, isUrgent),
+      receive(
+        `post ${threadTs && threadTs === cursor.card?.ts ? describeMessage(render()) : 'card'}`,
+        isUrgent,
+      ),
     async edit({ ts, isUrgent }, render) {
       const description = describeMessage(render());
       await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, isUrgent);
@@ -99,6 +104,12 @@ it.each([
     /post card/,
   ],
   [
+    'does not ask for the approval again when it replaces a locked card',
+    `0 min => post card, post event GRACE
+     downtime (edit card: edit_window_closed) => post card, post event ADA`,
+    /post/,
+  ],
+  [
     'repeats an identical edit only after five minutes or a failure',
     `0 min => nothing
      0 min => edit card
@@ -109,7 +120,7 @@ it.each([
   ],
   [
     'posts only the missing replies after a transient failure',
-    `approve, busy (post alert: internal_error) => post card, post event GRACE
+    `approve, busy (post alert: internal_error) => post card, post event GRACE, post event GRACE
      0 min => post alert ADA GRACE`,
     /post|tell/,
   ],
@@ -120,12 +131,12 @@ it.each([
      5 min => post card, post event GRACE
      5 min (edit: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
      approve, migrate, backups unknown (edit|tell U0AD: is_archived) => tell U0GRACE
-     cancel (edit|tell U0AD: is_archived) => tell U0GRACE the checklist`,
+     cancel (edit|tell U0AD: is_archived) => tell U0GRACE the result and the checklist`,
     /tell|post/,
   ],
   [
     'keeps a reply that no one can receive, and is silent about an ended request',
-    `approve => post card, post event GRACE
+    `approve => post card, post event GRACE, post event GRACE
      cancel (edit|tell: restricted_action) => nothing
      0 min => post event ADA GRACE
      5 min (edit: is_archived) => nothing`,
@@ -133,7 +144,7 @@ it.each([
   ],
   [
     'alerts hourly while it cannot render a request, and gives the all-clear after a minute',
-    `approve => post card, post event GRACE
+    `approve => post card, post event GRACE, post event GRACE
      0 min (broken) => post reply ADA GRACE ADMIN ONCALL
      59 min (broken) => nothing
      1 min (broken) => post reply ADA GRACE ADMIN ONCALL
@@ -190,7 +201,7 @@ it.each([
     const story = createStory();
     const publish = startPublisher(story, driver);
     return playScript(script, story, async (condition) =>
-      [...new Set(await publish(condition))].filter((call) => pattern.test(call)),
+      (await publish(condition)).filter((call) => pattern.test(call)),
     );
   }),
 );
