@@ -1,12 +1,11 @@
 /** Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. */
-import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { watchTimeouts } from '../../support/timeout-control.ts';
-import { waitUntil } from '../../support/wait-until.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -16,24 +15,14 @@ const TIMEOUT_MS = 60_000;
 async function createCommand(script: string) {
   const folder = await createTempDir();
   const program = join(folder, 'password');
-  await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`);
-  await chmod(program, 0o700);
+  await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`, { mode: 0o700 });
   return { folder, read: createPasswordCommand(program, getChildProcessEnv, TIMEOUT_MS) };
 }
 
-async function runScript(script: string) {
-  const { folder, read } = await createCommand(script);
-  return { folder, result: await read('hz', PAY, 'root@sys').catch((error: Error) => error.message) };
-}
-
-it("passes the environment to the command, without Moveout's settings", async () => {
-  vi.stubEnv('VAULT_ADDR', 'https://vault.example.com');
-  for (const name of ['SLACK_BOT_TOKEN', 'OCP_HZ_PASSWORD', 'MOVEOUT_DATABASE_URL']) vi.stubEnv(name, 'ours');
-  const { folder, result } = await runScript('env > seen; echo "$1 $2 $3 $4"; echo more');
-  expect(result).toBe('hz pay 7 root@sys');
-  const childEnv = await readFile(join(folder, 'seen'), 'utf8');
-  expect(childEnv).toContain('VAULT_ADDR');
-  expect(childEnv).not.toContain('ours');
+it("uses the first line of output as it is, and passes on the environment without Moveout's settings", async () => {
+  vi.stubEnv('VAULT_ADDR', 'vault').stubEnv('SLACK_BOT_TOKEN', 'ours');
+  const { read } = await createCommand('printf " $* $VAULT_ADDR $SLACK_BOT_TOKEN\\r\\nmore"');
+  expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' hz $(pay) 7 root@sys vault ');
 });
 
 it('kills a command and its children on timeout, even if they ignore signals', async () => {
@@ -42,10 +31,7 @@ it('kills a command and its children on timeout, even if they ignore signals', a
   );
   const expireTimeout = watchTimeouts(TIMEOUT_MS);
   const result = read('hz', PAY, 'root@sys').catch((error: Error) => error.message);
-  await waitUntil(
-    async () => (await readFile(join(folder, 'self'), 'utf8').catch(() => '')) || undefined,
-    () => 'The command did not start.',
-  );
+  await expect.poll(() => readFile(`${folder}/self`, 'utf8')).toBeTruthy();
   await expireTimeout();
   expect(await result).toContain('took longer');
   const isRunning = async (name: string) => {
@@ -58,12 +44,13 @@ it('kills a command and its children on timeout, even if they ignore signals', a
 });
 
 it.each([
-  ['prints nothing', 'exit 0', 'first line is empty'],
+  ['starts with an empty line', 'echo; echo secret', 'first line is empty'],
   ['prints an error and fails', 'echo secret; echo secret >&2; exit 3', 'code 3'],
-  ['prints without end', 'yes secret', 'it exited'],
+  ['prints without end', 'yes secret', 'SIGKILL'],
 ])('keeps the output out of the error when the command %s', async (_, script, expected) => {
-  const { result } = await runScript(script);
-  expect(result).toContain(expected);
+  const { read } = await createCommand(script);
+  const result = await read('hz', PAY, 'root@sys').catch(String);
+  expect(result).toMatch(new RegExp(`^PreconditionError.*root@sys.*pay:7.*hz.*${expected}`));
   expect(result).not.toContain('secret');
 });
 
@@ -83,16 +70,21 @@ it('runs at most four commands concurrently', async () => {
   expect(Math.max(...counts)).toBe(4);
 });
 
-it('reuses a prefetched password for the same account, until its first regular use', async () => {
-  const { read } = await createCommand('echo >> runs; grep -c "" runs');
+it('reuses a prefetched password for the same account, until its first regular use or for ten minutes', async () => {
+  // The command prints how often it has run, and fails the first time.
+  const { read } = await createCommand('echo >> runs; grep -c "" runs | grep -vx 1');
   const fetchPassword = (isPrefetch?: boolean) => read('hz', PAY, 'proxyro@sys', isPrefetch);
+  const expirePrefetch = watchTimeouts(600_000);
   const passwords = [
+    await fetchPassword(true).catch(() => 'failed'),
     await fetchPassword(true),
     await fetchPassword(true),
     await read('hz', { ...PAY, obClusterId: 8 }, 'proxyro@sys'),
+    await read('sh', PAY, 'proxyro@sys'),
     await read('hz', PAY, 'root@sys'),
     await fetchPassword(),
-    await fetchPassword(),
+    await fetchPassword(true),
+    await expirePrefetch().then(() => fetchPassword()),
   ];
-  expect(passwords).toEqual(['1', '1', '2', '3', '1', '4']);
+  expect(passwords.join(' ')).toBe('failed 2 2 3 4 5 2 6 7');
 });

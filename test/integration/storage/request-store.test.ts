@@ -1,265 +1,234 @@
 /** The request store under crashes, disk errors and manual edits. */
-import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { assert, beforeEach, expect, it, vi } from 'vitest';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
-import { withWriteVerification } from '../../../src/storage/backends/backend.ts';
-import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
+import type { RequestStore, StorageBackend } from '../../../src/ports/storage.ts';
+import { StorageUnavailableError, withWriteVerification } from '../../../src/storage/backends/backend.ts';
+import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRecordStores } from '../../../src/storage/record-store.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
 import {
   appendToRequest,
+  atMinute,
   buildApprovedEvent,
   buildCanceledEvent,
   buildRequestedEvent,
 } from '../../fixtures/requests.ts';
-import { alterResponse, createFaultInjector, type InjectedFault } from '../../support/fault-injector.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { createMemoryBackend } from '../../support/memory-backend.ts';
 
-const [A, B, C] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC'] as const;
-const DISK_FULL: InjectedFault = { kind: 'throws', error: new StorageError('The disk is full.') };
-const DISK_UNAVAILABLE = { kind: 'throws', error: new StorageError('The disk does not answer.') } as const;
-/** These simulate a disk that fails just after, or just before, the file is renamed into place. */
-const [UNKNOWN_BUT_WRITTEN, UNKNOWN_AND_NOT_WRITTEN] = [
-  alterResponse(() => {
-    throw new WriteOutcomeUnknownError(DISK_UNAVAILABLE.error);
-  }),
-  { kind: 'throws', error: new WriteOutcomeUnknownError(DISK_UNAVAILABLE.error) },
-] as const;
+const [A, B, C, D] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC', 'MO-DDDDDD'] as const;
+const ACTIVE = 'active/MO-AAAAAA.json';
+const ARCHIVED = 'archive/2026-11-02T10-02-00-000Z-MO-BBBBBB.json';
+const OUTAGE = new StorageUnavailableError('The disk does not answer.');
+const UNKNOWN = new WriteOutcomeUnknownError(OUTAGE);
+const [onDamaged, onEvents] = [vi.fn(), vi.fn()];
+let disk: StorageBackend;
+let store: RequestStore;
 
-async function createEmptyStorage() {
-  const folder = await createTempDir();
-  const faults = createFaultInjector();
-  const diskBackend = createFilesystemBackend(folder, () => true);
-  return { folder, backend: withWriteVerification(faults.wrap('backend', diskBackend)), faults };
+async function restart() {
+  store = await openRequestStore(withWriteVerification(disk), onDamaged, onEvents);
 }
+const open = (id: string, name: string, minute = 0) =>
+  store.open(id, { ...buildRequestedEvent({ name }), at: atMinute(minute).toISOString() });
+const cancel = (id: string, minute = 2) =>
+  appendToRequest(store, id, [{ ...buildCanceledEvent(), at: atMinute(minute).toISOString() }]);
+const toIds = (requests: readonly { id: string }[]) => requests.map(({ id }) => id);
+const readText = async (path: string) => String(await disk.read(path));
 
-/** Creates storage in which request A is active and request B is archived. */
-async function createExampleStorage() {
-  const { folder, ...storage } = await createEmptyStorage();
-  const store = await openRequestStore(storage.backend);
-  await store.open(A, buildRequestedEvent());
-  await appendToRequest(store, A, [buildApprovedEvent()]);
-  await store.open(B, buildRequestedEvent({ name: 'cl2' }));
-  await appendToRequest(store, B, [buildCanceledEvent()]);
+// Request A is active, and request B is archived.
+beforeEach(async () => {
+  onDamaged.mockClear();
+  disk = createMemoryBackend();
+  await restart();
+  await open(A, 'payments');
+  await open(B, 'orders');
+  await cancel(B);
   await store.archive(B);
-  const [archived = ''] = await readdir(join(folder, 'archive'));
-  return {
-    folder,
-    ...storage,
-    active: join(folder, 'active', `${A}.json`),
-    archived: join(folder, 'archive', archived),
-  };
-}
-
-describe('the request store', () => {
-  it('notices when the file of a request that it has read is changed, damaged or removed', async () => {
-    const { backend, active } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    expect((await store.loadCursor(A)).postedSeq).toBe(0);
-    await writeFile(active, (await readFile(active, 'utf8')).replace('"postedSeq":0', '"postedSeq":1'));
-    expect((await store.loadCursor(A)).postedSeq).toBe(1);
-    await writeFile(active, 'torn');
-    await expect(store.read(A)).rejects.toThrow('not valid JSON');
-    await backend.remove(`active/${A}.json`);
-    expect(await store.read(A)).toBeUndefined();
-  });
-
-  it('writes no event or cursor that it could not read again', async () => {
-    const { backend, active } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    const before = await readFile(active, 'utf8');
-    await expect(appendToRequest(store, A, [{ ...buildCanceledEvent(), at: 'soon' }])).rejects.toThrow();
-    await expect(appendToRequest(store, A, [buildRequestedEvent()])).rejects.toThrow();
-    await expect(store.saveCursor(A, { postedSeq: Number.NaN })).rejects.toThrow();
-    expect(await readFile(active, 'utf8')).toBe(before);
-  });
-
-  it('stores each request in its own file, and reads it after a restart', async () => {
-    const { backend, active } = await createExampleStorage();
-    expect(JSON.parse(await readFile(active, 'utf8'))).toMatchObject({ id: A, cursor: { postedSeq: 0 } });
-    const store = await openRequestStore(backend);
-    expect(await store.read(A)).toMatchObject({
-      request: { seq: 2, approvals: [{}] },
-      events: [{ type: 'requested' }, { type: 'approved' }],
-    });
-    expect((await store.read(B))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
-    expect((await store.listEnded(1, 'CL2')).map(({ id }) => id)).toEqual([B]);
-  });
-
-  it('leaves a request unchanged and locks no cluster when a write fails', async () => {
-    const { backend, faults } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    faults.inject('backend.write', DISK_FULL, 3);
-    await expect(appendToRequest(store, A, [buildCanceledEvent()])).rejects.toThrow('full');
-    await expect(store.saveCursor(A, { postedSeq: 1 })).rejects.toThrow('full');
-    await expect(store.open(C, buildRequestedEvent({ name: 'cl3' }))).rejects.toThrow('full');
-    expect([(await store.read(A))?.request.seq, await store.loadCursor(A)]).toEqual([2, { postedSeq: 0 }]);
-    expect(await appendToRequest(store, A, [buildCanceledEvent()])).toHaveProperty('appended');
-    expect(await store.open(B.replace('B', 'D'), buildRequestedEvent({ name: 'cl3' }))).toHaveProperty(
-      'opened',
-    );
-  });
-
-  it('resolves a write with an unknown outcome by reading the file back', async () => {
-    const { backend, faults } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    faults.inject('backend.write', UNKNOWN_BUT_WRITTEN, 2);
-    expect(await appendToRequest(store, A, [buildCanceledEvent()])).toHaveProperty('appended');
-    expect(await store.open(C, buildRequestedEvent({ name: 'cl3' }))).toHaveProperty('opened');
-    faults.inject('backend.write', UNKNOWN_AND_NOT_WRITTEN);
-    await expect(appendToRequest(store, C, [buildCanceledEvent()])).rejects.toThrow('does not answer');
-    expect((await store.read(C))?.request.seq).toBe(1);
-  });
-
-  it.each([
-    ['was', UNKNOWN_BUT_WRITTEN, 3],
-    ['was not', UNKNOWN_AND_NOT_WRITTEN, 2],
-  ])('reports an unknown outcome until a read shows that the event %s written', async (_, fault, seq) => {
-    const { backend, faults } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    const request = (await store.read(A))?.request as MigrationRequest;
-    // The read before the write succeeds, and the next two fail.
-    faults.inject('backend.read', {
-      kind: 'preceded',
-      action: async () => faults.inject('backend.read', DISK_UNAVAILABLE, 2),
-    });
-    faults.inject('backend.write', fault);
-    await expect(store.append(request, [buildCanceledEvent()])).rejects.toBeInstanceOf(
-      WriteOutcomeUnknownError,
-    );
-    await expect(store.read(A)).rejects.toBeInstanceOf(WriteOutcomeUnknownError);
-    expect((await store.read(A))?.request.seq).toBe(seq);
-  });
-
-  it('reports a conflict for a different request with the same number of events', async () => {
-    const { backend } = await createExampleStorage();
-    const store = await openRequestStore(backend);
-    const request = (await store.read(A))?.request as MigrationRequest;
-    const other = { ...request, spec: { ...request.spec, reason: 'Another one' } };
-    expect(await store.append(other, [buildCanceledEvent()])).toHaveProperty('conflict');
-    expect(await store.append(request, [buildCanceledEvent()])).toHaveProperty('appended');
-  });
-
-  it('ignores the active file of an archived request, left by a crash or a restore', async () => {
-    const { backend, active } = await createExampleStorage();
-    const copy = await readFile(active);
-    const store = await openRequestStore(backend);
-    await appendToRequest(store, A, [buildCanceledEvent()]);
-    await store.archive(A);
-    await writeFile(active, copy);
-    const reopened = await openRequestStore(backend);
-    expect(await reopened.listActive()).toEqual([]);
-    expect((await reopened.read(A))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
-  });
 });
 
-describe('a damaged request', () => {
-  it.each<[string, (text: string) => string, string]>([
-    ['is truncated', (text) => text.slice(0, -20), 'not valid JSON). Restore it from a backup'],
-    ['is null', () => 'null', 'cannot be used'],
-    ['is unrelated JSON', () => '{"name":"foreign"}', 'cannot be used'],
-    ['has the ID of another request', (text) => text.replace(/MO-\w+/, C), `it contains the record ${C}`],
-    ['has an unknown event', (text) => text.replace(/"type":"\w+"/, '"type":"of tomorrow"'), 'events[0]'],
-    [
-      'has events in an invalid order',
-      (text) =>
-        text.replace(
-          '"events":[',
-          '"events":[{"type":"reminded","at":"2026-11-02T10:00:00.000Z","actor":"U0ADA"},',
-        ),
-      'the first event is not',
-    ],
-  ])(
-    'is skipped and reported, without affecting other requests, if it %s',
-    async (_case, damage, expectedMessage) => {
-      const { backend, active, archived } = await createExampleStorage();
-      expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
-      const store = await openRequestStore(backend);
-      await store.open(C, buildRequestedEvent({ name: 'cl3' }));
-      await appendToRequest(store, C, [buildCanceledEvent()]);
-      for (const path of [active, archived]) await writeFile(path, damage(await readFile(path, 'utf8')));
-      const damageMessages: string[] = [];
-      const reopened = await openRequestStore(backend, ({ message }) => damageMessages.push(message));
-      expect((await reopened.listActive()).map(({ id }) => id)).toEqual([C]);
-      expect(damageMessages).toEqual([expect.stringContaining(expectedMessage)]);
-      expect(damageMessages[0]).toContain(active);
-      expect((await reopened.listEnded(9)).map(({ id }) => id)).toEqual([C]);
-      const { requests, problems } = await verifyRequests(backend);
-      expect([requests, ...problems]).toEqual([
-        1,
-        damageMessages[0],
-        expect.stringContaining(expectedMessage),
-      ]);
-      expect(problems[1]).toContain(archived);
-    },
-  );
-
-  it('keeps its ID reserved, its clusters locked and its file unchanged', async () => {
-    const { backend, active } = await createExampleStorage();
-    await writeFile(active, 'torn');
-    const store = await openRequestStore(backend);
-    await expect(store.read(A)).rejects.toThrow('not valid JSON');
-    await expect(store.open(A, buildRequestedEvent())).rejects.toThrow('not valid JSON');
-    await expect(store.open(C, buildRequestedEvent())).rejects.toBeInstanceOf(StorageError);
-    expect(await readFile(active, 'utf8')).toBe('torn');
-  });
-
-  it('in the archive is replaced by an active file that a crash left behind', async () => {
-    const { backend, folder, archived } = await createExampleStorage();
-    await copyFile(archived, join(folder, 'active', `${B}.json`));
-    await writeFile(archived, 'torn');
-    const store = await openRequestStore(backend);
-    await store.archive(B);
-    expect((await verifyRequests(backend)).problems).toEqual([]);
-  });
+it('lists active requests oldest first, and ended ones newest first, by cluster and up to the limit', async () => {
+  await open(C, 'cart', -1);
+  await open(D, 'orders', 1);
+  expect(toIds(await store.listActive())).toEqual([C, A, D]);
+  await cancel(A, 3);
+  await store.archive(A);
+  await cancel(C, 1);
+  expect(toIds(await store.listEnded(9))).toEqual([A, B, C]);
+  expect(toIds(await store.listEnded(2))).toEqual([A, B]);
+  expect(toIds(await store.listEnded(1))).toEqual([A]);
+  for (const limit of [1, 9]) expect(toIds(await store.listEnded(limit, 'ORDERS'))).toEqual([B]);
 });
 
-it('lists ended requests newest first, up to the limit', async () => {
-  const { backend } = await createEmptyStorage();
-  const store = await openRequestStore(backend);
-  for (const [id, minute] of Object.entries({ [A]: '03', [B]: '02', [C]: '01' })) {
-    await store.open(id, buildRequestedEvent({ name: id.toLowerCase() }));
-    await appendToRequest(store, id, [{ ...buildCanceledEvent(), at: `2026-11-02T11:${minute}:00.000Z` }]);
-    if (id !== C) await store.archive(id);
-  }
-  expect((await store.listEnded(2)).map(({ id }) => id)).toEqual([A, B]);
-  expect((await store.listEnded(9)).map(({ id }) => id)).toEqual([A, B, C]);
-});
-
-it('keeps an active file with more events than the archived copy that a crash left behind', async () => {
-  const { backend, folder, archived } = await createExampleStorage();
-  const stale = await readFile(archived);
-  const { at, actor } = buildCanceledEvent();
-  await appendToRequest(await openRequestStore(backend), B, [
-    { type: 'follow-up-decided', action: 'complete-import', clusters: ['cl2:1001'], detail: 'sh', at, actor },
+it('gives a cluster to only one of two simultaneous requests, and never reuses an ID', async () => {
+  expect(await Promise.all([open(C, 'cart'), open(D, 'cart')])).toMatchObject([
+    { opened: { id: C } },
+    { busy: { id: C } },
   ]);
-  await copyFile(archived, join(folder, 'active', `${B}.json`));
-  await writeFile(archived, stale);
-  const store = await openRequestStore(backend);
-  const listLastActions = async () =>
-    (await store.listEnded(9)).map((request) => request.decisions.at(-1)?.action);
-  expect(await listLastActions()).toEqual(['complete-import']);
-  await store.archive(B);
-  expect(await listLastActions()).toEqual(['complete-import']);
+  await expect(open(B, 'search')).rejects.toThrow(B);
+  expect(await store.read('BBB')).toBeUndefined();
 });
 
-it('admits that it skipped a damaged active file', async () => {
-  const { backend, active } = await createExampleStorage();
-  const hasSkipped = async () => {
-    const store = await openRequestStore(backend);
-    await store.listActive();
-    return store.hasSkippedActive();
+it('keeps an event and a cursor that are saved at once, and rejects a change to any other version', async () => {
+  const { request } = (await store.read(A)) ?? assert.fail();
+  const events = [buildApprovedEvent()];
+  expect(await store.append({ ...request, requestedAt: '' }, events)).toHaveProperty('conflict');
+  await Promise.all([
+    store.append(request, events),
+    store.saveCursor(A, { postedSeq: 1 }),
+    store.append(request, [buildCanceledEvent()]),
+  ]);
+  await restart();
+  expect(await store.read(A)).toMatchObject({ events: [{}, ...events], cursor: { postedSeq: 1 } });
+});
+
+it('updates an archived request in the archive, and archives no open one', async () => {
+  await store.archive(B);
+  await store.saveCursor(B, { postedSeq: 2 });
+  expect(await readText(ARCHIVED)).toContain('"postedSeq":2');
+  await expect(store.archive(A)).rejects.toThrow(A);
+});
+
+it('writes no event or cursor that it could not read again', async () => {
+  const before = await readText(ACTIVE);
+  for (const event of [{ ...buildCanceledEvent(), at: 'soon' }, buildRequestedEvent()])
+    await expect(appendToRequest(store, A, [event])).rejects.toThrow();
+  await expect(store.saveCursor(A, { postedSeq: Number.NaN })).rejects.toThrow();
+  expect(await readText(ACTIVE)).toBe(before);
+});
+
+it('audits an event before writing it, and neither changes, locks nor loses anything if the write fails', async () => {
+  const write = vi.spyOn(disk, 'write').mockRejectedValueOnce(OUTAGE).mockRejectedValueOnce(OUTAGE);
+  await expect(open(C, 'cart')).rejects.toBe(OUTAGE);
+  await expect(cancel(A)).rejects.toBe(OUTAGE);
+  expect(onEvents.mock.lastCall).toMatchObject([{ id: A, seq: 2 }, [{ type: 'closed' }]]);
+  expect(await open(D, 'cart')).toHaveProperty('opened');
+  await cancel(A);
+  write.mockRejectedValueOnce(OUTAGE);
+  await expect(store.archive(A)).rejects.toBe(OUTAGE);
+  expect(await store.read(A)).toHaveProperty('request.seq', 2);
+});
+
+it('resolves a write with an unknown outcome by reading the file back', async () => {
+  const { write } = disk;
+  vi.spyOn(disk, 'write')
+    .mockRejectedValueOnce(UNKNOWN)
+    .mockRejectedValueOnce(UNKNOWN)
+    .mockImplementation((...args) => write(...args).then(() => Promise.reject(UNKNOWN)));
+  await expect(open(C, 'cart')).rejects.toBe(OUTAGE);
+  await expect(cancel(A)).rejects.toBe(OUTAGE);
+  expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
+});
+
+it('reports an unknown outcome until the file can be read, and takes no outage for a damaged file', async () => {
+  const read = vi.spyOn(disk, 'read');
+  disk.write = async () => {
+    read.mockRejectedValue(OUTAGE);
+    throw UNKNOWN;
   };
-  expect(await hasSkipped()).toBe(false);
-  await writeFile(active, '{');
-  expect(await hasSkipped()).toBe(true);
+  await expect(cancel(A)).rejects.toBe(UNKNOWN);
+  await expect(store.listActive()).rejects.toBe(UNKNOWN);
+  read.mockReset();
+  expect(await store.read(A)).toHaveProperty('request.seq', 1);
+  read.mockRejectedValue(OUTAGE);
+  await expect(store.listActive()).rejects.toBe(OUTAGE);
+  await expect(createHeartbeatStore(disk).read()).rejects.toBe(OUTAGE);
+  // Unlike an outage, a permission concerns only one file.
+  read.mockRejectedValue(new StorageError('Permission denied.'));
+  expect(await store.listActive()).toEqual([]);
+});
+
+it.each([
+  ['old', 'new', 0],
+  ['new', 'new', 0],
+  ['torn', 'new', 0],
+  ['new', 'old', 1],
+  ['new', 'torn', 1],
+] as const)(
+  'keeps the best copy if a crash or a restore leaves a %s active and a %s archived file',
+  async (active, archived, activeCount) => {
+    const old = await readText(ARCHIVED);
+    const { at, actor } = buildCanceledEvent();
+    await appendToRequest(store, B, [
+      {
+        type: 'follow-up-decided',
+        action: 'complete-import',
+        clusters: ['orders:1001'],
+        detail: 'sh',
+        at,
+        actor,
+      },
+    ]);
+    const texts = { old, new: await readText(ARCHIVED), torn: '{' };
+    await disk.write(`active/${B}.json`, texts[active]);
+    await disk.write(ARCHIVED, texts[archived]);
+    await restart();
+    expect(await disk.list('active')).toHaveLength(1 + activeCount);
+    expect(await store.listEnded(9)).toMatchObject([{ seq: 3 }]);
+    expect(await store.read(B)).toHaveProperty('request.seq', 3);
+    expect(await verifyRequests(disk)).toHaveProperty('requests', 2);
+    await store.archive(B);
+    expect(await readText(ARCHIVED)).toBe(texts.new);
+  },
+);
+
+it.each([
+  [/.{20}$/, '', 'not valid JSON.*Restore it from a backup'],
+  [/.*/, '', 'not valid JSON'],
+  [/.*/, 'null', 'expected object'],
+  [/MO-\w+/, C, C],
+  ['"requested"', '"of tomorrow"', 'events'],
+  ['"requested"', '"reminded"', 'the first event'],
+  ['"format":3,', '', 'another version'],
+  ['"format":3', '"format":2', 'another version'],
+  ['"format":3', '"format":4', 'another version'],
+])(
+  'skips and reports only the requests in which %s became %j, and keeps their locks',
+  async (search, replacement, reason) => {
+    await open(C, 'cart');
+    await cancel(C);
+    for (const path of [ACTIVE, ARCHIVED])
+      await disk.write(path, (await readText(path)).replace(search, replacement));
+    const problems = [ACTIVE, ARCHIVED].map((path) => expect.stringMatching(`${path}[^]*${reason}`));
+    await expect(open(A, 'search')).rejects.toThrow(ACTIVE);
+    await expect(open(D, 'payments')).rejects.toThrow(StorageError);
+    await restart();
+    expect(toIds(await store.listEnded(9))).toEqual([C]);
+    expect(onDamaged.mock.calls).toMatchObject([[{ message: problems[0] }]]);
+    expect(await verifyRequests(disk)).toEqual({ requests: 1, problems });
+  },
+);
+
+it.each([
+  [ACTIVE, 'hasSkippedActive'],
+  [ARCHIVED, 'hasSkippedArchived'],
+] as const)('admits that it skips %s until the file is removed', async (path, method) => {
+  await disk.write(path, '{');
+  expect(await store.listEnded(9).then(store[method])).toBe(true);
+  await disk.remove(path);
+  expect(await store.listEnded(9).then(store[method])).toBe(false);
 });
 
 it('admits that it skipped the damaged record of a cluster', async () => {
-  const { backend } = await createExampleStorage();
-  await backend.write('clusters/CL-000000000001.json', '{');
-  const { trackedClusters, ocpRecords } = await openRecordStores(backend);
+  await disk.write('clusters/CL-000000000001.json', '{');
+  const { trackedClusters, ocpRecords } = await openRecordStores(disk);
   expect([trackedClusters.hasSkippedRecords(), ocpRecords.hasSkippedRecords()]).toEqual([true, false]);
+});
+
+it.each(['clusters/CL-000000000001.json', 'ocps/OCP-sh.json'])(
+  'reports %s in another format as damaged',
+  async (path) => {
+    await disk.write(path, '{"format":2}');
+    expect((await verifyRequests(disk)).problems.join()).toContain('another version');
+  },
+);
+
+it.each([
+  ['1', 'an earlier version'],
+  ['2\n', 'an earlier version'],
+  ['4', 'a newer version'],
+])('refuses data in format %j, and writes nothing', async (version, expected) => {
+  expect(await readText('version')).toBe('3');
+  await disk.write('version', version);
+  disk.write = () => expect.unreachable();
+  await expect(restart()).rejects.toThrow(expected);
+  await expect(verifyRequests(disk)).rejects.toThrow(expected);
 });

@@ -1,5 +1,4 @@
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ConfigError, getChildProcessEnv } from '../../../src/config/env.ts';
 import { formatEnvLine, loadEnvFile, parseEnvFile } from '../../../src/config/env-file.ts';
@@ -49,13 +48,13 @@ describe('parseEnvFile', () => {
     ['A=hunter', 'A is already set on line 1'],
     ['A=', 'A is already set on line 1'],
     ['B=hunter#2', 'B contains #'],
-    ['B=#hunter', 'B contains #'],
+    ['B=#hunter', 'B contains #.*in quotes'],
     ['MOVEOUT_CHANNEL=#hunter', 'Use the channel ID'],
     [
       'MOVEOUT_DATABASE_URL=mysql://u@tenant#cluster:hunter@db/moveout',
       'user name or password, write # as %23',
     ],
-    ['MOVEOUT_DATABASE_URL=mysql://u:hunter#2@db/moveout', 'write # as %23'],
+    ['https_proxy=http://u:hunter#2@proxy', 'write # as %23'],
   ])('rejects %j by line number, without quoting it', (line, problem) => {
     const parseLines = () => parse(`A=1\n${line}\nC="3"`);
     expect(parseLines).toThrow(ConfigError);
@@ -75,55 +74,27 @@ describe('parseEnvFile', () => {
   );
 });
 
-describe('loadEnvFile', () => {
+describe('the environment', () => {
   afterEach(() => vi.unstubAllEnvs());
 
-  /** Loads a file with these variables, of which only those in `env` are already set. */
-  async function load(
-    variables: Record<string, string>,
-    env: Record<string, string> = {},
-  ): Promise<string[]> {
-    for (const name of Object.keys(variables)) vi.stubEnv(name, env[name]);
-    const file = join(await createTempDir(), '.env');
-    const lines = Object.entries(variables).map(([name, value]) => formatEnvLine(name, value));
-    await writeFile(file, lines.join('\n'));
-    return loadEnvFile(file).warnings;
-  }
-
-  it('keeps variables that are already set, and warns if the file differs', async () => {
-    const warnings = await load({ A: 'from-file', B: 'same', C: 'new' }, { A: 'from-shell', B: 'same' });
-    expect(process.env).toMatchObject({ A: 'from-shell', B: 'same', C: 'new' });
-    expect(warnings).toEqual([expect.stringMatching(/^A in .* is ignored/)]);
-    expect(warnings.join()).not.toMatch(/from-(file|shell)/);
+  it.each([
+    ['A', 'file', undefined, 'file', /^$/],
+    ['A', 'hunter', 'shell', 'shell', /^A in .* is ignored/],
+    ['A', 'hunter', '', '', /^A in .* is ignored/],
+    ['A', '', 'shell', 'shell', /^$/],
+    ['NODE_OPTIONS', 'same', 'same', 'same', /^$/],
+    ['NODE_OPTIONS', '', undefined, undefined, /^$/],
+    ['NODE_EXTRA_CA_CERTS', 'hunter', undefined, undefined, /has no effect/],
+    ['NODE_USE_SYSTEM_CA', '1', undefined, undefined, /has no effect/],
+  ])('with %s=%s in the file, changes from %j to %j', async (name, value, before, after, warning) => {
+    vi.stubEnv(name, before);
+    const file = `${await createTempDir()}/.env`;
+    await writeFile(file, `${name}=${value}`);
+    const warnings = loadEnvFile(file).warnings.join();
+    expect(warnings).toMatch(warning);
+    expect(warnings).not.toMatch(/hunter|shell/);
+    expect(process.env[name]).toBe(after);
   });
-
-  it.each(['NODE_EXTRA_CA_CERTS', 'NODE_OPTIONS'])(
-    'warns that %s works only in the environment',
-    async (name) => {
-      expect(await load({ [name]: 'value' })).toEqual([
-        expect.stringMatching(`^${name} in .* has no effect`),
-      ]);
-      expect(process.env[name]).toBeUndefined();
-      expect(await load({ [name]: 'value' }, { [name]: 'value' })).toEqual([]);
-    },
-  );
-
-  it("passes other programs' variables on to the password command, but none of Moveout's secrets", async () => {
-    await load({
-      VAULT_ADDR: 'https://vault.example.com',
-      SLACK_BOT_TOKEN: 'xoxb-hunter',
-      OCP_HZ_PASSWORD: 'hunter',
-      MOVEOUT_DATABASE_URL: 'mysql://user:hunter@db/moveout',
-      HTTPS_PROXY: 'http://user:hunter@proxy:3128',
-    });
-    expect(process.env.HTTPS_PROXY).toContain('hunter');
-    expect(getChildProcessEnv().VAULT_ADDR).toBe('https://vault.example.com');
-    expect(Object.values(getChildProcessEnv()).filter((value) => value?.includes('hunter'))).toEqual([]);
-  });
-});
-
-describe('getChildProcessEnv', () => {
-  afterEach(() => vi.unstubAllEnvs());
 
   it.each([
     ['http_proxy', 'user:hunter@proxy:3128', false],
@@ -132,8 +103,13 @@ describe('getChildProcessEnv', () => {
     ['HTTPS_PROXY', 'http://user:hunter@proxy', false],
     ['HTTPS_PROXY', 'http://user@proxy:3128', true],
     ['http_proxy', 'proxy:3128', true],
+    ['REDIS_URL', 'redis://:hunter@redis', false],
+    ['ocp_hz_password', 'hunter', false],
+    ['SLACK_API_URL', 'https://slack', false],
+    ['MOVEOUT_KEY_FILE', '/key', false],
+    ['VAULT_TOKEN', 'theirs', true],
     ['MANPATH', '/usr/man:/opt/node@20/man', true],
-  ])('passes on %s=%s: %s', (name, value, isPassed) => {
+  ])('passes %s=%s on to a child process: %s', (name, value, isPassed) => {
     vi.stubEnv(name, value);
     expect(name in getChildProcessEnv()).toBe(isPassed);
   });

@@ -1,34 +1,121 @@
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import timers from 'node:timers/promises';
+import { afterEach, expect, it, vi } from 'vitest';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
-import { createLease } from '../../../src/storage/lease.ts';
+import { createLease, guardWithLease, type LeaseStore } from '../../../src/storage/lease.ts';
 
-it('counts no storage outage toward the expiry, and stops relying on its own lease before that expires', async () => {
-  let seconds = 0;
-  const uptime = vi.spyOn(os, 'uptime').mockImplementation(() => seconds);
+const OUTAGE = new StorageUnavailableError('The database is down.');
+const getSeconds = () => Date.now() / 1_000;
+const sleep = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
+
+afterEach(() => {
+  vi.useRealTimers().restoreAllMocks();
   syncBuiltinESMExports();
+});
+
+/** Runs a process with a 20-second lease for a minute of virtual time, and lists what happened in which second. */
+async function traceLease(overrides: Partial<LeaseStore>): Promise<string> {
+  vi.useFakeTimers({ now: 0 });
+  vi.spyOn(os, 'uptime').mockImplementation(getSeconds);
+  vi.spyOn(timers, 'setTimeout').mockImplementation(sleep);
+  syncBuiltinESMExports();
+  const events: string[] = [];
+  const record = (event: string) => events.push(`${event} ${getSeconds()}`);
   const store = {
-    async readHolder() {
-      if (seconds === 200) throw new StorageUnavailableError('The database is down.');
-      return { renewal: '1', mark: '' };
-    },
+    readHolder: vi.fn(),
     tryAcquire: async () => true,
     renew: async () => true,
-    release: async () => undefined,
+    release: vi.fn(),
+    ...overrides,
   };
-  const lease = createLease(store, { mark: '', ttlSeconds: 100 });
-  onTestFinished(() => {
-    uptime.mockRestore();
-    syncBuiltinESMExports();
-    return lease.release();
-  });
-  async function beforeAttempt() {
-    seconds += 100;
+  const lease = createLease(store, { mark: 'ours', ttlSeconds: 20 });
+  lease
+    .acquire({
+      onWaiting: (_, isOutage) => record(isOutage ? 'outage' : 'standby'),
+      onLost: () => record('lost'),
+    })
+    .catch(() => record('refused'));
+  while (getSeconds() < 60) {
+    const wasHeld = lease.isHeld();
+    await vi.advanceTimersByTimeAsync(1_000);
+    if (lease.isHeld() !== wasHeld) record(wasHeld ? 'not held' : 'held');
   }
-  await lease.acquire({ beforeAttempt, onWaiting: vi.fn(), onLost: vi.fn() });
-  // The storage was back at 300.
-  expect([seconds, lease.isHeld()]).toEqual([400, true]);
-  seconds += 95;
+  await lease.release();
+  await vi.advanceTimersByTimeAsync(20_000);
   expect(lease.isHeld()).toBe(false);
+  return events.join(', ');
+}
+
+const renewUntil = (second: number, mark?: string) => async () => ({
+  renewal: String(Math.min(getSeconds(), second)),
+  mark,
+});
+const failFrom10To30 =
+  <T>(error: object, value: T) =>
+  async () =>
+    getSeconds() >= 10 && getSeconds() < 30 ? Promise.reject(error) : value;
+
+it.each<[string, Partial<LeaseStore>, string]>([
+  [
+    "counts the expiry from the leader's last renewal",
+    { readHolder: renewUntil(30, 'ours') },
+    'standby 0, held 50',
+  ],
+  [
+    'refuses a running leader with another key',
+    { readHolder: renewUntil(30, 'other') },
+    'standby 0, refused 0.5',
+  ],
+  ['replaces a dead leader with another key', { readHolder: renewUntil(0, 'other') }, 'standby 0, held 20'],
+  ['waits for a leader whose key it cannot read', { readHolder: renewUntil(5) }, 'standby 0, held 25'],
+  [
+    'counts no outage toward the expiry',
+    { readHolder: failFrom10To30(OUTAGE, { renewal: '1', mark: 'ours' }) },
+    'standby 0, outage 10, standby 30, held 50',
+  ],
+  [
+    'waits while other processes are faster',
+    { tryAcquire: async () => getSeconds() >= 3 },
+    'standby 0, held 3',
+  ],
+  [
+    'stops relying on its lease before it expires in an outage',
+    { renew: failFrom10To30(OUTAGE, true) },
+    'held 1, not held 23, held 30',
+  ],
+  [
+    'renews again after a disk error',
+    { renew: failFrom10To30(Object.assign(new Error(), { code: 'EIO', errno: -5 }), true) },
+    'held 1, not held 23, held 30',
+  ],
+  [
+    'counts its lease from the start of a slow acquisition',
+    { tryAcquire: () => sleep(15_000).then(() => true) },
+    'held 15, not held 18, held 20',
+  ],
+  [
+    'counts its lease from the start of a slow renewal',
+    { renew: () => sleep(19_000).then(() => true) },
+    'held 1, not held 18',
+  ],
+  ['reports a lost lease once', { renew: async () => false }, 'held 1, lost 5, not held 5'],
+  [
+    'does not report a released lease as lost',
+    { renew: () => sleep(60_000).then(() => false) },
+    'held 1, not held 18',
+  ],
+])('%s', async (_, store, expected) => {
+  expect(await traceLease(store)).toBe(expected);
+});
+
+it('reports a call without the lease as not sent', async () => {
+  const guard = guardWithLease(
+    () => false,
+    () => expect.unreachable(),
+  );
+  await expect(guard('hz', 'moveOut', vi.fn())).rejects.toMatchObject({
+    outcome: 'not-sent',
+    failure: { origin: 'moveout' },
+  });
 });

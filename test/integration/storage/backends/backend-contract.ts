@@ -12,7 +12,6 @@ import {
   TRACKED_CLUSTER,
 } from '../../../fixtures/requests.ts';
 import { watchProcess } from '../../../support/bot-process.ts';
-import { waitUntil } from '../../../support/wait-until.ts';
 
 /** A short lease expires during a test, and a long one does not. */
 const [SHORT_TTL_SECONDS, LONG_TTL_SECONDS] = [2, 600];
@@ -30,10 +29,9 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await backend.write('other/c', '');
       expect(await backend.list('active')).toEqual(['a', 'b']);
       expect(String(await backend.read('active/a'))).toBe('short');
-      expect(bytes.equals((await backend.read('active/b')) ?? Buffer.alloc(0))).toBe(true);
+      expect(await backend.read('active/b')).toEqual(bytes);
       expect(await backend.read('other/c')).toHaveLength(0);
-      await backend.remove('active/a');
-      await backend.remove('active/a');
+      for (const path of ['active/a', 'active/a', 'missing/a']) await backend.remove(path);
       expect(await backend.list('active')).toEqual(['b']);
     });
 
@@ -50,9 +48,6 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()]);
       await store.archive('MO-AAAAAA');
       await store.open('MO-BBBBBB', buildRequestedEvent());
-      const reopened = await openRequestStore(backend);
-      expect((await reopened.listEnded(9)).map(({ id }) => id)).toEqual(['MO-AAAAAA']);
-      expect((await reopened.listActive()).map(({ id }) => id)).toEqual(['MO-BBBBBB']);
       expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
     });
 
@@ -80,12 +75,10 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       const second = await openTestStorage(location);
       const leaseEvents: string[] = [];
       const acquisition = second.lease.acquire(recordLeaseEvents(leaseEvents));
-      await waitUntil(
-        () => leaseEvents[0],
-        () => 'The standby never reported that it was waiting.',
-      );
+      await expect.poll(() => leaseEvents).toHaveLength(1);
       expect([first.lease.isHeld(), second.lease.isHeld()]).toEqual([true, false]);
       await expect(second.backend.write('n', '2')).rejects.toThrow('another process has become the leader');
+      await expect(second.backend.remove('n')).rejects.toThrow('leader');
       await first.close();
       await acquisition;
       expect(leaseEvents).toEqual([expect.stringContaining('process is the leader')]);
@@ -120,13 +113,15 @@ export function describeStorageContract(name: string, createLocation: () => Prom
   });
 }
 
-async function openTestStorage(location: string, options: Parameters<typeof openStorage>[1] = {}) {
+/** Opens the storage without its lease, until the test finishes. */
+export async function openTestStorage(location: string, options: Parameters<typeof openStorage>[1] = {}) {
   const storage = await openStorage(location, { ttlSeconds: LONG_TTL_SECONDS, ...options });
   onTestFinished(storage.close);
   return storage;
 }
 
-async function openAsLeader(location: string, options: Parameters<typeof openStorage>[1] = {}) {
+/** Opens the storage and acquires its lease, until the test finishes. */
+export async function openAsLeader(location: string, options: Parameters<typeof openStorage>[1] = {}) {
   const storage = await openTestStorage(location, options);
   await storage.lease.acquire(recordLeaseEvents([]));
   return storage;

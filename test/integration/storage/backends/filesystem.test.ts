@@ -6,26 +6,20 @@ import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
 import { createFilesystemLeaseStore } from '../../../../src/storage/backends/filesystem-lease.ts';
 import { openRequestStore } from '../../../../src/storage/request-store.ts';
-import { openStorage } from '../../../../src/storage/storage.ts';
 import { createTempDir } from '../../../support/temp-directory.ts';
-import { describeStorageContract } from './backend-contract.ts';
+import { describeStorageContract, openAsLeader } from './backend-contract.ts';
 
 describeStorageContract('the filesystem backend', async () => join(await createTempDir(), 'deep', 'data'));
 
-const callbacks = { onWaiting: () => undefined, onLost: () => undefined };
-
 it('restricts access to the owner, and removes partial writes left by a crash', async () => {
   const directory = join(await createTempDir(), 'data');
-  const previous = await openStorage(directory);
-  await previous.lease.acquire(callbacks);
+  const previous = await openAsLeader(directory);
   await previous.backend.write('active/a', 'whole');
   await previous.close();
   await writeFile(join(directory, 'unfinished', 'b'), 'half');
-  const { lease, close } = await openStorage(directory);
-  await lease.acquire(callbacks);
+  await openAsLeader(directory);
   expect((await stat(directory)).mode & 0o777).toBe(0o700);
   expect((await stat(join(directory, 'active/a'))).mode & 0o777).toBe(0o600);
-  await close();
   expect(await readdir(directory, { recursive: true })).toEqual(['active', 'lease-2', 'active/a']);
 });
 
@@ -37,23 +31,22 @@ it('does not pass secrets to flock', async () => {
   vi.stubEnv('PATH', `${directory}:${process.env.PATH}`);
   vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-hidden');
   onTestFinished(() => void vi.unstubAllEnvs());
-  const { lease, close } = await openStorage(directory);
-  await lease.acquire(callbacks);
+  await openAsLeader(directory);
   // The machine ID is recorded only if locking succeeded.
   expect(JSON.parse(await readFile(join(directory, 'lease-1'), 'utf8')).machine).not.toBe('');
   expect(await readFile(join(directory, 'seen'), 'utf8').catch(() => '')).not.toContain('hidden');
-  await close();
 });
 
-it('waits for a lease held on another machine to expire', async () => {
+it('takes an unlocked lease for dead only if it is whole and from this machine', async () => {
   const directory = await createTempDir();
-  const holder = { holder: 'x', machine: 'another', mark: '', renewal: '1' };
-  await writeFile(join(directory, 'lease-7'), JSON.stringify(holder));
-  const startedAtMs = performance.now();
-  const { lease, close } = await openStorage(directory, { ttlSeconds: 1 });
-  await lease.acquire(callbacks);
-  expect(performance.now() - startedAtMs).toBeGreaterThan(990);
-  await close();
+  await openAsLeader(directory);
+  const standby = createFilesystemLeaseStore(directory, '');
+  const text = await readFile(`${directory}/lease-1`, 'utf8');
+  await writeFile(`${directory}/lease-9`, 'free');
+  for (const newest of ['', text.replace('"machine":"', '$&another'), text]) {
+    await writeFile(`${directory}/lease-10`, newest);
+    expect((await standby.readHolder()) === undefined).toBe(newest === text);
+  }
 });
 
 it('denies the lease to a process that read it before others acquired it', async () => {
@@ -64,41 +57,33 @@ it('denies the lease to a process that read it before others acquired it', async
     createFilesystemLeaseStore(directory, ''),
   ];
   for (const lease of [late, first]) expect(await lease.readHolder()).toBeUndefined();
-  expect(await first.tryAcquire()).toBe(true);
+  expect([await first.tryAcquire(), await second.tryAcquire()]).toEqual([true, false]);
   await first.release();
   expect([await second.readHolder(), await second.tryAcquire()]).toEqual([undefined, true]);
   expect([await late.tryAcquire(), await late.isHeld(), await second.isHeld()]).toEqual([false, false, true]);
   await second.release();
 });
 
-it('rejects writes and reports the loss when the lease file is deleted', async () => {
+it('rejects writes once its lease file is deleted, and does not release the lease of its successor', async () => {
   const directory = await createTempDir();
-  const { backend, lease, close } = await openStorage(directory, { ttlSeconds: 1 });
-  let resolveLost = () => {};
-  const lost = new Promise<void>((resolve) => {
-    resolveLost = resolve;
-  });
-  await lease.acquire({ ...callbacks, onLost: resolveLost });
-  await rm(join(directory, 'lease-1'));
+  const { backend, close } = await openAsLeader(directory);
+  await rm(`${directory}/lease-1`);
   await expect(backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
-  const next = await openStorage(directory);
-  await next.lease.acquire(callbacks);
-  await lost;
-  await next.backend.write('a', 'ours');
+  expect(await backend.read('a')).toBeUndefined();
+  const next = await openAsLeader(directory);
   await close();
-  expect(String(await next.backend.read('a'))).toBe('ours');
-  await next.close();
+  await next.backend.write('a', 'ours');
 });
 
-it('names the path in a disk error', async () => {
+it('names the path in a disk error, and does not know the outcome of a failed rename', async () => {
   const directory = await createTempDir();
   const backend = createFilesystemBackend(directory, () => true);
   await writeFile(join(directory, 'active'), 'in the way');
   const failedWrite = backend.write('active/a', 'target');
   await expect(failedWrite).rejects.toBeInstanceOf(StorageError);
   await expect(failedWrite).rejects.toThrow(/cannot be written: .+ \(active\/a, E\w+\)\.$/);
-  const { lease } = await openStorage(join(directory, 'active'));
-  await expect(lease.acquire(callbacks)).rejects.toThrow(`(${directory}/active, E`);
+  await mkdir(`${directory}/folder`);
+  await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');
 });
 
 it('ignores unrelated files in the data directory', async () => {
@@ -107,20 +92,8 @@ it('ignores unrelated files in the data directory', async () => {
     await mkdir(join(directory, subdirectory, '@eaDir', 'MO-AAAAAA.json'), { recursive: true });
   for (const name of ['active/notes.txt', 'archive/copy of MO-AAAAAA.json~'])
     await writeFile(join(directory, name), '{}');
-  const { backend, lease, close } = await openStorage(directory);
-  await lease.acquire(callbacks);
+  const { backend } = await openAsLeader(directory);
   const store = await openRequestStore(backend, (error) => expect.fail(error.message));
   expect([await store.listActive(), await store.listEnded(9)]).toEqual([[], []]);
   expect(await createSecretStore(backend, 'xoxb-1').listIds()).toEqual([]);
-  await close();
-});
-
-it('rejects data from a newer version without changing it', async () => {
-  const directory = await createTempDir();
-  await writeFile(join(directory, 'version'), '9');
-  const backend = createFilesystemBackend(directory, () => true);
-  await expect(openRequestStore(backend)).rejects.toThrow(
-    `The data in ${directory} was written by a newer version`,
-  );
-  expect(await readdir(directory)).toEqual(['version']);
 });
