@@ -1,8 +1,6 @@
 /** Mistakes in the Slack setup: what the checks, the startup log and Slack users are told. */
-import { once } from 'node:events';
+
 import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSlackChecks } from '../../src/app/slack-checks.ts';
 import { createSlackClients } from '../../src/cli/doctor.ts';
@@ -25,6 +23,7 @@ import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
+import { startStubOcpServer } from '../support/stub-server.ts';
 import { createGate, watchTimeouts } from '../support/timeout-control.ts';
 
 const MANIFEST = await readFile('manifest.yml', 'utf8');
@@ -116,10 +115,8 @@ describe('the Slack checks', () => {
     const [cert, key] = await Promise.all(
       ['cert', 'key'].map((name) => readFile(`test/fixtures/tls/localhost-${name}.pem`)),
     );
-    const server = createServer({ cert, key }).listen(0, '127.0.0.1');
-    onTestFinished(() => void server.close());
-    await once(server, 'listening');
-    const apiUrl = `https://127.0.0.1:${(server.address() as AddressInfo).port}/api/`;
+    const { port } = await startStubOcpServer({}, { cert, key });
+    const apiUrl = `https://127.0.0.1:${port}/api/`;
     expect(await findFailures({ botToken: 'xoxb-1', appToken: 'xapp-1', apiUrl })).toEqual({
       'Slack bot token': expect.stringContaining('NODE_EXTRA_CA_CERTS'),
     });
@@ -176,36 +173,69 @@ describe('a running bot', () => {
     expect(app.log().match(/setup check failed/g)).toHaveLength(1);
   });
 
-  it('says that Slack is not connected yet, and then that it is', async () => {
-    const app = await startApp({});
-    expect(app.log()).toMatch(/"ready".*"slack":"connected"/);
-    expect(app.log()).not.toContain('connected to Slack');
-    // Slack answers the first call for a connection only after startup has given up waiting for it.
-    const expireStartupWait = watchTimeouts(3_000);
-    const slackResponse = createGate();
-    const realFetch = fetch;
-    const slowFetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
-      if (String(url).endsWith('apps.connections.open')) {
-        slowFetch.mockRestore();
-        await expireStartupWait();
-        await slackResponse.opened;
-      }
-      return realFetch(url, init);
-    });
-    onTestFinished(() => slowFetch.mockRestore());
-    await app.restart();
-    expect(app.log()).toMatch(/"ready".*"slack":"connecting".*\n.*"not connected to Slack/);
-    slackResponse.open();
-    await expect.poll(app.log).toContain('"connected to Slack"');
-  });
+  it.each([
+    ['valid', '"connected to Slack"'],
+    ['invalid_auth', 'fatal: .*SLACK_APP_TOKEN'],
+  ] as const)(
+    'starts without Slack, and reports its late response to an app token that is %s',
+    async (app_token, outcome) => {
+      const app = await startApp({});
+      expect(app.log()).toMatch(/"ready".*"slack":"connected"/);
+      expect(app.log()).not.toContain('connected to Slack');
+      // Slack answers the first call for a connection only after startup has given up waiting for it.
+      const expireStartupWait = watchTimeouts(3_000);
+      const slackResponse = createGate();
+      const realFetch = fetch;
+      const slowFetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
+        if (String(url).endsWith('apps.connections.open')) {
+          slowFetch.mockRestore();
+          await expireStartupWait();
+          await slackResponse.opened;
+        }
+        return realFetch(url, init);
+      });
+      onTestFinished(() => slowFetch.mockRestore());
+      await app.restart();
+      expect(app.log()).toMatch(/"ready".*"slack":"connecting".*\n.*"not connected to Slack/);
+      await app.controls.setApp({ app_token });
+      slackResponse.open();
+      await expect.poll(() => `${app.log()} fatal: ${app.fatalErrors}`).toMatch(new RegExp(outcome));
+    },
+  );
 
-  it('warns about another process on the same Slack app', async () => {
+  it('warns about another process on the same Slack app, in the log and in doctor', async () => {
     const app = await startApp({});
     expect(app.log()).not.toContain('another process');
     const otherInstance = await RawSocketClient.connect(app.slack);
     await app.restart();
     await expect.poll(app.log).toContain('another process');
     await otherInstance.close();
+    await app.grace.runCommand('/moveout doctor');
+    await app.grace.waitForMessage(CHANNEL, /another connection.*hours/);
+  });
+
+  it('refuses to start practice mode while another process is connected', async () => {
+    const app = await startApp({ env: { OCP_NAMES: 'example', MOVEOUT_PRACTICE: 'yes' } });
+    const otherInstance = await RawSocketClient.connect(app.slack);
+    await expect(app.restart()).rejects.toThrow('another connection');
+    await otherInstance.close();
+    await app.restart();
+  });
+
+  it('links to a card in its own channel after MOVEOUT_CHANNEL has changed, once Slack returns the link', async () => {
+    const { ada, restart, controls } = await startApp({});
+    await submitMoveOutForm(ada, 'payments');
+    await restart('G0DBA');
+    await controls.injectFault({
+      kind: 'fail',
+      method: 'chat.getPermalink',
+      error: 'message_not_found',
+      times: 1,
+    });
+    const list = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status'));
+    for (const text of [await list(), await list(), await list()]) expect(text).toContain('payments');
+    const calls = (await controls.listCalls()).filter(({ method }) => method === 'chat.getPermalink');
+    expect(calls).toMatchObject([{ ok: false }, { ok: true }]);
   });
 
   it('looks up no users at startup', async () => {

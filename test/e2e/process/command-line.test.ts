@@ -1,40 +1,15 @@
 /** The arguments of the `moveout` command. Cases that involve files run the build as a child process. */
-import { execFileSync, spawn } from 'node:child_process';
-import { readdir, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+
+import { execFileSync } from 'node:child_process';
+import { readdir } from 'node:fs/promises';
+import { expect, it } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
-import { type WatchedProcess, watchProcess } from '../../support/bot-process.ts';
 import { runInProcess } from '../../support/run-program.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
-
-const PROGRAM = resolve(moveout.bin.moveout);
-
-/** Starts the command in a new directory, whose only file is a `.env` with the given text. */
-async function startCommand(args: readonly string[], envFile = '', env: Record<string, string> = {}) {
-  const cwd = await createTempDir();
-  await writeFile(join(cwd, '.env'), envFile);
-  const child: WatchedProcess = watchProcess(
-    spawn(process.execPath, [PROGRAM, ...args], {
-      cwd,
-      env: { TMPDIR: cwd, MOVEOUT_LOCAL_PORT: '0', ...env },
-    }),
-  );
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await child.exited;
-  });
-  return { child, cwd };
-}
-
-async function runCommand(...args: Parameters<typeof startCommand>) {
-  const { child, cwd } = await startCommand(...args);
-  const { code } = await child.exited;
-  return { code, stdout: child.stdout(), stderr: child.stderr(), files: await readdir(cwd) };
-}
+import { startCommand } from './command.ts';
 
 it('is executable, and prints its version', () => {
-  expect(execFileSync(PROGRAM, ['--version'], { encoding: 'utf8' })).toBe(`${moveout.version}\n`);
+  expect(execFileSync(moveout.bin.moveout, ['--version'], { encoding: 'utf8' })).toBe(`${moveout.version}\n`);
 });
 
 it.each([
@@ -46,14 +21,9 @@ it.each([
   expect(result).toMatchObject({ code: 0, stdout: expect.stringMatching(expected), stderr: '' });
 });
 
-it('rejects a mistyped command with usage, and starts nothing', async () => {
-  const { stderr, ...result } = await runCommand(['strat']);
-  expect(result).toEqual({ code: 2, stdout: '', files: ['.env'] });
-  expect(stderr).toMatch(/Did you mean start\?.*Usage: moveout/s);
-});
-
 it.each([
   ['--env .env strat', 'Did you mean start?'],
+  ['strat', 'Did you mean start?'],
   ['start foo', 'too many arguments'],
   ['-x', "unknown option '-x'"],
   ['--sign', "unknown option '--sign'"],
@@ -69,6 +39,10 @@ it.each([
 });
 
 it.each([
+  ['hunter2', 'unknown command'],
+  ['hunter-correct-horse-battery', 'unknown command'],
+  ['--env mysql://user:hunter@db', 'the path of a file'],
+  ['verify mysql:/hunter', 'The database URL must look like'],
   ['xoxb-1-hunter', 'unknown command'],
   ['OCP_HZ_PASSWORD=hunter', "unknown command 'OCP_HZ_PASSWORD=***'"],
   ['mysql://user:hunter@db/moveout', 'unknown command'],
@@ -86,57 +60,42 @@ it.each([
   expect(code).toBe(2);
 });
 
-describe('--env', () => {
-  it.each([
-    ['--env .env', 'LOG_LEVEL'],
-    ['start --env=.env', 'LOG_LEVEL'],
-    ['--env .env verify', 'LOG_LEVEL'],
-    ['simulate-ocp --env .env', 'OCP_RATE_LIMIT'],
-  ])('loads the file for "%s"', async (line, setting) => {
-    const { code, stderr } = await runCommand(line.split(' '), `${setting}=invalid`);
-    expect(code).not.toBe(0);
-    expect(stderr).toContain(`${setting} must be`);
-  });
-
-  it('is the only way to load a .env in the working directory', async () => {
-    const { child } = await startCommand([], 'LOG_LEVEL=invalid');
-    await child.waitForOutput(/Slack simulator\. Open http:/);
-  });
-
-  it('names a missing file, and starts nothing', async () => {
-    const { stderr, ...result } = await runCommand(['--env', 'missing.env']);
-    expect(result).toEqual({ code: 2, stdout: '', files: ['.env'] });
-    expect(stderr).toMatch(/^Cannot read \/.*\/missing\.env: no such file.*--env.*\n$/);
-  });
-
-  it('prints warnings, and masks secrets from the file', async () => {
-    const lines = [
-      'NODE_OPTIONS=--no-warnings',
-      'MOVEOUT_DATABASE_URL=mysql://user:hunter-two@db.example.com/moveout',
-    ];
-    const { stderr } = await runCommand(['verify', 'hunter-two', '--env', '.env'], lines.join('\n'));
-    expect(stderr).toMatch(/^Warning: NODE_OPTIONS in \.env has no effect.*\n.*\/\*\*\* does not exist/);
-  });
+it.each([
+  ['--env .env', 'LOG_LEVEL=invalid', 1, /^Moveout cannot start.*LOG_LEVEL/s],
+  ['simulate-ocp --env=.env', 'OCP_RATE_LIMIT=invalid', 1, /OCP_RATE_LIMIT/],
+  ['doctor', 'LOG_LEVEL=invalid', 0, /^warning +Settings file/],
+  [
+    'doctor --env .env',
+    `A='1'\nB=2\nC="3"\nMOVEOUT_INVENTORY=missing`,
+    1,
+    /^ok .*A \(line 1\), C \(line 3\).*FAILED +Inventory/s,
+  ],
+  [
+    'verify hunter --env .env',
+    'NODE_OPTIONS=x\nOCP_PASSWORD=hunter',
+    2,
+    /^Warning: NODE_OPTIONS.*\/\*\*\* does not exist/s,
+  ],
+])('loads .env only if told to, in "%s"', async (line, text, code, output) => {
+  const { exited, stdout, stderr } = await startCommand(line, {}, { '.env': text });
+  expect(await exited).toMatchObject({ code });
+  expect(stdout() + stderr()).toMatch(output);
 });
 
-describe('verify', () => {
-  it.each([
-    ['verify', /\/data does not exist.*MOVEOUT_DATA_DIR/],
-    ['verify --sign missing', /\/missing does not exist/],
-    ['verify --sign .', /contains no Moveout data/],
-    ['verify .env', /is not a directory/],
-    ['verify mysql:/user:hunter@db/moveout', /^The database URL must look like/],
-  ])('fails for "%s", and creates nothing', async (line, expected) => {
-    const keyFile = join(await createTempDir(), 'key');
-    await writeFile(keyFile, 'k'.repeat(64));
-    const { stderr, ...result } = await runCommand(line.split(' '), '', { MOVEOUT_KEY_FILE: keyFile });
-    expect(result).toEqual({ code: 2, stdout: '', files: ['.env'] });
-    expect(stderr).toMatch(expected);
-    expect(stderr).not.toContain('hunter');
+it.each([
+  ['--env DIR/missing', /missing: no such file/],
+  ['verify', /\/data does not exist/],
+  ['verify --sign DIR/missing', /missing does not exist/],
+  ['verify DIR', /contains no Moveout data/],
+  ['verify package.json', /is not a directory/],
+  ['verify mysql://user:ECONNREFUSED@127.0.0.1:1/moveout', /unavailable \(\*\*\*\)/],
+])('cannot run "%s", and creates nothing', async (line, reason) => {
+  const directory = await createTempDir();
+  const env = { MOVEOUT_DATA_DIR: `${directory}/data`, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' };
+  expect(await runInProcess(line.replace('DIR', directory).split(' '), env)).toEqual({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringMatching(reason),
   });
-
-  it('names the setting that --sign needs', async () => {
-    const result = await runCommand(['verify', '--sign', '.']);
-    expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining('Set MOVEOUT_KEY_FILE') });
-  });
+  expect(await readdir(directory)).toEqual([]);
 });

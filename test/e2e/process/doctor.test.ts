@@ -1,4 +1,5 @@
 /** `moveout doctor`, run as the built program where the process matters, and otherwise in the test process. */
+
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -10,6 +11,7 @@ import { snapshotDirectory } from '../../support/directory-snapshot.ts';
 import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
+import { preload, startCommand } from './command.ts';
 
 const UNTRIED_IN_OCPS = ['Other clusters', 'Access from OCP to the hosts', 'Other OCP operations'];
 const LOGIN = { username: 'mover', password: 'Sesame-Open-42' };
@@ -37,7 +39,7 @@ async function createSetup() {
     SLACK_APP_TOKEN: slack.appToken,
     SLACK_API_URL: slack.apiUrl,
     MOVEOUT_CHANNEL: CHANNEL,
-    MOVEOUT_APPROVERS: 'S0DBA',
+    MOVEOUT_APPROVERS: 'S0DBA,U0ADA',
     MOVEOUT_DATA_DIR: join(parent, 'moveout', 'data'),
     ...(await serveOcps()),
   };
@@ -67,6 +69,7 @@ it('passes for a new installation, and creates nothing', async () => {
     'Slack tokens match',
     'Slack channel',
     'User groups in MOVEOUT_APPROVERS',
+    'Users in MOVEOUT_APPROVERS',
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
     'OCP sh',
@@ -113,14 +116,9 @@ it.each(['docs/installation.md', 'docs/operations.md'])(
 it('opens no socket and changes no file next to a running bot', async () => {
   const logRequests = `import { subscribe } from 'node:diagnostics_channel';
     subscribe('undici:client:sendHeaders', ({ headers }) => console.error(headers));`;
-  const NODE_OPTIONS = `--import data:text/javascript,${encodeURIComponent(logRequests)}`;
-  const env = { ...(await createSetup()).env, NODE_OPTIONS };
+  const env = { ...(await createSetup()).env, ...preload(logRequests) };
   const websocketHandshake = /upgrade: websocket/i;
-  const bot = spawnBot(env);
-  onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
-  });
+  const bot = await startCommand('start', env);
   await bot.waitForOutput(/"message":"ready"/);
   await bot.waitForOutput(websocketHandshake);
   // A suspended bot keeps its lease and its socket, so any change to the files would be doctor's.
@@ -134,56 +132,42 @@ it('opens no socket and changes no file next to a running bot', async () => {
   expect(await snapshotDirectory(env.MOVEOUT_DATA_DIR)).toEqual(before);
 });
 
-it('names a damaged record, and leaves it alone', async () => {
+it('names an unsigned record, and leaves it alone', async () => {
   const { env } = await createSetup();
   const directory = env.MOVEOUT_DATA_DIR;
   await mkdir(join(directory, 'active'), { recursive: true });
   await writeFile(join(directory, 'version'), '3');
   await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
   const before = await snapshotDirectory(directory);
-  const report = await runDoctorInProcess(env);
+  const report = await runDoctorInProcess({ ...env, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' });
   expect(report).toMatchObject({ code: 1, failed: [`Storage (${directory})`] });
-  expect(report.output).toContain('MO-DAMAGE.json');
+  expect(report.output).toMatch(/MO-DAMAGE.json.*not signed/);
   expect(await snapshotDirectory(directory)).toEqual(before);
 });
 
 it('reports several mistakes at once, each with its setting and without secrets', async () => {
   const { env, parent } = await createSetup();
-  await writeFile(join(parent, 'moveout'), 'A file is in the way.');
+  await writeFile(join(parent, 'xoxb-1-file'), 'A file is in the way.');
   const mistakes = {
     MOVEOUT_CHANNEL: 'C0TYPO',
-    OCP_HZ_PASSWORD: 'Wrong-Secret-7',
-    OCP_SH_URL: 'http://127.0.0.1:1',
+    MOVEOUT_DATA_DIR: join(parent, 'xoxb-1-file'),
+    OCP_SH_PASSWORD: 'Wrong-Secret-7',
+    OCP_HZ_URL: 'http://127.0.0.1:1',
   };
-  const report = await runDoctor({ ...env, ...mistakes });
+  const report = await runDoctorInProcess({ ...env, ...mistakes });
   expect(report).toMatchObject({
     code: 1,
-    failed: ['Slack channel', `Storage (${env.MOVEOUT_DATA_DIR})`, 'OCP hz', 'OCP sh'],
+    failed: ['Slack channel', `Storage (${parent}/xoxb-***)`, 'OCP hz', 'OCP sh'],
   });
-  for (const setting of [...Object.keys(mistakes), 'MOVEOUT_DATA_DIR'])
-    expect(report.output).toContain(setting);
+  for (const setting of Object.keys(mistakes)) expect(report.output).toContain(setting);
   expect(report.output).not.toContain('waits 5 minutes');
-  expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-|xapp-/);
+  expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-\w|xapp-/);
 });
 
 it('lists every issue of an invalid configuration', async () => {
   const report = await runDoctorInProcess({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
   expect(report).toMatchObject({ code: 1, failed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
   for (const setting of ['MOVEOUT_APPROVALS', 'MOVEOUT_TIMEZONE']) expect(report.output).toContain(setting);
-});
-
-it.each([
-  ['MOVEOUT_DATA_DIR', 'mariadb://user:hunter@db/moveout', 1],
-  ['MOVEOUT_DATA_DIR', 'mysql://user:hunter#2@db/moveout', 1],
-  ['MOVEOUT_DATA_DIR', 'xoxb-1-hunter', 0],
-  ['MOVEOUT_DATABASE_URL', 'mysql://user@tenant:1/hunter@127.0.0.1:1/moveout', 1],
-])('does not print the secret in %s=%s', async (setting, value, failures) => {
-  const { output, stderr, failed } = await runDoctorInProcess({
-    ...(await createSetup()).env,
-    [setting]: value,
-  });
-  expect(output + stderr).not.toContain('hunter');
-  expect(failed).toEqual(Array(failures).fill('Configuration'));
 });
 
 it('skips what the demo simulates', async () => {
@@ -195,48 +179,30 @@ it('skips what the demo simulates', async () => {
   });
 });
 
-it('checks the real OCPs in practice mode, and names a setting that it ignores', async () => {
+it('skips the storage and the takeover in practice mode, and names a setting that it ignores', async () => {
   const report = await runDoctorInProcess({
-    ...(await serveOcps()),
+    ...(await createSetup()).env,
     MOVEOUT_PRACTICE: 'yes',
-    MOVEOUT_DATA_DIR: '/data',
   });
   expect(report.output).toContain('MOVEOUT_DATA_DIR');
   expect(report).toMatchObject({
     code: 0,
-    passed: ['OCP hz', 'OCP sh', 'OCP addresses'],
     warnings: ['Configuration'],
-    skipped: ['Slack', 'Storage', 'Takeover permission', ...UNTRIED_IN_OCPS, 'File access'],
+    skipped: [
+      'Slack connection',
+      'Slack actions',
+      'Storage',
+      'Takeover permission',
+      ...UNTRIED_IN_OCPS,
+      'File access',
+    ],
   });
 });
 
-it('warns about a public channel, and still exits with 0', async () => {
-  const { MOVEOUT_APPROVERS: _, ...env } = (await createSetup()).env;
-  expect(await runDoctorInProcess(env)).toMatchObject({ code: 0, warnings: ['Slack channel'] });
-});
-
-it('warns about one OCP under two host names', async () => {
-  const env: Record<string, string> = (await createSetup()).env;
-  const OCP_SH_URL = String(env.OCP_HZ_URL).replace('127.0.0.1', 'localhost');
-  const report = await runDoctorInProcess({ ...env, OCP_SH_URL });
-  expect(report).toMatchObject({ code: 0, warnings: ['OCP addresses'] });
-  expect(report.output).toMatch(/Version 4\.3\.5, \d+ clusters/);
-});
-
-it('names the users that do not exist', async () => {
-  const settings = ['MOVEOUT_APPROVERS', 'MOVEOUT_REQUESTERS', 'MOVEOUT_ADMINS'];
-  const lists = Object.fromEntries(settings.map((setting) => [setting, 'U0ADA,U0GRACE,U0TYPO']));
-  const report = await runDoctorInProcess({ ...(await createSetup()).env, ...lists });
-  expect(report).toMatchObject({ code: 1, failed: settings.map((setting) => `Users in ${setting}`) });
-  expect(report.output).toContain('U0TYPO');
-  expect(report.output).not.toContain('U0ADA');
-});
-
-it('checks a user group in MOVEOUT_ADMINS as a group', async () => {
-  const report = await runDoctorInProcess({
-    ...(await createSetup()).env,
-    MOVEOUT_ADMINS: 'U0ADA,S0DBA,S0OLD',
+it('names the users and groups that do not exist', async () => {
+  const lists = { MOVEOUT_REQUESTERS: 'U0ADA,U0TYPO', MOVEOUT_ADMINS: 'U0ADA,S0DBA,S0OLD' };
+  expect(await runDoctorInProcess({ ...(await createSetup()).env, ...lists })).toMatchObject({
+    failed: ['User groups in MOVEOUT_ADMINS', 'Users in MOVEOUT_REQUESTERS'],
+    output: expect.stringMatching(/: S0OLD\..*: U0TYPO\./s),
   });
-  expect(report).toMatchObject({ code: 1, failed: ['User groups in MOVEOUT_ADMINS'] });
-  expect(report.output).toContain(': S0OLD.');
 });

@@ -1,20 +1,13 @@
 /** Every command of the built program refuses the data of an earlier version, and leaves it untouched. */
+
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { spawnBot } from '../../support/bot-process.ts';
+import { join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
 import { snapshotDirectory } from '../../support/directory-snapshot.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
+import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const REFUSAL = /an earlier version.*Finish any open requests with the previous version.*empty storage/;
-
-/** Only the storage is of interest, so nothing listens at this address. */
-const SLACK_ENV = {
-  SLACK_BOT_TOKEN: 'xoxb-1',
-  SLACK_APP_TOKEN: 'xapp-1',
-  SLACK_API_URL: 'http://127.0.0.1:1/api/',
-  MOVEOUT_CHANNEL: 'C0ONCALL',
-};
 
 /** The simulated OCPs keep their state next to the data, in a subdirectory of MOVEOUT_DATA_DIR. */
 async function createSetup(files: Readonly<Record<string, string>>) {
@@ -22,24 +15,16 @@ async function createSetup(files: Readonly<Record<string, string>>) {
   const directory = join(parent, 'example');
   for (const folder of ['active', 'unfinished']) await mkdir(join(directory, folder), { recursive: true });
   for (const [path, text] of Object.entries(files)) await writeFile(join(directory, path), text);
-  const keyFile = join(parent, 'key');
-  await writeFile(keyFile, 'k'.repeat(64));
-  const env = { ...SLACK_ENV, OCP_NAMES: 'example', MOVEOUT_DATA_DIR: parent, MOVEOUT_KEY_FILE: keyFile };
+  const env = {
+    ...OFFLINE_SLACK,
+    MOVEOUT_DATA_DIR: parent,
+    MOVEOUT_KEY_FILE: resolve('test/fixtures/data-key.txt'),
+  };
   return { env, directory };
-}
-
-function startBot(env: Readonly<Record<string, string>>, command: string) {
-  const bot = spawnBot(env, { args: command.split(' ') });
-  onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
-  });
-  return bot;
 }
 
 it.each([
   ['start', '1', 1],
-  ['start', '2', 1],
   ['doctor', '2', 1],
   ['verify', '2', 2],
   ['verify --sign', '2', 2],
@@ -52,7 +37,7 @@ it.each([
   });
   const before = await snapshotDirectory(directory);
 
-  const bot = startBot(env, command);
+  const bot = await startCommand(command, env);
 
   await bot.waitForOutput(REFUSAL);
   expect(await bot.exited).toMatchObject({ code });
@@ -62,7 +47,7 @@ it.each([
 it('stops a standby without taking the lease once an earlier version has become the leader', async () => {
   const lease = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
   const { env, directory } = await createSetup({ 'lease-1': lease });
-  const standby = startBot(env, 'start');
+  const standby = await startCommand('start', env);
   await standby.waitForOutput(/waiting for the leader lease/);
 
   await writeFile(join(directory, 'version'), '2');

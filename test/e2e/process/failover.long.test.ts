@@ -1,52 +1,32 @@
 /** Two processes share one data directory: one is the leader, and the other is a standby. */
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+
+import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import { CHANNEL } from '../../support/app-harness.ts';
-import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
+import type { WatchedProcess } from '../../support/bot-process.ts';
 import { startSlackProcess } from '../../support/slack-process.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
-
-const EXIT_SUCCESS = { code: 0, signal: null };
-const EXIT_FAILURE = { code: 1, signal: null };
-
-/** Starts the bot, and kills it before the test's temporary directories are removed. */
-function startProcess(env: Readonly<Record<string, string>>): WatchedProcess {
-  const child = spawnBot(env);
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await child.exited;
-  });
-  return child;
-}
+import { startCommand } from './command.ts';
 
 it('keeps a second process on standby until the leader exits', async () => {
   const slack = await startSlackProcess();
   onTestFinished(() => slack.process.kill('SIGKILL'));
-  const dir = await createTempDir();
-  const inventory = join(dir, 'inventory.json');
-  await writeFile(inventory, JSON.stringify(createExampleInventory()));
   const env = {
     SLACK_BOT_TOKEN: slack.botToken,
     SLACK_APP_TOKEN: slack.appToken,
     SLACK_API_URL: slack.apiUrl,
     MOVEOUT_CHANNEL: CHANNEL,
     OCP_NAMES: 'example',
-    MOVEOUT_INVENTORY: inventory,
-    MOVEOUT_DATA_DIR: join(dir, 'data'),
+    MOVEOUT_DATA_DIR: await createTempDir(),
     MOVEOUT_METRICS_PORT: '0',
-    // Kubernetes sets these variables for a Service named "moveout".
-    MOVEOUT_SERVICE_HOST: '10.96.0.7',
-    MOVEOUT_PORT: 'tcp://10.96.0.7:80',
   };
-  const leader = startProcess(env);
+  const leader = await startCommand('start', env);
   const leaderUrl = await waitForMonitorUrl(leader);
   await leader.waitForOutput(READY);
   expect(await fetchHealthStatus(leaderUrl)).toBe('ok');
   expect(await (await fetch(`${leaderUrl}/metrics`)).text()).toContain('moveout_call_seconds');
 
-  const standby = startProcess(env);
+  const standby = await startCommand('start', env);
   await standby.waitForOutput(/"message":"waiting for the leader lease"/);
   const standbyUrl = await waitForMonitorUrl(standby);
   expect(await fetchHealthStatus(standbyUrl)).toBe('waiting');
@@ -58,13 +38,16 @@ it('keeps a second process on standby until the leader exits', async () => {
     for (const baseUrl of [leaderUrl, standbyUrl])
       expect((await fetch(`${baseUrl}${path}`)).status).toBe(200);
   leader.kill('SIGTERM');
-  expect(await leader.exited).toEqual(EXIT_SUCCESS);
+  expect(await leader.exited).toHaveProperty('code', 0);
   await standby.waitForOutput(READY);
   standby.kill('SIGKILL');
-  await startProcess(env).waitForOutput(READY);
+  await (await startCommand('start', env)).waitForOutput(READY);
 
-  const wrongTokenProcess = startProcess({ ...env, SLACK_BOT_TOKEN: `${slack.botToken}-other` });
-  expect(await wrongTokenProcess.exited).toEqual(EXIT_FAILURE);
+  const wrongTokenProcess = await startCommand('start', {
+    ...env,
+    SLACK_BOT_TOKEN: `${slack.botToken}-other`,
+  });
+  expect(await wrongTokenProcess.exited).toHaveProperty('code', 1);
   expect(wrongTokenProcess.stderr()).toContain('with a different bot token');
 });
 

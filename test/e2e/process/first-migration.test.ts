@@ -5,12 +5,12 @@ import { openOcpSimulators } from '../../../src/simulators/ocp/factory.ts';
 import { startOcpServer } from '../../../src/simulators/ocp/server/server.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { CHANNEL, fillRequestForm, openForm } from '../../support/app-harness.ts';
-import { spawnBot } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { BUSY_MACHINE_ACK_MS } from '../../support/wait-until.ts';
+import { startCommand } from './command.ts';
 
 it('migrates over HTTP with default settings, to a target that knows none of the hosts', async () => {
   const { hz, sh } = await openOcpSimulators({
@@ -45,11 +45,7 @@ it('migrates over HTTP with default settings, to a target that knows none of the
       [`${prefix}_PASSWORD`]: user.password,
     });
   }
-  const bot = spawnBot(env);
-  onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
-  });
+  const bot = await startCommand('start', env);
   await bot.waitForOutput(/"slack":"connected"|"connected to Slack"/);
 
   const ada = new UserDriver(slack.url, 'U0ADA');

@@ -1,8 +1,9 @@
 /** What `moveout start` and `moveout doctor` say about mistakes in the setup of a real database. */
+
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { spawnBot } from '../../support/bot-process.ts';
 import { type DatabaseServer, MARIADB, startDatabase } from '../../support/database-server.ts';
 import { runDoctor } from '../../support/run-doctor.ts';
+import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const PASSWORD = 'Sesame-Open-42';
 const WRONG_PASSWORD = 'Sesame-Shut-7';
@@ -10,10 +11,7 @@ const DOCUMENTED_PRIVILEGES = 'create, select, insert, update, delete';
 
 /** Only the storage is of interest, so nothing listens at these addresses. */
 const ENV = {
-  SLACK_BOT_TOKEN: 'xoxb-1',
-  SLACK_APP_TOKEN: 'xapp-1',
-  SLACK_API_URL: 'http://127.0.0.1:1/api/',
-  MOVEOUT_CHANNEL: 'C0ONCALL',
+  ...OFFLINE_SLACK,
   OCP_NAMES: 'hz',
   OCP_HZ_URL: 'http://127.0.0.1:1',
   OCP_HZ_ACCESS_KEY_ID: 'AKID',
@@ -45,17 +43,8 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     return { ...ENV, MOVEOUT_DATABASE_URL: editUrl?.(url) ?? url };
   }
 
-  function startBot(env: Record<string, string>) {
-    const bot = spawnBot(env);
-    onTestFinished(async () => {
-      bot.kill('SIGKILL');
-      await bot.exited;
-    });
-    return bot;
-  }
-
   async function expectStartupError(env: Record<string, string>, fix: RegExp): Promise<void> {
-    const bot = startBot(env);
+    const bot = await startCommand('start', env);
     const error = await bot.waitForOutput(/Moveout did not start.*\n/);
     expect(error).toMatch(fix);
     expect(error).toContain('MOVEOUT_DATABASE_URL');
@@ -76,6 +65,7 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     const { failed, output } = await runDoctor(env);
     expect(failed).toContainEqual(expect.stringMatching(/^Storage \(/));
     expect(output).toMatch(fix);
+    expect(output).not.toContain('Sesame');
   });
 
   it('refuses the data of an earlier version before it touches the lease', async () => {
@@ -99,14 +89,18 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
   });
 
   it('keeps trying if the server has no TLS, and says so', async () => {
-    const bot = startBot(await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` }));
+    const bot = await startCommand(
+      'start',
+      await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` }),
+    );
     await bot.waitForOutput(/waiting for the database.*supports TLS.*MOVEOUT_DATABASE_URL/);
   });
 
   it('waits for a read-only server, and starts with the documented privileges once it is writable', async () => {
     const env = await createEnv({});
+    expect((await runDoctor(env)).output).toContain('new installation');
     await server.query('set global read_only = 1');
-    const bot = startBot(env);
+    const bot = await startCommand('start', env);
     try {
       await bot.waitForOutput(/waiting for the database.*read-only.*MOVEOUT_DATABASE_URL/);
     } finally {

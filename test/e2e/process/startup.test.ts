@@ -1,36 +1,29 @@
 /** Starting and stopping the built program. */
-import { cp, readdir } from 'node:fs/promises';
+
+import { cp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
 import { submitMoveOutForm } from '../../support/app-harness.ts';
-import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
+import { spawnBot } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
+import { OFFLINE_SLACK, preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
 const EXIT_SUCCESS = { code: 0, signal: null };
-const EXIT_FAILURE = { code: 1, signal: null };
-
-/** Starts the bot, and kills it before the test's temporary directories are removed. */
-function startProcess(...args: Parameters<typeof spawnBot>): WatchedProcess {
-  const child = spawnBot(...args);
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await child.exited;
-  });
-  return child;
-}
 
 it('moves a cluster out using only the build, and removes its temporary files on exit', async () => {
   const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   const tempDir = await createTempDir();
   const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tempDir, LOG_LEVEL: 'info' };
-  const child = startProcess(env, { cwd });
+  const child = spawnBot(env, { cwd });
+  onTestFinished(() => child.kill('SIGKILL'));
   const url = await child.waitForOutput(UI_URL);
   expect(child.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
+  expect(child.stdout()).not.toContain('--env');
   for (const file of ['', 'page.js', 'base.css']) expect((await fetch(url + file)).status).toBe(200);
 
   const ada = new UserDriver(url, 'U0ADA');
@@ -44,24 +37,57 @@ it('moves a cluster out using only the build, and removes its temporary files on
   expect(await readdir(tempDir)).toEqual([]);
 });
 
-it('names TMPDIR when it cannot create its temporary directory', async () => {
-  const child = startProcess({ TMPDIR: join(await createTempDir(), 'missing') });
-  expect(await child.exited).toEqual(EXIT_FAILURE);
-  expect(child.stderr()).toMatch(/ENOENT.*Set TMPDIR/);
+it('only points to a nearby .env, prints plain warnings in the demo, and cleans up if Ctrl+C arrives twice', async () => {
+  // Two real signals could be merged into one, or the second could come after the shutdown.
+  const repeat = preload(`process.once('SIGINT', () => process.emit('SIGINT', 'SIGINT'));`);
+  const demo = await startCommand(
+    'start',
+    { ...repeat, MOVEOUT_DATA_DIR: 'data' },
+    { '.env': 'LOG_LEVEL=invalid' },
+  );
+  await demo.waitForOutput(/--env \.env.*Open http:/s);
+  demo.kill('SIGINT');
+  expect(await demo.exited).toEqual(EXIT_SUCCESS);
+  expect(demo.stderr()).toMatch(/^Warning: MOVEOUT_DATA_DIR is ignored.*\n$/);
+  expect(await readdir(demo.cwd)).toEqual(['.env']);
 });
 
-it('exits with a one-line error on an unsupported Node.js version', async () => {
+it.each([
+  [
+    'practice mode cannot create its temporary directory',
+    { ...OFFLINE_SLACK, MOVEOUT_PRACTICE: 'yes', TMPDIR: 'hunter', OCP_PASSWORD: 'hunter' },
+    /^.* in \*\*\*.*ENOENT.*Set TMPDIR/,
+  ],
+  [
+    'it cannot listen on its monitoring address',
+    { MOVEOUT_METRICS_PORT: '0', MOVEOUT_METRICS_HOST: '192.0.2.1' },
+    /EADDRNOTAVAIL.*Set MOVEOUT_METRICS_HOST/,
+  ],
   // Node.js 18 has no global `File`, which some dependencies need at import time.
-  const simulateNode18 = `delete globalThis.File; Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } })`;
-  const child = startProcess({
-    NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(simulateNode18)}`,
-  });
-  expect(await child.exited).toEqual(EXIT_FAILURE);
-  expect(child.stderr()).toMatch(/^Moveout needs Node\.js 20\.19 or later.*18\.20\.8\.\n$/);
+  [
+    'Node.js is too old',
+    preload(
+      `delete globalThis.File; Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } })`,
+    ),
+    /^Moveout needs Node\.js 20\.19 or later.*18\.20\.8\.\n$/,
+  ],
+])('exits with the reason, and leaves no files, if %s', async (_, env, reason) => {
+  const child = await startCommand('start', env);
+  await expect.poll(child.stderr).toMatch(reason);
+  expect([await child.exited, await readdir(child.cwd)]).toMatchObject([{ code: 1 }, []]);
 });
 
-it('reports ignored settings in `moveout doctor`', async () => {
-  const child = startProcess({ MOVEOUT_DATA_DIR: '/var/lib/moveout' }, { args: ['doctor'] });
-  expect(await child.exited).toEqual(EXIT_SUCCESS);
-  expect(child.stdout()).toContain('MOVEOUT_DATA_DIR is ignored');
+it('logs an uncaught exception with its source line, without secrets or control characters, and exits', async () => {
+  const bug = preload(`import fs from 'node:fs/promises';
+    import { syncBuiltinESMExports } from 'node:module';
+    fs.mkdtemp = () => {
+      Promise.reject(new TypeError('hunter\x07\x07bug'));
+      return new Promise(() => {});
+    };
+    syncBuiltinESMExports();`);
+  const child = await startCommand('start', { ...bug, OCP_PASSWORD: 'hunter' });
+  expect((await child.exited).code).toBe(1);
+  const [, line] =
+    /Caused by: TypeError: \*\*\* +bug\n.*?\(src\/cli\/start\.ts:(\d+)/s.exec(child.stderr()) ?? [];
+  expect((await readFile('src/cli/start.ts', 'utf8')).split('\n')[Number(line) - 1]).toContain('mkdtemp(');
 });

@@ -1,9 +1,6 @@
-/** A startup that fails after the settings were loaded names the setting to fix. */
-import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
-import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../../src/app/app.ts';
 import { loadConfig } from '../../../src/config/config.ts';
 import type { Environment } from '../../../src/config/env.ts';
@@ -36,13 +33,6 @@ function buildPracticeEnv(url: string): Environment {
   };
 }
 
-async function occupyPort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  return (server.address() as AddressInfo).port;
-}
-
 it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
   [
     'the data directory is a file',
@@ -51,17 +41,8 @@ it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
   ],
   [
     'a file in the data directory cannot be read',
-    /EISDIR.*set MOVEOUT_DATA_DIR/,
+    /EISDIR.*read and write.*set MOVEOUT_DATA_DIR/,
     (directory) => mkdir(join(directory, 'version'), { recursive: true }).then(() => ({})),
-  ],
-  [
-    'a newer version wrote the data',
-    /newer version.*restore.*MOVEOUT_DATA_DIR/,
-    async (directory) => {
-      await mkdir(directory);
-      await writeFile(join(directory, 'version'), '9');
-      return {};
-    },
   ],
   [
     "the OCP simulator's state is damaged",
@@ -75,12 +56,7 @@ it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
   [
     'the metrics port is in use',
     /EADDRINUSE.*set MOVEOUT_METRICS_PORT/,
-    async () => ({ MOVEOUT_METRICS_PORT: String(await occupyPort()) }),
-  ],
-  [
-    'the metrics host is another machine',
-    /EADDRNOTAVAIL.*Set MOVEOUT_METRICS_HOST/,
-    async () => ({ MOVEOUT_METRICS_PORT: '0', MOVEOUT_METRICS_HOST: '192.0.2.1' }),
+    async () => ({ MOVEOUT_METRICS_PORT: String((await startStubOcpServer({})).port) }),
   ],
   ['the inventory is missing', /MOVEOUT_INVENTORY.*ENOENT/, async () => ({ MOVEOUT_INVENTORY: '/nowhere' })],
   [
@@ -112,4 +88,14 @@ it('tries a wrong password once in practice mode, and promises no retry', async 
   expect(message).not.toContain('minutes');
   expect(server.requests).toHaveLength(1);
   expect(log).toContain('MOVEOUT_DATA_DIR is ignored');
+});
+
+it('runs each shutdown hook once, in reverse order, even after one has failed', async () => {
+  const record = vi.fn();
+  const hooks = [() => record('storage'), () => Promise.reject(new Error()), () => record('Slack')];
+  await runShutdownHooks(
+    hooks,
+    createLogger('error', () => record('error')),
+  );
+  expect([record.mock.calls.join(), hooks]).toEqual(['Slack,error,storage', []]);
 });

@@ -1,4 +1,5 @@
 /** `/status`, the gauges and `/healthz`, served over HTTP from a real engine. */
+
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { text } from 'node:stream/consumers';
@@ -8,6 +9,7 @@ import type { Clock } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { runStory, type StoryDriver, stallOnRejectedTakeover } from '../../stories/story.ts';
+import { createGate, watchTimeouts } from '../../support/timeout-control.ts';
 
 let monitor: Awaited<ReturnType<typeof startMonitoring>>;
 let backend: StorageBackend;
@@ -62,12 +64,17 @@ afterEach(() => monitor.close());
 
 const fetchText = async (path: string) => (await fetch(`${url}${path}`)).text();
 
+async function fetchHealth() {
+  const response = await fetch(`${url}/healthz?probe`);
+  return { code: response.status, ...JSON.parse(await response.text()) };
+}
+
 /** Returns the status gauges that are not zero. */
 async function fetchGauges(): Promise<string[]> {
   return (await fetchText('/metrics')).split('\n').filter((line) => /^moveout_(?!call).* [1-9]/.test(line));
 }
 
-it('reports a stalled, unmanaged cluster in the same way everywhere', async () => {
+it('reports a stalled, unmanaged cluster in the same way everywhere, without users, reasons, hosts or quotes', async () => {
   const id = await serveAfter(stallOnRejectedTakeover);
   expect(JSON.parse(await fetchText('/status'))).toMatchObject({
     requests: [
@@ -85,15 +92,12 @@ it('reports a stalled, unmanaged cluster in the same way everywhere', async () =
     'moveout_requests{phase="needs-attention"} 1',
     'moveout_unmanaged_clusters{state="stalled"} 1',
   ]);
-  const health = await fetch(`${url}/healthz`);
-  expect([health.status, await health.json()]).toEqual([
-    503,
-    { status: 'failing', faults: { runs: `${id}: rejected (payments:1001)` } },
-  ]);
-});
-
-it("reveals no user, reason, host, address or OCP's words", async () => {
-  await serveAfter(stallOnRejectedTakeover);
+  expect(await fetchHealth()).toEqual({
+    code: 503,
+    status: 'failing',
+    faults: { runs: `${id}: rejected (payments:1001)` },
+  });
+  expect(await fetchText('/livez')).toBe('alive\n');
   for (const path of ['/status', '/healthz'])
     expect(await fetchText(path)).not.toMatch(/U0[A-Z]|retired|payments-a1|10\.20\.|Not today/);
 });
@@ -107,7 +111,7 @@ it('stays healthy during the normal minutes between move-out and takeover', asyn
     'moveout_requests{phase="running"} 1',
     'moveout_unmanaged_clusters{state="migrating"} 1',
   ]);
-  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+  expect(await fetchHealth()).toHaveProperty('code', 200);
 });
 
 it('counts a move-out without a target as a follow-up, not as an alert', async () => {
@@ -121,7 +125,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
     'moveout_unmanaged_clusters{state="awaiting-takeover"} 1',
     'moveout_follow_ups{kind="unmanaged"} 1',
   ]);
-  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+  expect(await fetchHealth()).toHaveProperty('code', 200);
 });
 
 it('counts a credential import as a follow-up, not as an alert', async () => {
@@ -132,7 +136,18 @@ it('counts a credential import as a follow-up, not as an alert', async () => {
     request: id,
   });
   expect(await fetchGauges()).toContain('moveout_follow_ups{kind="credential-import"} 1');
-  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+  expect(await fetchHealth()).toHaveProperty('code', 200);
+});
+
+it('fails while a restored source manages a migrated cluster too', async () => {
+  const id = await serveAfter(async (story) => {
+    const backup = story.hz.state();
+    await requestAndWait()(story);
+    await story.hz.updateState(() => backup);
+    await story.restart();
+    await story.waitMinutes(3);
+  });
+  expect(await fetchHealth()).toHaveProperty('faults.runs', `${id}: managed-twice (payments:1001)`);
 });
 
 it('counts a request that waits for next week as scheduled, not as running', async () => {
@@ -140,12 +155,42 @@ it('counts a request that waits for next week as scheduled, not as running', asy
   expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 1']);
 });
 
-it('responds to /status with 503, and reports no gauges, unless it is the leader', async () => {
+it('responds to /status with 503, reports no gauges and writes nothing, unless it is the leader', async () => {
   await serveAfter();
   expect(await fetchText('/metrics')).toContain('\nmoveout_status_incomplete 0');
   isLeader = false;
   expect(await fetchText('/metrics')).not.toMatch(/^moveout_/m);
   expect((await fetch(`${url}/status`)).status).toBe(503);
+  vi.spyOn(backend, 'write').mockRejectedValue(new StorageUnavailableError('Down.'));
+  expect(await fetchHealth()).toMatchObject({ code: 200, status: 'waiting' });
+  isLeader = true;
+  expect(await fetchHealth()).toMatchObject({ code: 503, faults: { store: 'Down.' } });
+});
+
+it('is degraded by a minor check that hangs, and fails on a bug in one without quoting it', async () => {
+  await serveAfter();
+  const [expireTimeout, isCritical] = [watchTimeouts(2_000), false];
+  monitor.checks.push({ name: 'slow', isCritical, run: () => new Promise(() => undefined) });
+  const [health] = await Promise.all([fetchHealth(), expireTimeout()]);
+  expect(health).toMatchObject({ code: 200, status: 'degraded' });
+  monitor.checks.pop();
+  monitor.checks.push(
+    { name: 'bug', isCritical, run: () => Promise.reject(new TypeError('hunter')) },
+    { name: 'later', isCritical, run: () => Promise.reject(new StorageUnavailableError('Down.')) },
+  );
+  expect(await fetchHealth()).toMatchObject({
+    code: 503,
+    faults: { bug: expect.not.stringContaining('hunter') },
+  });
+});
+
+it('counts calls by their result', async () => {
+  await serveAfter();
+  await monitor.metrics.timeCall('hz', 'read', async () => 1);
+  await expect(monitor.metrics.timeCall('sh', 'write', () => Promise.reject(1))).rejects.toBe(1);
+  expect(await fetchText('/metrics')).toMatch(
+    /count\{to="hz",call="read",result="ok"\} 1.*count\{to="sh",call="write",result="failed"\} 1/s,
+  );
 });
 
 it.each(['active', 'clusters'])('says that it has skipped a record in %s/', async (folder) => {
@@ -170,24 +215,24 @@ it.each(['works', 'fails'])('does not use the storage for repeated requests whil
 
 it('starts no further read while the storage hangs, and reads again afterward', async () => {
   await serveAfter();
-  let resume = (_: string[]) => {};
-  const list = vi.spyOn(backend, 'list').mockReturnValue(new Promise((resolve) => (resume = resolve)));
+  const gate = createGate();
+  const list = vi.spyOn(backend, 'list').mockReturnValue(gate.opened.then(() => []));
   const responses = ['/metrics', '/status', '/metrics'].map(fetchText);
-  await vi.waitFor(() => expect(isHeld).toHaveBeenCalledTimes(3));
-  const callCount = list.mock.calls.length;
-  resume([]);
+  await expect.poll(() => isHeld).toHaveBeenCalledTimes(3);
+  gate.open();
   await Promise.all(responses);
-  expect(callCount).toBe(1);
+  expect(list).toHaveBeenCalledOnce();
   await fetchText('/status');
   expect(list).toHaveBeenCalledTimes(2);
 });
 
-it('starts no further storage check while one is running', async () => {
+it('probes the storage with content, and only once at a time', async () => {
   await serveAfter();
   const write = vi.spyOn(backend, 'write');
   const [check] = monitor.checks;
   await Promise.allSettled([check?.run(), check?.run()]);
   expect(write).toHaveBeenCalledTimes(1);
+  expect(write.mock.lastCall?.[1]).not.toHaveLength(0);
 });
 
 it('lists the open requests once per scrape, and reads no archived one', async () => {

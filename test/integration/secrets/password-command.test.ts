@@ -16,7 +16,7 @@ async function createCommand(script: string) {
   const folder = await createTempDir();
   const program = join(folder, 'password');
   await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`, { mode: 0o700 });
-  return { folder, read: createPasswordCommand(program, getChildProcessEnv, TIMEOUT_MS) };
+  return { folder, program, read: createPasswordCommand(program, getChildProcessEnv, TIMEOUT_MS) };
 }
 
 it("uses the first line of output as it is, and passes on the environment without Moveout's settings", async () => {
@@ -25,11 +25,12 @@ it("uses the first line of output as it is, and passes on the environment withou
   expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' hz $(pay) 7 root@sys vault ');
 });
 
-it('kills a command and its children on timeout, even if they ignore signals', async () => {
-  const { folder, read } = await createCommand(
+it('kills a command and its children after ten seconds, even if they ignore signals', async () => {
+  const { folder, program } = await createCommand(
     `trap '' TERM INT HUP\n(trap '' TERM INT HUP; while :; do sleep 1; done) & echo $! > child\necho $$ > self\nwait`,
   );
-  const expireTimeout = watchTimeouts(TIMEOUT_MS);
+  const expireTimeout = watchTimeouts(10_000);
+  const read = createPasswordCommand(program, getChildProcessEnv);
   const result = read('hz', PAY, 'root@sys').catch((error: Error) => error.message);
   await expect.poll(() => readFile(`${folder}/self`, 'utf8')).toBeTruthy();
   await expireTimeout();

@@ -170,6 +170,13 @@ it.each([
   },
 );
 
+it('removes no active file that it cannot compare with the archived one', async () => {
+  await disk.write(`active/${B}.json`, '');
+  const { read } = disk;
+  disk.read = (path) => (path.startsWith('active') ? Promise.reject(OUTAGE) : read(path));
+  await expect(restart()).rejects.toBe(OUTAGE);
+});
+
 it.each([
   [/.{20}$/, '', 'not valid JSON.*Restore it from a backup'],
   [/.*/, '', 'not valid JSON'],

@@ -1,11 +1,17 @@
 /** What doctor warns about, what it reports as skipped, and how it sums up. */
+
+import fs from 'node:fs/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
 import { logOcpProblems } from '../../../src/app/ocp-checks.ts';
 import { loadConfig } from '../../../src/config/config.ts';
 import { type CheckResult, runChecks, summarizeChecks } from '../../../src/lib/diagnostics.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
+import { StorageError } from '../../../src/ports/errors.ts';
 import { type OcpClient, OcpError } from '../../../src/ports/ocp-client.ts';
+import { replaceBuiltin } from '../../support/builtin-mock.ts';
+import { createMemoryBackend } from '../../support/memory-backend.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -50,7 +56,7 @@ function createOcp(name: string, clusters: readonly object[] = []) {
 async function runCheck(name: string, overrides: object) {
   vi.useFakeTimers();
   const results = runChecks(createChecks({ config: loadConfig({}), ...overrides }), String);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(8_000);
   return (await results).find((result) => result.name === name);
 }
 
@@ -97,20 +103,6 @@ it.each([
 });
 
 it.each([
-  ['Slack actions', /slash command.*channel membership/],
-  ['Stored secrets and heartbeat', /decrypting.*signature/],
-  ['Other clusters', /empty OCP.*hidden/],
-  ['Access from OCP to the hosts', /sudo.*ICMP.*ocp\.site\.url/],
-  ['Other OCP operations', /console links/],
-])('lists "%s" as skipped', async (name, text) => {
-  const setup = { slack: createSlack({}), backend: { location: 'mysql://db' }, ocps: [createOcp('hz')] };
-  expect(await runCheck(name, setup)).toMatchObject({
-    kind: 'skipped',
-    message: expect.stringMatching(text),
-  });
-});
-
-it.each([
   [{ isPractice: true, leader: {} }, 'skipped'],
   [{ isPractice: true, leader: undefined }, undefined],
   [{ isPractice: false, leader: {} }, undefined],
@@ -127,12 +119,18 @@ it('does not claim that two empty OCPs are different servers', async () => {
   expect(await runCheck('OCP addresses', { ocps })).toHaveProperty('kind', 'skipped');
 });
 
+it('finds two addresses of one server among three OCPs', async () => {
+  const ocps = [createOcp('hz'), createOcp('sh', [SHOP]), createOcp('bj', [SHOP])];
+  expect((await runCheck('OCP addresses', { ocps }))?.message).toMatch(/^OCP_SH_URL and OCP_BJ_URL/);
+});
+
 const failWith = (failure: OcpError['failure'], outcome: 'rejected' | 'unknown') => () =>
   Promise.reject(new OcpError(failure, { outcome }));
 
 it.each([
   ['skipped', 'hangs', () => new Promise(() => undefined)],
-  ['skipped', 'loses its response', failWith({ message: 'Reset.' }, 'unknown')],
+  ['skipped', 'loses its response', failWith({ detail: 'Reset.' }, 'unknown')],
+  ['passed', 'gets a response', async () => ({})],
   ['skipped', 'is rejected without a reason', failWith({ message: 'HTTP 405.' }, 'rejected')],
   ['passed', 'cannot reach the cluster', failWith({ detail: 'Connection refused.' }, 'rejected')],
   ['failed', 'cannot be decrypted', failWith({ detail: 'No.', kind: 'decryption-failed' }, 'rejected')],
@@ -146,17 +144,21 @@ it.each([
 
 function createSlack(channel: object, user: object = {}) {
   const client = {
-    auth: { test: async () => ({}) },
+    auth: { test: async () => ({ app_id: 'A1' }) },
+    bots: { info: async () => ({}) },
+    apps: { connections: { open: async () => ({}) } },
     conversations: {
       info: async () => ({ channel: { is_member: true, ...channel } }),
     },
     paginate: () => [{ members: ['U0ADA'] }],
     users: { info: async () => ({ user }) },
   };
-  return { client, channel: 'C1' };
+  return { client, appClient: client, channel: 'C1' };
 }
 
 it.each([
+  [{ is_member: false }, 'failed'],
+  [{}, 'warning'],
   [{ is_read_only: true }, 'failed'],
   [{ is_thread_only: true }, 'failed'],
   [{ is_read_only: false, is_private: true }, 'passed'],
@@ -204,16 +206,93 @@ it('counts neither a warning nor a skipped check as passed', () => {
   expect(summarizeChecks(results)).toBe('Checks: 0 failed, 1 with a warning, 1 passed, 1 skipped.');
 });
 
-it('fails the check of an OCP that never responds, and names its setting', async () => {
-  vi.useFakeTimers();
-  const ocp = { name: 'hz', listClusters: () => new Promise(() => undefined) };
-  const results = runChecks(createChecks({ config: loadConfig({}), ocps: [ocp] }), String);
-  await vi.runAllTimersAsync();
-  expect(await results).toContainEqual({
-    name: 'OCP hz',
+it.each([
+  ['never responds', { listClusters: () => new Promise(() => undefined) }, /OCP_HZ_URL/],
+  ['hides its SSH credentials', { fetchHostOptions: async () => ({ types: [] }) }, /SSH credentials/],
+  [
+    'denies one cluster of each version',
+    { fetchCluster: (id: number) => failWith({ message: `No ${id}.` }, 'rejected')() },
+    /: No [12]\. No 3\.$/,
+  ],
+])('fails the check of an OCP that %s', async (_, overrides, message) => {
+  const clusters = [
+    SHOP,
+    { id: 2 },
+    { id: 3, obVersion: '3' },
+    { id: 4, obVersion: '2', status: 'MOVED_OUT' },
+  ];
+  const ocps = [{ ...createOcp('hz', clusters), ...overrides }];
+  expect(await runCheck('OCP hz', { ocps })).toMatchObject({
     kind: 'failed',
-    message: expect.stringContaining('OCP_HZ_URL'),
+    message: expect.stringMatching(message),
   });
+});
+
+it('tries a rejected login only once, and no takeover if there is only one OCP', async () => {
+  const reject = vi.fn(failWith({ kind: 'login-rejected' }, 'rejected'));
+  await runCheck('OCP hz', {
+    ocps: [
+      createOcp('sh'),
+      { name: 'hz', listClusters: reject, precheckTakeover: reject, fetchVersion: reject },
+    ],
+  });
+  expect(await runCheck('Takeover permission in OCP hz', { ocps: [createOcp('hz')] })).toBeUndefined();
+  expect(reject).toHaveBeenCalledOnce();
+});
+
+it.each(['Slack permissions', 'Slack tokens match'])('skips "%s" if Slack omits the facts', async (name) => {
+  expect(await runCheck(name, { slack: createSlack({}) })).toHaveProperty('kind', 'skipped');
+});
+
+it.each([
+  ['Slack channel', 'conversations'],
+  ['Users in MOVEOUT_ADMINS', 'users'],
+] as const)('blames no setting if "%s" fails for another reason', async (name, api) => {
+  const slack = createSlack({});
+  slack.client[api].info = vi.fn().mockRejectedValue(new TypeError('bug'));
+  const config = loadConfig({ MOVEOUT_ADMINS: 'U0ADA' });
+  expect(await runCheck(name, { slack, config })).toHaveProperty('message', 'TypeError: bug');
+});
+
+it('shows only the Slack checks to users outside the channel', () => {
+  const config = { ...loadConfig({}), data: 'mysql://db/moveout' };
+  const checks = createChecks({
+    config,
+    slack: createSlack({}),
+    backend: createMemoryBackend(),
+    ocps: [createOcp('hz')],
+  });
+  for (const { name, isMembersOnly } of checks) expect(!isMembersOnly, name).toBe(name.startsWith('Slack'));
+});
+
+it.each([
+  ['Storage (mysql://db)', 'assertPrivileges'],
+  ['Storage write test', 'write'],
+  ['Storage write test', 'remove'],
+])('fails "%s" if the database denies %s', async (name, method) => {
+  const backend = {
+    ...createMemoryBackend(),
+    location: 'mysql://db',
+    [method]: () => Promise.reject(new StorageError('No.')),
+  };
+  expect((await runCheck(name, { backend, leader: {} }))?.message).toContain('MOVEOUT_DATABASE_URL');
+});
+
+it('needs write access to the data directory and its own subdirectories, or to its nearest parent', async () => {
+  const directory = await createTempDir();
+  for (const name of ['active', 'lost+found']) await fs.mkdir(`${directory}/${name}`);
+  const access = vi.fn(fs.access);
+  replaceBuiltin(fs, 'access', access);
+  for (const location of [directory, `${directory}/new/data`])
+    await runChecks(
+      createChecks({ config: loadConfig({}), backend: { ...createMemoryBackend(), location } }),
+      String,
+    );
+  expect(access.mock.calls).toEqual([
+    [directory, 0o7],
+    [`${directory}/active`, 0o7],
+    [directory, 0o3],
+  ]);
 });
 
 it.each([

@@ -1,7 +1,6 @@
 /** What `/moveout doctor` reports about an OCP's responses. */
 import { expect, it } from 'vitest';
 import { findReadProblems } from '../../../src/app/ocp-checks.ts';
-import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 import {
   replyWithData,
   replyWithError,
@@ -58,10 +57,4 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
   const problems = (await findReadProblems(server.createClient().ocp)).join('\n');
   expect(problems).toMatch(expected);
   expect(problems).not.toContain(SECRET);
-});
-
-it('finds no problems in the OCP simulator', async () => {
-  const { hz, sh, stop } = await openOcpsOverHttp();
-  expect([await findReadProblems(hz), await findReadProblems(sh)]).toEqual([[], []]);
-  await stop();
 });

@@ -1,9 +1,11 @@
+import crypto from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { ConfigError } from '../../../src/config/env.ts';
 import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
+import { replaceBuiltin } from '../../support/builtin-mock.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const WORKSPACE = `SLACK_BOT_TOKEN=xoxb-hidden SLACK_APP_TOKEN=xapp-hidden MOVEOUT_CHANNEL=C1 OCP_NAMES=hz,hz-2
@@ -274,4 +276,14 @@ it.each([
   const advice = load(`OCP_HZ_2_PASSWORD=${password}`).ocps.map(formatLoginAdvice).join();
   expect(advice.includes('OCP_HZ_2_PASSWORD begins and ends with a quote')).toBe(isMentioned);
   expect(advice).not.toContain('hunter');
+});
+
+it('rejects an access key in FIPS mode, and a key of 31 characters', async () => {
+  replaceBuiltin(crypto, 'getFips', () => 1);
+  const file = `${await createTempDir()}/key`;
+  await writeFile(file, `${'k'.repeat(31)}\n`);
+  expect(listIssues(`MOVEOUT_KEY_FILE=${file}`).map(findSettingName)).toEqual([
+    'MOVEOUT_KEY_FILE',
+    'OCP_HZ_USERNAME',
+  ]);
 });

@@ -3,26 +3,24 @@ import { describe, expect, it } from 'vitest';
 import { createMasker } from '../../../src/lib/redaction.ts';
 import { withRequestId } from '../../../src/lib/request-context.ts';
 import { createLogger, LOG_LEVELS } from '../../../src/observability/logger.ts';
-import type { Logger } from '../../../src/ports/runtime.ts';
 
-function captureLines(write: (log: Logger) => unknown, secrets: readonly string[] = []): string[] {
-  const lines: string[] = [];
-  write(createLogger('debug', (line) => lines.push(line), secrets));
-  return lines;
+/** Logs one line and parses it. */
+function logLine(message: string, fields = {}, secrets: readonly string[] = []) {
+  let output = '';
+  createLogger('info', (line) => (output += line), secrets).info(message, fields);
+  expect(output).toMatch(/^\{.*\}\n$/);
+  return JSON.parse(output);
 }
 
 describe('a log line', () => {
-  it('is one JSON object with the time, level, message and defined fields', () => {
-    const [line = '', ...others] = captureLines((log) =>
-      log.info('ready', { requests: 2, dataDir: '/data', channel: undefined }),
-    );
-    expect(others).toEqual([]);
-    expect(line).toMatch(/^\{.*\}\n$/);
-    expect(JSON.parse(line)).toEqual({
+  it('is one JSON object, whose time, level, numbers and IDs stay intact if a secret equals them', () => {
+    const ids = ['request', 'user', 'action', 'clusters', 'ocp', 'source', 'target', 'operation', 'version'];
+    const fields = { ms: 1234, note: 'two\nlines', ...Object.fromEntries(ids.map((name) => [name, '1234'])) };
+    // Short secrets would match harmless words.
+    expect(logLine('ready', fields, ['1234', 'info', '', 'rea'])).toEqual({
+      ...fields,
       level: 'info',
       at: expect.stringMatching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/),
-      requests: 2,
-      dataDir: '/data',
       message: 'ready',
     });
   });
@@ -32,13 +30,6 @@ describe('a log line', () => {
     const log = createLogger(level, (line) => lines.push(JSON.parse(line).level));
     for (const lineLevel of LOG_LEVELS) log[lineLevel]('something');
     expect(lines).toEqual(LOG_LEVELS.slice(LOG_LEVELS.indexOf(level)));
-  });
-
-  it('cannot be forged with a line break in a field', () => {
-    const lines = captureLines((log) =>
-      log.warn('odd', { error: 'first\n{"level":"info","message":"ready"}' }),
-    );
-    expect(lines.join('').trim().split('\n')).toHaveLength(1);
   });
 
   it('carries the ID of its own request across asynchronous calls', async () => {
@@ -68,18 +59,14 @@ describe('a log line', () => {
 });
 
 describe('a secret', () => {
-  const SECRET = 'S3"cret/Wörd+=';
-
-  it.each([
-    ['in a field', (log: Logger) => log.error('odd', { error: `OCP said ${SECRET} to us` })],
-    ['in the message', (log: Logger) => log.info(SECRET)],
-    ['in the name of a field', (log: Logger) => log.info('odd', { [SECRET]: 1 })],
-    ['in a URL', (log: Logger) => log.debug('odd', { path: `/x?q=${encodeURIComponent(SECRET)}` })],
-  ])('is masked %s', (_, write) => {
-    const [line = ''] = captureLines(write, [SECRET, 'S3"cret']);
-    expect(JSON.parse(line)).toBeTypeOf('object');
-    expect(line).toContain('***');
-    expect(line).not.toContain('cret');
+  it('is masked in the message, the stack, and the names and values of fields', () => {
+    const secret = 'S3"cret/Wörd+=';
+    const fields = { stack: secret, [secret]: encodeURIComponent(secret) };
+    expect(logLine(secret, fields, ['S3"cret', secret])).toMatchObject({
+      message: '***',
+      stack: '***',
+      '***': '***',
+    });
   });
 
   it.each([
@@ -113,28 +100,6 @@ describe('a secret', () => {
     expect(createMasker([`it's mine`])(`obclient -p${quoted} failed`)).toBe("obclient -p'***' failed");
   });
 
-  it('leaves the line valid JSON when it equals a number in it', () => {
-    const [line = ''] = captureLines(
-      (log) => log.info('OCP call', { ms: 1234, error: 'got 1234' }),
-      ['1234'],
-    );
-    expect(JSON.parse(line)).toMatchObject({ ms: 1234, error: 'got ***' });
-  });
-
-  it('does not hide the actor, the request or the time of an audit line', () => {
-    const fields = { user: 'moveout', request: 'MO-1234AB', action: 'paused' };
-    const year = String(new Date().getUTCFullYear());
-    const [line = ''] = captureLines(
-      (log) => log.info('decision', fields),
-      ['moveout', '1234', 'info', year],
-    );
-    expect(JSON.parse(line)).toMatchObject({
-      ...fields,
-      level: 'info',
-      at: expect.stringMatching(/^\d{4}-/),
-    });
-  });
-
   it.each([
     'xoxb-1-hidden',
     'xapp-1-A-hidden',
@@ -143,12 +108,9 @@ describe('a secret', () => {
     'Bearer hidden.hid_den',
     'OCP-ACCESS-KEY-HMACSHA1 AKID:hidden=',
   ])('is masked by its format: %s', (secret) => {
-    const [line = ''] = captureLines((log) =>
-      log.warn(`it was ${secret}, it said`, { error: `(${secret})` }),
-    );
-    expect(line).not.toMatch(/hid|aGlk/i);
-    expect(line).toContain('***, it said');
-    expect(line).toContain('***)');
+    const { message } = logLine(`${secret}, (${secret})`);
+    expect(message).not.toMatch(/hid|aGlk/i);
+    expect(message).toMatch(/\*\*\*, .*\*\*\*\)/);
   });
 
   it.each([
@@ -157,20 +119,13 @@ describe('a secret', () => {
     'under Basic Information, and start',
     'Basic Information.',
   ])('is not detected in the name of Slack\'s "Basic Information" page: %s', (text) => {
-    const [line = ''] = captureLines((log) => log.error(text));
-    expect(JSON.parse(line).message).toBe(text);
+    expect(logLine(text).message).toBe(text);
   });
 
   it.each(['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'])(
     'is masked by its field name: %s',
     (name) => {
-      const [line = ''] = captureLines((log) => log.info('odd', { [name]: 'hidden' }));
-      expect(JSON.parse(line)[name]).toBe('***');
+      expect(logLine('odd', { [name]: 'hidden' }, [name])[name]).toBe('***');
     },
   );
-
-  it('is not masked if it is short enough to match harmless words', () => {
-    const [line = ''] = captureLines((log) => log.info('ready'), ['', 'rea']);
-    expect(JSON.parse(line).message).toBe('ready');
-  });
 });

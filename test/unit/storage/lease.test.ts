@@ -1,25 +1,21 @@
-import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import timers from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { createLease, guardWithLease, type LeaseStore } from '../../../src/storage/lease.ts';
+import { replaceBuiltin } from '../../support/builtin-mock.ts';
 
 const OUTAGE = new StorageUnavailableError('The database is down.');
 const getSeconds = () => Date.now() / 1_000;
 const sleep = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
 
-afterEach(() => {
-  vi.useRealTimers().restoreAllMocks();
-  syncBuiltinESMExports();
-});
+afterEach(() => vi.useRealTimers());
 
 /** Runs a process with a 20-second lease for a minute of virtual time, and lists what happened in which second. */
 async function traceLease(overrides: Partial<LeaseStore>): Promise<string> {
   vi.useFakeTimers({ now: 0 });
-  vi.spyOn(os, 'uptime').mockImplementation(getSeconds);
-  vi.spyOn(timers, 'setTimeout').mockImplementation(sleep);
-  syncBuiltinESMExports();
+  replaceBuiltin(os, 'uptime', getSeconds);
+  replaceBuiltin(timers, 'setTimeout', sleep);
   const events: string[] = [];
   const record = (event: string) => events.push(`${event} ${getSeconds()}`);
   const store = {

@@ -1,11 +1,13 @@
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import childProcess from 'node:child_process';
+import fs, { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { StorageError } from '../../../../src/ports/errors.ts';
 import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
 import { createFilesystemLeaseStore } from '../../../../src/storage/backends/filesystem-lease.ts';
 import { openRequestStore } from '../../../../src/storage/request-store.ts';
+import { replaceBuiltin } from '../../../support/builtin-mock.ts';
 import { createTempDir } from '../../../support/temp-directory.ts';
 import { describeStorageContract, openAsLeader } from './backend-contract.ts';
 
@@ -23,18 +25,36 @@ it('restricts access to the owner, and removes partial writes left by a crash', 
   expect(await readdir(directory, { recursive: true })).toEqual(['active', 'lease-2', 'active/a']);
 });
 
-it('does not pass secrets to flock', async () => {
+it('passes no secrets to flock, and does not look dead to a standby if flock is missing', async () => {
   const directory = await createTempDir();
-  await writeFile(join(directory, 'flock'), `#!/bin/sh\nenv > ${directory}/seen\nexec /usr/bin/flock "$@"`, {
-    mode: 0o700,
-  });
-  vi.stubEnv('PATH', `${directory}:${process.env.PATH}`);
-  vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-hidden');
-  onTestFinished(() => void vi.unstubAllEnvs());
+  const spawn = vi.fn(childProcess.spawn).mockImplementationOnce(() => childProcess.execFile('/nowhere'));
+  replaceBuiltin(childProcess, 'spawn', spawn);
   await openAsLeader(directory);
-  // The machine ID is recorded only if locking succeeded.
-  expect(JSON.parse(await readFile(join(directory, 'lease-1'), 'utf8')).machine).not.toBe('');
-  expect(await readFile(join(directory, 'seen'), 'utf8').catch(() => '')).not.toContain('hidden');
+  expect(spawn.mock.lastCall?.[2].env).toEqual({});
+  expect(await createFilesystemLeaseStore(directory, '').readHolder()).toBeDefined();
+});
+
+it('flushes a file, and then checks the lease right before the rename', async () => {
+  const write = vi.fn(writeFile);
+  replaceBuiltin(fs, 'writeFile', write);
+  const backend = createFilesystemBackend(await createTempDir(), () => write.mock.calls.length === 0);
+  await expect(backend.write('a', '')).rejects.toHaveProperty('code', 'storage-failed');
+  expect(write.mock.lastCall?.[2]).toHaveProperty('flush', true);
+});
+
+it('flushes the directory that a new folder, a write or a removal has changed', async () => {
+  const directory = await createTempDir();
+  const backend = createFilesystemBackend(directory, () => true);
+  await backend.write('a', '');
+  const open = vi.fn(fs.open);
+  replaceBuiltin(fs, 'open', open);
+  await backend.write('active/b', '');
+  await backend.remove('active/b');
+  expect(open.mock.calls.map(([path]) => path)).toEqual([
+    directory,
+    `${directory}/active`,
+    `${directory}/active`,
+  ]);
 });
 
 it('takes an unlocked lease for dead only if it is whole and from this machine', async () => {

@@ -1,12 +1,19 @@
-import { once } from 'node:events';
-import { createServer } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+/** What the backend sends to a database. mysql.long.test.ts runs it against real ones. */
+
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { getErrorCode } from '../../../../src/ports/errors.ts';
 import { StorageUnavailableError } from '../../../../src/storage/backends/backend.ts';
 import { hasData } from '../../../../src/storage/format-version.ts';
-import { startDatabaseProxy } from '../../../support/database-proxy.ts';
-import { MARIADB, startDatabase } from '../../../support/database-server.ts';
-import { findFreePort } from '../../../support/free-port.ts';
-import { openAsLeader, openTestStorage } from './backend-contract.ts';
+import { openStorage } from '../../../../src/storage/storage.ts';
+import { openTestStorage } from './backend-contract.ts';
+import {
+  encodeError,
+  encodeRows,
+  NO_ROW_CHANGED,
+  ONE_ROW_CHANGED,
+  type Reply,
+  startDatabaseStub,
+} from './database-stub.ts';
 
 it('omits the password and the TLS options from the displayed database URL', async () => {
   const options = encodeURIComponent('{"key":"-----BEGIN PRIVATE KEY-----hidden"}');
@@ -14,20 +21,6 @@ it('omits the password and the TLS options from the displayed database URL', asy
   const { backend } = await openTestStorage(url);
   expect(backend.location).toBe('mysql://moveout%40tenant%23c@db.example.com:2881/moveout');
 });
-
-/** Starts a server that greets every client with an error packet of the MySQL protocol. */
-async function startRejectingServer(errno: number, sqlState: string): Promise<number> {
-  const payload = Buffer.concat([
-    Buffer.from([0xff, errno % 256, errno >> 8]),
-    Buffer.from(`#${sqlState}no`),
-  ]);
-  const packet = Buffer.concat([Buffer.from([payload.length, 0, 0, 0]), payload]);
-  const port = await findFreePort();
-  const server = createServer((socket) => socket.on('error', () => undefined).end(packet));
-  onTestFinished(() => void server.close());
-  await once(server.listen(port, '127.0.0.1'), 'listening');
-  return port;
-}
 
 it.each([
   [1040, '08004', /host and port/, true],
@@ -46,37 +39,100 @@ it.each([
 ])(
   'explains error %i (%s) with %s, and waits for its end: %s',
   async (errno, sqlState, advice, isRetried) => {
-    const url = `mysql://moveout:hidden@127.0.0.1:${await startRejectingServer(errno, sqlState)}/moveout`;
+    const url = await startDatabaseStub(() => encodeError(errno, sqlState));
     const { backend } = await openTestStorage(url);
-    const error = await backend.read('version').catch((thrown: unknown) => thrown);
+    const error = await hasData(backend).catch((thrown: unknown) => thrown);
     expect(String(error)).toContain('MOVEOUT_DATABASE_URL');
     expect(String(error)).toMatch(advice);
     expect(error instanceof StorageUnavailableError).toBe(isRetried);
   },
 );
 
-it.runIf(MARIADB.isInstalled)(
-  'lets only the leader write to MariaDB, and survives failed commits',
-  async () => {
-    const server = await startDatabase(MARIADB);
-    onTestFinished(server.stop);
-    const proxy = await startDatabaseProxy(await server.createDatabase());
-    onTestFinished(proxy.stop);
-    const { backend: reader } = await openTestStorage(proxy.url);
-    await reader.assertPrivileges?.();
-    expect(await hasData(reader)).toBe(false);
-    await (await openAsLeader(proxy.url)).close();
+type Script = Record<string, Reply[]>;
+const HANG_UP: Reply = [];
+const NO_TABLE = encodeError(1146, '42S02');
 
-    const replaced = await openAsLeader(proxy.url);
-    await server.query('truncate moveout1.moveout_lease');
-    const { backend } = await openAsLeader(proxy.url);
-    await expect(replaced.backend.write('active/late', '')).rejects.toThrow('leader');
-    await replaced.close();
-    for (const fault of ['response-lost', 'deadlock'] as const) {
-      proxy.failNextCommit(fault);
-      await backend.write(`active/${fault}`, "it's");
-    }
-    await backend.write('actively', '');
-    expect(await reader.list('active')).toEqual(['deadlock', 'response-lost']);
+/** Opens a database that gives the scripted replies, in turn, to the statements that contain their key. */
+async function openScripted(script: Script, options = {}) {
+  const statements: string[] = [];
+  const url = await startDatabaseStub((sql) => {
+    statements.push(sql);
+    const [, replies] = Object.entries(script).find(([key]) => sql.includes(key)) ?? [];
+    // The lease belongs to whoever last tried to take it.
+    const [, holder = ''] = /.*set holder = '(.*?)'/s.exec(statements.join()) ?? [];
+    const usual = sql.startsWith('select')
+      ? encodeRows('holder,renewal,content,path', `${holder},7,old,active/a`)
+      : ONE_ROW_CHANGED;
+    return replies?.shift() ?? usual;
+  });
+  // The trace has the first word of each statement, or `lock` for the check of the lease.
+  const getTrace = () =>
+    statements.map((sql) => (/holder = .* for update/.test(sql) ? 'lock' : sql.split(' ')[0])).join(' ');
+  const storage = await openStorage(url, options);
+  onTestFinished(storage.close);
+  return { ...storage, statements, getTrace };
+}
+
+it.each<[string, Script, string | undefined, string]>([
+  ['succeeds', {}, undefined, 'replace COMMIT'],
+  ['has no lease', { 'for update': [encodeRows('id')] }, 'storage-failed', 'set'],
+  ['fails before its commit', { replace: [HANG_UP] }, 'storage-failed', 'replace set'],
+  [
+    'meets lock conflicts',
+    { replace: [encodeError(1205)], COMMIT: [encodeError(1213)] },
+    undefined,
+    'replace set START lock replace COMMIT set START lock replace COMMIT',
+  ],
+  ['loses its commit', { COMMIT: [HANG_UP] }, 'storage-failed', 'replace COMMIT set lock select'],
+  [
+    'loses only the response',
+    { COMMIT: [HANG_UP], content: [encodeRows('content', 'new')] },
+    undefined,
+    'replace COMMIT set lock select',
+  ],
+  [
+    'cannot wait for its commit',
+    { COMMIT: [HANG_UP], 'for update': [encodeRows('id', '1'), HANG_UP] },
+    'write-outcome-unknown',
+    'replace COMMIT set lock set lock',
+  ],
+])(
+  'reports the outcome of a write that %s, and reads nothing that a pending commit may change',
+  async (_, script, code, trace) => {
+    const { backend, getTrace, statements } = await openScripted(script);
+    expect(await backend.write('a', 'new').catch(getErrorCode)).toBe(code);
+    expect(await backend.list('active')).toEqual(['a']);
+    expect(getTrace()).toBe(`set START lock ${trace} select`);
+    expect(statements.join()).toMatch(
+      /autocommit = 1, sql_mode.*wait_timeout = 20,.*'active\/%' order by path$/,
+    );
   },
 );
+
+it('creates only the missing table, recognizes its own lease after a lost response, and changes no other', async () => {
+  const script = { 'file limit': [NO_TABLE], 'set holder': [HANG_UP], 'set renewal': [NO_ROW_CHANGED] };
+  const { lease, close, statements, getTrace } = await openScripted(script, { ttlSeconds: 0.04 });
+  await new Promise<void>((onLost) => lease.acquire({ onWaiting: vi.fn(), onLost }));
+  await close();
+  expect(getTrace()).toBe('set select select create insert select update set select update update update');
+  // The last statements take, renew and release the lease.
+  expect(statements.slice(-3).join('\n')).toMatch(
+    /\+ 1 (where id = 1 and holder = '.+') and renewal = 7\n.*\+ 1 \1\n.*'' \1$/,
+  );
+});
+
+it('notices that a leader with another key renews its lease', async () => {
+  const leases = ['other,1,theirs', 'other,2,theirs'].map((row) => encodeRows('holder,renewal,mark', row));
+  const { lease } = await openScripted({ 'select *': leases });
+  await expect(lease.acquire({ onWaiting: vi.fn(), onLost: vi.fn() })).rejects.toThrow('MOVEOUT_KEY_FILE');
+});
+
+it('takes missing tables for a new installation, and still finds a missing privilege', async () => {
+  const { backend, getTrace } = await openScripted({
+    replace: [encodeError(1142, '42000')],
+    moveout_: Array(7).fill(NO_TABLE),
+  });
+  expect(await hasData(backend)).toBe(false);
+  await expect(backend.assertPrivileges?.()).rejects.toThrow('grant');
+  expect(getTrace()).toContain('create create insert update replace');
+});

@@ -1,0 +1,35 @@
+import { expect, it, vi } from 'vitest';
+import { connectStorage, createStorage } from '../../../src/app/storage.ts';
+import { createLogger } from '../../../src/observability/logger.ts';
+import { StorageError } from '../../../src/ports/errors.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+
+const connect = (directory: string, botToken = 'xoxb-1') => connectStorage(directory, 'key', botToken);
+const SILENT = createLogger('error', vi.fn());
+
+it('logs a damaged file once, reports a lost lease, and keeps secrets under the key when the bot token changes', async () => {
+  const connection = await connect(await createTempDir());
+  const [acquire, write, onLost] = [vi.spyOn(connection.lease, 'acquire'), vi.fn(), vi.fn()];
+  const { stores, damagedFiles } = await createStorage(connection, createLogger('warn', write), onLost);
+  await stores.secretStore.put('A', 'secret');
+  await connection.backend.write('active/MO-AAAAAA.json', '{');
+  await stores.requestStore.listActive().then(stores.requestStore.listActive);
+  await connection.close();
+  acquire.mock.lastCall?.[0].onWaiting('Down.', true);
+  acquire.mock.lastCall?.[0].onLost();
+  expect(write.mock.calls.join('')).toMatch(/^.*"error".*MO-AAAAAA.*\n.*"warn".*Down.*\n$/);
+  expect([damagedFiles.size, onLost.mock.calls.length]).toEqual([1, 1]);
+  const { secretStore } = await connect(connection.backend.location, 'xoxb-2');
+  expect(await secretStore.get('A')).toBe('secret');
+});
+
+it.each([
+  ['ENOSPC', '/data', /disk space/],
+  ['EDQUOT', '/data', /disk space/],
+  ['ER_DISK_FULL', 'mysql://db/moveout', /^Failed\.$/],
+])('adds advice only for a directory, after %s in %s', async (code, location, advice) => {
+  const connection = await connect(location);
+  const cause = Object.assign(new Error(), { code, errno: -1 });
+  connection.lease.acquire = () => Promise.reject(new StorageError('Failed.', { cause }));
+  await expect(createStorage(connection, SILENT, vi.fn())).rejects.toThrow(advice);
+});

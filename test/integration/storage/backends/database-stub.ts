@@ -1,0 +1,58 @@
+/** A server that speaks just enough of the MySQL protocol to answer statements as a test says. */
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { onTestFinished } from 'vitest';
+import { findFreePort } from '../../../support/free-port.ts';
+
+/** The payloads of a response's packets, in Latin-1. Without any, the server hangs up. */
+export type Reply = readonly string[];
+
+const GREETING = '\x0a8\0\x01\0\0\0saltsalt\0\0\x82'.padEnd(47, '\0');
+const END = '\xfe\0\0\0\0';
+export const ONE_ROW_CHANGED = ['\0\x01\0\0\0\0\0'];
+export const NO_ROW_CHANGED = ['\0\0\0\0\0\0\0'];
+
+const { fromCharCode } = String;
+const withLength = (text: string) => fromCharCode(text.length) + text;
+
+/** Encodes an error. */
+export function encodeError(errno: number, sqlState = 'HY000'): Reply {
+  return [`\xff${fromCharCode(errno % 256, errno >> 8)}#${sqlState}no`];
+}
+
+/** Encodes a result with binary columns. Commas separate the names and the values. */
+export function encodeRows(header: string, ...rows: string[]): Reply {
+  const columns = header
+    .split(',')
+    .map((name) => `\x03def\0\0\0${withLength(name)}\0\x0c\x3f\0\xff\0\0\0\xfd\0\0\0\0\0`);
+  return [
+    fromCharCode(columns.length),
+    ...columns,
+    END,
+    ...rows.map((row) => row.split(',').map(withLength).join('')),
+    END,
+  ];
+}
+
+/** Starts the server until the test finishes, and returns its URL. It accepts every login. */
+export async function startDatabaseStub(respond: (sql: string) => Reply): Promise<string> {
+  const server = createServer({ noDelay: true }, (socket) => {
+    function send(reply: Reply, firstSequenceId: number) {
+      if (reply.length === 0) socket.end();
+      for (const [index, payload] of reply.entries())
+        socket.write(fromCharCode(payload.length, 0, 0, firstSequenceId + index) + payload, 'latin1');
+    }
+    send([GREETING], 0);
+    socket
+      .on('error', () => undefined)
+      .on('data', (packet) => {
+        const isLogin = packet[3] === 1;
+        if (isLogin) send(NO_ROW_CHANGED, 2);
+        else send(respond(packet.toString('utf8', 5)), 1);
+      });
+  });
+  onTestFinished(() => void server.close());
+  const port = await findFreePort();
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  return `mysql://moveout:hidden@127.0.0.1:${port}/moveout`;
+}
