@@ -4,21 +4,19 @@ import { expect, it, vi } from 'vitest';
 import { StorageError, WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
-import type { Action } from '../simulation/scenario.ts';
-import { HOUR, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { SECOND, sleep } from '../simulation/virtual-time.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
-import { breakOcp, expectState, refuse, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
+import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './story.ts';
 
 it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
-  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
-    const { submitRequest, fetchPreselection, hasActiveRequest } = story.getEngine();
+  runStory({}, async (story) => {
+    const { submitRequest, hasActiveRequest } = story.getEngine();
     const form = await fillForm(story.world, { migrations: ['payments'] });
     const results = await Promise.all([form, form, { ...form, viewId: 'other' }].map(submitRequest));
     const request = story.getRequest();
     expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
     expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
     expect(await Promise.all([REQUESTER, APPROVER].map(hasActiveRequest))).toEqual([true, false]);
-    expect((await fetchPreselection('hz')).batch).toMatchObject([[{ name: 'billing' }]]);
   }));
 
 it('leaves no secret behind if the request cannot be stored', () =>
@@ -68,24 +66,6 @@ it('stores both of two simultaneous approvals', () =>
     await expectState(story, 'migrated');
     expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
   }));
-
-it.each<[string, Action, string]>([
-  ['the deadline has just passed', { do: 'set-clock', bySeconds: 3_600 }, 'action-unavailable'],
-  [
-    'the requester has left',
-    { do: 'slack', mode: 'requester-deactivated', ...UNTIL_REPAIRED },
-    'requester-deactivated',
-  ],
-])('denies an approval if %s', (_, action, denial) =>
-  runStory({}, async (story) => {
-    await story.submit();
-    // A tick would let the request expire before the click is decided.
-    story.world.bot.settings.tickMs = HOUR;
-    await sleep(5 * SECOND);
-    await story.cause(action);
-    expect(await story.attempt('approve')).toBe(denial);
-  }),
-);
 
 it("allows only a rejection while the requester's account is unknown, and does not log its reason", () =>
   runStory({}, async (story) => {
@@ -146,24 +126,4 @@ it('continues without an unreachable OCP only if the confirmation named it', () 
     expect(await story.attempt('retry')).toBe('stale-card');
     await story.click('retry');
     await expectState(story, 'migrated');
-  }));
-
-it('does not start if a pause is stored right before the start', () =>
-  runStory({}, async (story) => {
-    const { requestStore } = story.getContext();
-    const { append } = requestStore;
-    vi.spyOn(requestStore, 'append').mockImplementation(async (request, events) => {
-      if (!request.paused && events.some(({ type }) => type === 'started'))
-        await append(request, [{ type: 'paused', actor: 'moveout', at: new Date().toISOString() }]);
-      return append(request, events);
-    });
-    await story.request({ startsInMinutes: 2 });
-    await story.waitMinutes(4);
-    expect(story.getStatus()).toMatchObject({ phase: 'paused', steps: [[]] });
-  }));
-
-it('preselects no cluster whose tenants cannot be read', () =>
-  runStory({}, async (story) => {
-    story.vary({ tenants: refuse });
-    expect((await story.getEngine().fetchPreselection('hz')).batch).toEqual([]);
   }));

@@ -118,7 +118,6 @@ describe('after downtime', () => {
     ['Moveout was down for 16 minutes', { do: 'restart', seconds: 960 }],
     ['the heartbeat is lost', { do: 'restart', seconds: 10, losesHeartbeat: true }],
     ['the clock jumps past the start', { do: 'set-clock', bySeconds: 1_200 }],
-    ['the clock is set back', { do: 'set-clock', bySeconds: -1_200 }],
   ])('waits for Resume if %s', (_, action) =>
     runStory({}, async (story) => {
       await story.request({ startsInMinutes: 5 });
@@ -199,27 +198,7 @@ it('alerts once while the card cannot be rendered, and then gives the all-clear'
     });
     await story.waitMinutes(10);
     expect(story.listMentions()).toHaveLength(earlierCount + 1);
-    expect(
-      story
-        .listLogged('internal error')
-        .map(({ times }) => times)
-        .slice(0, 4),
-    ).toEqual([1, 2, 4, 8]);
     getStatus.mockRestore();
     await story.waitMinutes(10);
     expect(story.listMentions()).toHaveLength(earlierCount + 2);
-  }));
-
-it("logs each request's internal error, which blocks it until the same queue succeeds", () =>
-  runStory({ hasInternalErrors: true }, async (story) => {
-    const { track, isBlocking } = story.getContext().internalErrors;
-    const fail = () => Promise.reject(new PlantedError());
-    await Promise.allSettled([
-      track('active', 'A', fail),
-      track('request', 'A', fail),
-      track('request', 'B', fail),
-    ]);
-    for (const id of ['A', 'B']) await track('request', id, async () => undefined);
-    expect(['A', 'B'].map(isBlocking)).toEqual([true, false]);
-    expect(story.listLogged('internal error').map(({ times }) => times)).toEqual([1, 1, 1]);
   }));

@@ -1,9 +1,6 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
-import { describe, expect, it, vi } from 'vitest';
-import { executeCommands } from '../../src/engine/migration/executor.ts';
-import { startSnapshot } from '../../src/engine/observation/snapshot-reader.ts';
-import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
+import { describe, expect, it } from 'vitest';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
 import { object, patch, patchRows, type Variation, when } from './ocp-variation.ts';
@@ -44,29 +41,6 @@ it.each([
     expect(story.listOperations()).toEqual(operations);
   }),
 );
-
-it('skips each of several failed subtasks', () =>
-  runStory({}, async (story) => {
-    await story.submit();
-    const engine = story.getContext();
-    const skipSubtask = vi.fn();
-    const ocps = [{ ...getOcpByName(engine, 'hz'), skipSubtask }];
-    await executeCommands(
-      { ...engine, ocps },
-      { request: story.getRequest(), snapshot: startSnapshot(engine) },
-      0,
-      [
-        {
-          kind: 'send',
-          write: { kind: 'recover-task', ocp: 'hz', action: 'skip', taskId: 1, subtaskIds: [2, 3] },
-        },
-      ],
-    );
-    expect(skipSubtask.mock.calls).toEqual([
-      [1, 2],
-      [1, 3],
-    ]);
-  }));
 
 it('returns a standby whose primary cannot move out, although the request has no target', () =>
   runStory({ clusters: ['orders'] }, async (story) => {

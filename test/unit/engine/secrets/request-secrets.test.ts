@@ -1,85 +1,100 @@
-/** Each secret is deleted after its last use and no earlier: until a migration has ended, it may be rolled back. */
-import { beforeEach, expect, it } from 'vitest';
-import type { MigrationEvent, RequestSpec } from '../../../../src/domain/request/events.ts';
+import { expect, it, vi } from 'vitest';
+import type { EventBody, RequestSpec } from '../../../../src/domain/request/events.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
   addSecrets,
   deleteRejectedSecret,
+  deleteStaleSecrets,
   deleteUnneededSecrets,
   loadRequestSecrets,
 } from '../../../../src/engine/secrets/request-secrets.ts';
-import type { SecretStore } from '../../../../src/ports/storage.ts';
-import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
+import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';
 import {
-  buildRequest,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
   TAKEOVER_EVENTS,
   TWO_MIGRATIONS,
 } from '../../../fixtures/requests.ts';
-import { createMemoryBackend } from '../../../support/memory-backend.ts';
 
-const LOYALTY = 'loyalty:1001';
-const forBothClusters = <T>(value: T) => ({ [PAYMENTS]: value, [LOYALTY]: value });
-const ALL: RequestSecrets = {
+const ALL = {
   key: 'Correct-Horse-7-Battery',
-  'root@sys': forBothClusters('of root'),
-  'proxyro@sys': forBothClusters('of proxyro'),
+  'root@sys': { [PAYMENTS]: 'first', [LOYALTY]: 'second' },
+  'proxyro@sys': { [PAYMENTS]: 'third', [LOYALTY]: 'fourth' },
   hosts: { sh: { credentialId: 7, hostTypeId: 1 }, hz: { credentialId: 7 } },
 };
-
-let secretStore: SecretStore;
-beforeEach(() => {
-  secretStore = createSecretStore(createMemoryBackend(), 'xoxb-test');
+const ONLY_LOYALTY = { 'root@sys': { [LOYALTY]: 'second' }, 'proxyro@sys': { [LOYALTY]: 'fourth' } };
+const delivered = {
+  type: 'credentials-delivered',
+  cluster: PAYMENTS,
+  file: 'payments.age',
+  migration: 0,
+} as const;
+const secondDelivered = { ...delivered, cluster: LOYALTY, migration: 1 };
+const ended = { type: 'ended', outcome: 'not-migrated', migration: 0 } as const;
+const returning = inFirstMigration(...MOVE_OUT_EVENTS, {
+  type: 'recovery-chosen',
+  action: 'roll-back',
+  locations: {},
+  clusters: [PAYMENTS],
 });
 
-async function loadRemaining(events: MigrationEvent[], spec?: Partial<RequestSpec>) {
-  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)], spec);
-  await addSecrets(secretStore, request.id, ALL);
-  await deleteUnneededSecrets(secretStore, request);
-  return loadRequestSecrets(secretStore, request.id);
+/** Stores all secrets, in two concurrent updates. */
+async function arrange(events: EventBody[] = [], spec?: Partial<RequestSpec>) {
+  const engine = await createIdleEngine([APPROVAL, ...events], { ...TWO_MIGRATIONS, ...spec });
+  const { key, ...others } = ALL;
+  await Promise.all([{ key }, others].map((secrets) => addSecrets(engine.secretStore, engine.id, secrets)));
+  return engine;
 }
 
-const delivered: MigrationEvent = { type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.age' };
-const takenOver = [delivered, ...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS];
-const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
-
-it.each<[string, MigrationEvent[], string]>([
-  ['nothing has happened', [], 'key root@sys proxyro@sys hosts'],
-  ['the credentials are delivered', [delivered], 'root@sys proxyro@sys hosts'],
-  ['the target has taken the cluster over', takenOver, 'root@sys proxyro@sys hosts'],
-  ['the cluster is migrated', [...takenOver, migrated], ''],
-])('keeps only the secrets that it may need when %s', async (_, events, expected) => {
-  expect(Object.keys(await loadRemaining(events)).join(' ')).toBe(expected);
-});
-
-it('keeps the key and the passwords of the second migration after the first has ended', async () => {
-  expect(await loadRemaining([...takenOver, migrated], TWO_MIGRATIONS)).toEqual({
-    ...ALL,
-    'root@sys': { [LOYALTY]: 'of root' },
-    'proxyro@sys': { [LOYALTY]: 'of proxyro' },
-  });
-});
-
-it('keeps both of two concurrent updates', async () => {
-  const { key, ...others } = ALL;
-  await Promise.all([{ key }, others].map((secrets) => addSecrets(secretStore, 'MO-7K3F2A', secrets)));
-  expect(await loadRequestSecrets(secretStore, 'MO-7K3F2A')).toEqual(ALL);
+it.each<[string, EventBody[], Partial<RequestSpec>, RequestSecrets]>([
+  [
+    'nothing while a takeover may be rolled back',
+    [delivered, ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS)],
+    {},
+    {},
+  ],
+  [
+    'nothing while one file of a migration is undelivered',
+    [delivered],
+    { migrations: [TWO_MIGRATIONS.migrations?.flat() ?? []] },
+    {},
+  ],
+  ['the key once all files are delivered', [delivered, secondDelivered], {}, { key: undefined }],
+  ['what only an ended migration needed', [ended, secondDelivered], {}, { ...ONLY_LOYALTY, key: undefined }],
+  ['the host settings without a target', [], { target: undefined }, { hosts: undefined }],
+  ['no host settings that a rollback needs', returning, { target: undefined }, {}],
+])('deletes %s', async (_, events, spec, changes) => {
+  const { secretStore, request, id } = await arrange(events, spec);
+  await deleteUnneededSecrets(secretStore, request);
+  expect(await loadRequestSecrets(secretStore, id)).toEqual({ ...ALL, ...changes });
 });
 
 it.each([
-  ['wrong-password', { 'root@sys': { [LOYALTY]: 'of root' } }],
+  ['wrong-password', { 'root@sys': ONLY_LOYALTY['root@sys'] }],
   ['wrong-ssh-credential', { hosts: { ...ALL.hosts, sh: { hostTypeId: 1 } } }],
-] as const)('deletes only the value that was sent after %s', async (kind, remaining) => {
+] as const)('deletes only the value that was sent after %s', async (kind, changes) => {
+  const { secretStore, id } = await arrange();
   async function reject(secrets: RequestSecrets) {
-    const sent = { cluster: PAYMENTS, ocp: 'sh', secrets };
-    await deleteRejectedSecret(secretStore, 'MO-7K3F2A', sent, { kind, certainty: 'definite' });
-    return loadRequestSecrets(secretStore, 'MO-7K3F2A');
+    await deleteRejectedSecret(
+      secretStore,
+      id,
+      { cluster: PAYMENTS, ocp: 'sh', secrets },
+      { kind, certainty: 'definite' },
+    );
+    return loadRequestSecrets(secretStore, id);
   }
-  await addSecrets(secretStore, 'MO-7K3F2A', ALL);
-  expect(await reject({ 'root@sys': forBothClusters('older'), hosts: { sh: { credentialId: 6 } } })).toEqual(
+  expect(await reject({ 'root@sys': { [PAYMENTS]: 'older' }, hosts: { sh: { credentialId: 6 } } })).toEqual(
     ALL,
   );
-  expect(await reject(ALL)).toEqual({ ...ALL, ...remaining });
+  expect(await reject(ALL)).toEqual({ ...ALL, ...changes });
+});
+
+it('deletes the secrets of an ended request at startup, unless it is unreadable or they cannot be decrypted', async () => {
+  const { engine, requestStore, secretStore, id } = await arrange([{ type: 'closed', outcome: 'canceled' }]);
+  await deleteStaleSecrets({ secretStore, requestStore: { ...requestStore, read: failWith(DISK_FULL) } });
+  await deleteStaleSecrets({ requestStore, secretStore: { ...secretStore, get: vi.fn() } });
+  expect(await secretStore.listIds()).toEqual([id]);
+  await deleteStaleSecrets(engine);
+  expect(await secretStore.listIds()).toEqual([]);
 });

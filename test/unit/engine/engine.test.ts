@@ -1,0 +1,72 @@
+import { expect, it, vi } from 'vitest';
+import type { EventBody } from '../../../src/domain/request/events.ts';
+import { getMigration, hasEnded } from '../../../src/domain/request/request.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { fetchTaskReport } from '../../../src/engine/observation/task-reader.ts';
+import { getActivity } from '../../../src/engine/status-reader.ts';
+import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
+import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../fixtures/engine.ts';
+import { buildRequest, inFirstMigration, MOVE_OUT_EVENTS, TWO_MIGRATIONS } from '../../fixtures/requests.ts';
+
+const started = { type: 'started' as const, clusters: [] };
+const running = inFirstMigration(started, ...MOVE_OUT_EVENTS.slice(0, 2));
+const stalled = { type: 'stalled', reason: 'task-failed', migration: 0 } as const;
+const ended = { type: 'ended', outcome: 'migrated', migration: 0 } as const;
+
+it.each<[string, EventBody[], object]>([
+  ['has not started', [], { pace: 'idle', hasStall: true, migrationIndex: 0 }],
+  ['is running', running, { pace: 'running', ocp: 'hz', error: { outcome: 'not-sent' } }],
+  [
+    'has stalled',
+    [...running, stalled, { ...started, migration: 1 }],
+    { pace: 'stalled', migrationIndex: 0 },
+  ],
+  [
+    'has ended, like the next',
+    [...running, ended, { ...started, migration: 1 }, { ...ended, migration: 1 }],
+    { pace: 'idle', hasStall: false, migrationIndex: 1 },
+  ],
+])('reports the activity and the task of a request whose migration %s', async (_, events, expected) => {
+  const { engine, request, memories, id } = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
+  memories.set(id, { 0: { migration: getMigration(buildRequest([stalled]), 0) } });
+  expect({ ...getActivity(engine, request), ...(await fetchTaskReport(engine, request)) }).toMatchObject(
+    expected,
+  );
+  memories.set(id, { 1: { delay: { failure: {}, since: 0 } } });
+  expect(getActivity(engine, request).pace).toBe(hasEnded(request) ? 'idle' : 'running');
+});
+
+it('preselects and counts clusters, and says why each of the others is left out', async () => {
+  const { engine, hz } = await createIdleEngine();
+  const names = [
+    'unread',
+    'suspect',
+    'ocp_meta',
+    'payments',
+    ...Array.from({ length: 51 }, (_, index) => `z${index}`),
+  ];
+  hz.listClusters = async () => names.map((name, id) => ({ ...ORDERS_CLUSTER, name, id, obClusterId: 1001 }));
+  hz.fetchResources = async () => ({ hosts: [], proxies: [], arbitration: [] });
+  hz.listTenantNames = vi.fn(async (id) =>
+    id === 0 ? Promise.reject(NO_RESPONSE) : [id === 1 ? 'ocp_meta' : 'sys'],
+  );
+  const port = createEngine(engine);
+  const { omitted } = await port.fetchPreselection('hz');
+  expect(omitted.map(({ migration, reason }) => `${migration[0]?.name} ${reason}`).join(', ')).toBe(
+    'ocp_meta suspected-metadata, suspect suspected-metadata, unread tenants-unread, z50 over-limit',
+  );
+  expect(hz.listTenantNames).toHaveBeenCalledTimes(52);
+  expect(Object.fromEntries(await port.countEligibleClusters(await port.fetchListings()))).toEqual({
+    hz: 53,
+    sh: 0,
+  });
+});
+
+it.each(['hasSkippedActive', 'hasSkippedArchived'] as const)(
+  'reports skipped records if the store %s',
+  async (method) => {
+    const engine = await createIdleEngine();
+    engine.requestStore[method] = () => true;
+    expect(createEngine(engine).hasSkippedRecords()).toBe(true);
+  },
+);

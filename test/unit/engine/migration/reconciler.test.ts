@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { failureSchema } from '../../../../src/domain/migration/failure.ts';
+import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
+import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';
+import { PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+
+it("logs a delay when its OCP or cause changes, but not an OCP's normal lag", async () => {
+  const { engine, request, log } = await createIdleEngine([APPROVAL]);
+  const lags = ['operation-unlisted', 'result-unlisted', 'cluster-busy'].map((code) =>
+    failureSchema.parse({ cause: { code, ocp: 'hz', cluster: PAYMENTS, status: 'OPERATING' } }),
+  );
+  for (const failure of [{ ocp: 'hz' }, { ocp: 'hz', code: '504' }, { ocp: 'sh' }, ...lags])
+    saveMemory(engine, request, 0, { delay: { failure, since: 0 }, transition: 'same' });
+  expect(log.warn.mock.calls.map(([, { ocp, cause }]) => `${ocp} ${cause}`)).toEqual([
+    'hz call-failed',
+    'sh call-failed',
+  ]);
+  expect(log.info).toHaveBeenCalledOnce();
+});
+
+it('reconciles the other migrations before it throws a storage error, and publishes the delay', async () => {
+  const { engine, id, hz, log, scheduler } = await createIdleEngine(
+    [APPROVAL, { type: 'paused' }],
+    TWO_MIGRATIONS,
+  );
+  hz.listClusters = failWith(DISK_FULL);
+  await expect(reconcileMigrations(engine, id, 'waiting')).rejects.toBe(DISK_FULL);
+  expect(log.warn).toHaveBeenCalledWith('migration delayed', {
+    request: id,
+    clusters: LOYALTY,
+    cause: 'storage-failed',
+  });
+  expect(scheduler.enqueuePublish).toHaveBeenCalledWith(id);
+});

@@ -1,0 +1,143 @@
+import { expect, it, vi } from 'vitest';
+import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
+import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
+import {
+  fetchRecoveryPrompts,
+  fetchTargetRequirements,
+} from '../../../../src/engine/takeover/required-inputs.ts';
+import { checkSecrets } from '../../../../src/engine/takeover/secret-check.ts';
+import type { SecretCheck } from '../../../../src/ports/engine.ts';
+import { PreconditionError } from '../../../../src/ports/errors.ts';
+import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
+import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { createIdleEngine, LOYALTY } from '../../../fixtures/engine.ts';
+import { buildClusterSpec, EXAMPLE_SPEC, inFirstMigration, PAYMENTS } from '../../../fixtures/requests.ts';
+
+const warning = { code: 'service-name-conflict' as const, ocp: 'sh', serviceNames: ['pay'] };
+const clusterSpecs = ['payments', 'loyalty'].map((name) =>
+  buildClusterSpec({ name, warnings: [warning], hostsToDelete: [{ ...buildExampleHost(1), address: name }] }),
+);
+const root = (payments: string, loyalty = 'loyalty') => ({
+  'root@sys': { [PAYMENTS]: payments, [LOYALTY]: loyalty },
+});
+
+/** A cluster's name is also its address and its password. The command has a proxyro password only for `orders`. */
+const readPassword: PasswordProvider = async (_, { name }, account) => {
+  if (account === 'proxyro@sys' && name !== 'orders') throw new PreconditionError('No such entry.');
+  return name;
+};
+
+async function arrange(stored: RequestSecrets, ...args: Parameters<typeof createIdleEngine>) {
+  const engine = await createIdleEngine(...args);
+  const { sh } = engine;
+  sh.fetchHostOptions = async () => ({ known: ['10.0.0.2'], types: [] });
+  sh.listClusters = async () => [ORDERS_CLUSTER];
+  sh.fetchBackupSupport = vi.fn();
+  sh.precheckTakeover = async ({ address, rootSysPassword }) => ({
+    valid: rootSysPassword === address,
+    objections: [{ kind: 'wrong-password' }],
+    unknownHosts: [],
+    conflicts: ['pay'],
+    cluster: { name: address, obClusterId: 1001 },
+  });
+  await addSecrets(engine.secretStore, engine.id, stored);
+  return engine;
+}
+
+it('asks in the form for what the target and the password command lack', async () => {
+  const engine = { ...(await arrange({})), readPassword: vi.fn(readPassword) };
+  const others = [
+    { name: 'linked', proxyClusters: ['odp'] },
+    { name: 'direct' },
+    { name: 'standby', type: 'STANDBY' },
+  ];
+  const clusters = [{}, ...others].map((changes) => ({ ...ORDERS_CLUSTER, ...changes }));
+  const fetchRequirements = async () =>
+    (await fetchTargetRequirements(engine, engine.sh, clusters)).takeoverRequirements;
+  expect(await fetchRequirements()).toMatchObject({
+    proxied: ['orders:1002', 'linked:1002'],
+    unlinked: ['direct:1002'],
+    newHosts: ['10.0.0.1', '10.0.0.3'],
+    isOcpEmpty: true,
+    passwords: [
+      { clusters: [] },
+      { clusters: ['linked:1002', 'direct:1002', 'standby:1002'], isRequired: false },
+    ],
+  });
+  expect(engine.readPassword).toHaveBeenCalledWith('hz', ORDERS_CLUSTER, 'proxyro@sys', true);
+  engine.sh.listClusters = async () => clusters.slice(2);
+  expect(await fetchRequirements()).toHaveProperty('isOcpEmpty', false);
+});
+
+it.each([
+  ['that one cluster lacks', 'hz', [], undefined, [true, false]],
+  ['that an OBProxy needs', 'hz', [LOYALTY], undefined, [true, true]],
+  ['that this OCP has demanded', 'sh', [], undefined, [true, true]],
+  ['only without a password command', 'sh', [], readPassword, [false, false]],
+])('requires a password for a recovery %s', async (_, ocp, proxied, readPassword, required) => {
+  const hosts = { hz: { credentialId: 1 }, sh: { credentialId: 2 } };
+  const events = inFirstMigration({
+    type: 'stalled',
+    reason: 'blocked',
+    failure: { kind: 'wrong-proxyro-password', ocp },
+  });
+  const engine = await arrange({ 'root@sys': { [PAYMENTS]: 'stored' }, hosts }, events, {
+    proxied,
+    target: ocp,
+  });
+  const prompts = await fetchRecoveryPrompts(
+    { ...engine, readPassword },
+    engine.request,
+    engine.sh,
+    clusterSpecs,
+  );
+  expect(prompts.passwords.map(({ isRequired }) => isRequired)).toEqual(required);
+  expect(prompts.chosenHostSettings).toEqual(hosts.sh);
+});
+
+const spec = { ...EXAMPLE_SPEC, proxied: [LOYALTY] };
+const wrongPasswords = [{ cluster: PAYMENTS, account: 'root@sys', isOmitted: false }];
+const warned = [{ warnings: [warning, warning] }];
+
+it.each<[string, Partial<SecretCheck>, object]>([
+  [
+    'adds the warnings of the precheck',
+    { secrets: root('payments') },
+    { hasGuess: false, migrations: [warned, warned] },
+  ],
+  [
+    'counts a wrong password as a guess',
+    { secrets: root('wrong') },
+    { hasGuess: true, wrongPasswords, rejections: [] },
+  ],
+  [
+    'counts no guess if it fits another cluster',
+    { secrets: root('loyalty') },
+    { hasGuess: false, wrongPasswords },
+  ],
+  [
+    'counts no guess for a stored password, and rejects a cluster without an input',
+    {},
+    { hasGuess: false, wrongPasswords, rejections: [{ cluster: LOYALTY }] },
+  ],
+  [
+    'rejects only a proxied cluster for lack of a proxyro password',
+    { spec },
+    { secrets: root('payments'), rejections: [{ cluster: LOYALTY }] },
+  ],
+  [
+    'prefers entered passwords to the command',
+    { spec, secrets: { ...root('wrong'), 'proxyro@sys': { [LOYALTY]: 'typed' } } },
+    { wrongPasswords, rejections: [] },
+  ],
+])('checks secrets without returning stored ones, and %s', async (_, input, expected) => {
+  const engine = await arrange({ key: 'stored', ...root('stored', 'stored') });
+  const prompts = await fetchRecoveryPrompts(engine, engine.request, engine.sh, clusterSpecs.slice(0, 1));
+  const migrations = clusterSpecs.map((cluster) => [cluster]);
+  const result = await checkSecrets(
+    { ...engine, readPassword },
+    { requestId: engine.id, migrations, prompts, secrets: {}, ...input },
+  );
+  expect(result).toMatchObject(expected);
+  expect(JSON.stringify(result)).not.toContain('stored');
+});
