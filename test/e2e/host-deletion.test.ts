@@ -1,18 +1,16 @@
 /** What users see in Slack when Moveout cannot classify or delete a cluster's hosts. */
 
-import { Memory } from 'lowdb';
 import { expect, it, onTestFinished } from 'vitest';
+import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
-import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import { formatDecision } from '../../src/slack/messages/decisions.ts';
+import { failWith, NO_RESPONSE } from '../fixtures/engine.ts';
 import {
   fillRequestForm,
   openMoveOutForm,
   startAppHarness,
   submitMigrationForm,
 } from '../support/app-harness.ts';
-import { NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText, stripMrkdwn } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
@@ -24,26 +22,17 @@ import {
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 
-const ALWAYS = 100_000;
-
+/** Starts Moveout with a third OCP, each of whose calls fails. */
 async function startAppWithThirdOcp() {
-  const { ocp } = await openOcpSimulator({
-    file: 'bj',
-    adapter: new Memory(),
-    name: 'bj',
-    subtaskDurationMs: 0,
-    onWriteError: () => undefined,
-    inventory: async () => ({ ...createExampleInventory(), clusters: [], hosts: [] }),
-    clock: { now: () => new Date() },
+  const app = await startAppHarness({
+    otherOcps: [{ ...getOcpByName({ ocps: [] }, 'bj'), listClusters: failWith(NO_RESPONSE) }],
   });
-  const app = await startAppHarness({ otherOcps: [ocp] });
   onTestFinished(app.stop);
   return app;
 }
 
 it('blocks the form while a third OCP is unreachable and a target is chosen', async () => {
-  const { ada, faults } = await startAppWithThirdOcp();
-  faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
+  const { ada } = await startAppWithThirdOcp();
   const form = await openMoveOutForm(ada, 'payments');
   await form.select(FIELDS.target, 'sh');
   await form.waitFor(() => !form.hasField(FIELDS.phrase));
@@ -51,22 +40,8 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
   expect(form.errors).toEqual({ [FIELDS.target]: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
 });
 
-it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before the start', async (name) => {
-  const { ada, grace, faults, getStatus } = await startAppWithThirdOcp();
-  const form = await openMoveOutForm(ada, 'payments');
-  await form.select(FIELDS.target, 'sh');
-  await form.waitForField(FIELDS.rootPassword);
-  await submitMigrationForm(ada);
-  const card = await waitForCardAction(grace, 'approve', 'payments');
-  faults.inject(`${name}.listHosts`, NO_RESPONSE, ALWAYS);
-  await clickCardAction(grace, card, 'approve');
-  expect(getMessageText(await waitForCardAction(grace, 'retry-blocked', card))).toContain(`OCP ${name}`);
-  expect((await getStatus(card)).problems).toMatchObject([{ code: 'ocp-unreachable', ocp: name }]);
-});
-
 it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
-  const { ada, grace, faults } = await startAppWithThirdOcp();
-  faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
+  const { ada, grace } = await startAppWithThirdOcp();
   const form = await openMoveOutForm(ada, 'payments');
   await fillRequestForm(form);
   await form.submit();

@@ -2,7 +2,6 @@
 
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 import {
   fillRequestForm,
   openForm,
@@ -40,26 +39,16 @@ it('reports a failing password command in the form, before approval', async () =
   await form.close();
 });
 
-it('migrates with the password from the command, and logs the transitions but not the password', async () => {
-  await fillAndSubmit(await openForm(ada, 'payments'));
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  await clickCardAction(grace, card, 'approve');
-  await app.waitForStatus(card, 'completed');
-  expect(app.log()).not.toMatch(/example-sys|secret-2/);
-  const loggedTransitions = TRANSITIONS.filter(([operationState, condition]) =>
-    app.log().includes(`"${operationState}: ${condition}"`),
-  );
-  expect(new Set(loggedTransitions.map(([operationState]) => operationState))).toEqual(
-    new Set(['none', 'task', 'succeeded']),
-  );
-});
-
-it('excludes a cluster whose password command fails, and shows the reason', async () => {
-  await selectClusters(ada, 'analytics', 'loyalty');
+it('excludes a cluster whose password command fails, and migrates the other without logging its password', async () => {
+  await selectClusters(ada, 'payments', 'loyalty');
   const form = await fillAndSubmit(await waitForForm(ada));
   await form.waitForText(/loyalty.*code 3/);
   await form.submit();
-  const card = await waitForCardAction(ada, 'approve', 'analytics');
-  expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'analytics:1009' }]);
+  const card = await waitForCardAction(ada, 'approve', 'payments');
+  expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'payments:1001' }]);
   expect(getMessageText(card)).toMatch(/loyalty.*code 3/);
+  await clickCardAction(grace, card, 'approve');
+  await waitForCardAction(ada, 'summary', card);
+  expect(app.log()).not.toMatch(/example-sys|secret-2/);
+  expect(app.log()).toMatch(/"none: .*"task: .*"succeeded: /s);
 });

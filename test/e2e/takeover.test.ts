@@ -1,8 +1,6 @@
 /** Migrations to another OCP, and the recovery actions when the target rejects the takeover. */
 
 import { afterAll, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/domain/cluster/precheck.ts';
-import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import {
   captureEphemeralReply,
@@ -29,10 +27,7 @@ afterAll(() => app.stop());
 const { ada, grace, guest, faults } = app;
 const diskFull = rejectWith('Its disk is full.');
 
-async function submitAndApprove(
-  name: string,
-  values?: Parameters<typeof submitMigrationForm>[1],
-): Promise<MessageSnapshot> {
+async function submitAndApprove(name: string, values = {}) {
   const form = await submitMigrationForm(ada, values);
   expect(form.errors).toEqual({});
   const card = await waitForCardAction(ada, 'approve', name);
@@ -44,13 +39,8 @@ async function submitAndApprove(
 it('migrates a cluster whose password changed after the form was submitted', async () => {
   await ada.runCommand('/moveout payments');
   const form = await submitMigrationForm(ada);
-  const objections = [{ message: 'Its password is wrong.', kind: 'wrong-password' } as const];
-  const wrongPasswordResponse = alterResponse((check: PrecheckResult) => ({
-    ...check,
-    valid: false,
-    objections,
-  }));
-  faults.inject('sh.precheckTakeover', wrongPasswordResponse, 99);
+  const wrongPassword = () => ({ valid: false, objections: [{ kind: 'wrong-password' }], unknownHosts: [] });
+  faults.inject('sh.precheckTakeover', alterResponse(wrongPassword), 99);
   const card = await waitForCardAction(ada, 'approve', 'payments:1001');
   await form.close();
   await clickCardAction(grace, card, 'approve');

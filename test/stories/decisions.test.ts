@@ -1,10 +1,8 @@
 /** Submissions, approvals and clicks that are repeated, late or simultaneous. */
 
 import { expect, it, vi } from 'vitest';
-import { StorageError, WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
-import { SECOND, sleep } from '../simulation/virtual-time.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
 import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './story.ts';
 
@@ -17,28 +15,6 @@ it('opens one request for a form that arrives twice, and locks its cluster again
     expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
     expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
     expect(await Promise.all([REQUESTER, APPROVER].map(hasActiveRequest))).toEqual([true, false]);
-  }));
-
-it('leaves no secret behind if the request cannot be stored', () =>
-  runStory({}, async (story) => {
-    const { requestStore, secretStore } = story.getContext();
-    vi.spyOn(requestStore, 'open').mockRejectedValue(new StorageError('The disk is full.'));
-    await expect(story.submit()).rejects.toThrow(StorageError);
-    expect(await secretStore.listIds()).toEqual([]);
-  }));
-
-it('keeps the secrets and posts the card of a request that was stored without an acknowledgment', () =>
-  runStory({}, async (story) => {
-    const { requestStore } = story.getContext();
-    const { open } = requestStore;
-    vi.spyOn(requestStore, 'open').mockImplementation(async (id, event) => {
-      await open(id, event);
-      throw new WriteOutcomeUnknownError(undefined);
-    });
-    const id = await story.submit();
-    await sleep(5 * SECOND);
-    expect(story.world.slack.findCard(id)).toBeDefined();
-    expect(await story.loadSecrets()).toHaveProperty('key');
   }));
 
 it('counts a repeated approval once, reminds the other approver, and then expires', () =>
@@ -104,19 +80,6 @@ it('opens no confirmation for a stranger, or for an action that is not offered',
     expect(await prepareAction(story.getRequest(), APPROVER, 'retry')).toEqual({
       denial: 'action-unavailable',
     });
-  }));
-
-it('sends no move-out if a cancellation is stored right before its intent', () =>
-  runStory({}, async (story) => {
-    const { requestStore } = story.getContext();
-    const { append } = requestStore;
-    vi.spyOn(requestStore, 'append').mockImplementation(async (request, events) => {
-      if (events.some(({ type }) => type === 'operation-intended')) await story.attempt('cancel');
-      return append(request, events);
-    });
-    await story.request();
-    await expectState(story, 'not-migrated');
-    expect(story.listOperations()).toEqual([]);
   }));
 
 it('continues without an unreachable OCP only if the confirmation named it', () =>

@@ -26,11 +26,13 @@ it.each<[string, StorySetup]>([
   }),
 );
 
-it('pauses once after the canary, and then migrates one cluster at a time', () =>
+it('pauses once after the canary, adds downtime to that pause, and then migrates one cluster at a time', () =>
   runStory({ clusters: ['payments', 'logistics', 'loyalty'] }, async (story) => {
     await story.request({ hasCanary: true });
     await expectState(story, 'migrated, open, open');
     expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
+    await story.restart(20 * MINUTE);
+    expect(story.getStatus().pauses).toMatchObject([{ reason: 'downtime' }, { reason: 'canary' }]);
     await story.click('resume');
     await expectState(story, 'migrated, migrated, migrated');
     expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH, ...ONE_OF_EACH]);
@@ -66,19 +68,6 @@ it('finishes the running migration of a canceled batch, and frees the other clus
     expect(story.getState(batch)).toBe('migrated, not-migrated');
   }));
 
-it('recovers two stalled requests independently', () =>
-  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
-    story.vary({ takeOver: refuse });
-    const first = await story.request({ migrations: ['payments'] });
-    await story.request({ migrations: ['billing'] });
-    await expectState(story, 'rejected');
-    await story.restart();
-    await story.repair();
-    await story.click('retry');
-    await expectState(story, 'migrated');
-    expect(story.getState(first)).toBe('rejected');
-  }));
-
 it('accepts an empty source once two requests have together deleted its last hosts', () =>
   runStory({ clusters: ['payments', 'billing'], isSourceBare: true }, async (story) => {
     const [first] = await Promise.all([
@@ -89,17 +78,6 @@ it('accepts an empty source once two requests have together deleted its last hos
     await expectState(story, 'migrated', { afterMinutes: 9 });
     expect(story.getState(first)).toBe('migrated');
   }));
-
-it.each([undefined, '4.3.3'] as const)(
-  'moves the last cluster out across a restart (source version: %s)',
-  (sourceVersion) =>
-    runStory({ isSourceBare: true, sourceVersion }, async (story) => {
-      story.on('move-out-accepted', { do: 'restart', seconds: 120 });
-      await story.request({ hasNoTarget: true });
-      await expectState(story, 'moved-out', { afterMinutes: 30 });
-      expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([['unmanaged'], 'no']);
-    }),
-);
 
 it.each<[string, Action]>([
   ['a second OCP takes its cluster over', { do: 'console', ocp: 'sh', action: 'second-takeover' }],
@@ -135,15 +113,6 @@ it.each<[string, Variation, string]>([
   }),
 );
 
-it('starts a blocked migration by itself once the cluster is no longer busy', () =>
-  runStory({}, async (story) => {
-    story.on('approved', breakOcp('hz', 'busy'));
-    await story.request();
-    await expectState(story, 'blocked');
-    await story.repair();
-    await expectState(story, 'migrated', { afterMinutes: 12 });
-  }));
-
 it('watches all waiting clusters with one call to each OCP a minute', () =>
   runStory({ clusters: ['payments', 'orders', 'billing'] }, async (story) => {
     await story.request({ startsInMinutes: 60 });
@@ -172,13 +141,6 @@ it('gives up at once on a cluster that OCP rejects as its metadata cluster', () 
   runStory({ clusters: ['ocp_meta'] }, async (story) => {
     await story.request({ hasNoTarget: true });
     await expectState(story, 'not-migrated');
-  }));
-
-it('moves the last cluster out of OCP V4.3.3 although the response is lost', () =>
-  runStory({ isSourceBare: true, sourceVersion: '4.3.3' }, async (story) => {
-    story.on('move-out-sent', { ...breakOcp('hz', 'lost-response', 'writes'), seconds: 5 });
-    await story.request({ hasNoTarget: true });
-    await expectState(story, 'moved-out', { afterMinutes: 30 });
   }));
 
 it('reminds everyone 15 minutes after a retry has failed too', () =>

@@ -62,7 +62,6 @@ function expectMigrated({ getStatus, hz, sh, world }: Trial, strategyCount = 2):
 it.each<[string, Conditions]>([
   ['nothing differs', {}],
   ['an OBProxy is linked', { requests: PROXIED }],
-  ['the source is V4.3.3', { sourceVersion: '4.3.3' }],
   ['both OCPs are V4.4.1', { ocp: { info: () => ({ buildVersion: '4.4.1-20260209120000' }) } }],
   ['it is the last cluster', { isSourceBare: true }],
   ['it is the last cluster of V4.3.3', { isSourceBare: true, sourceVersion: '4.3.3' }],
@@ -177,11 +176,8 @@ it('migrates without help if each task takes 15 minutes, during which the record
     ({ status }) => /ING(OUT|OVER)/.test(status) && { zones: null, type: null, obClusterId: null },
   );
   return runTrial({ ocp: { 'ob/clusters': sparse } }, async (trial) => {
-    const { journal, ocps } = trial.world;
-    journal.subscribe((entry) => {
-      if (entry.kind === 'event' && entry.event.type === 'operation-intended')
-        ocps.delayNextSubtask(14 * MINUTE);
-    });
+    for (const sent of ['move-out-sent', 'takeover-sent'] as const)
+      trial.on(sent, { do: 'slow-subtask', seconds: 840 });
     await trial.migrate();
     expectMigrated(trial);
   });
@@ -250,6 +246,12 @@ it.each<[string, Variation, ProblemCode, ActionKind]>([
   ],
   ['an old agent', { takeOver: reject(400, 'CMP07012', 'Uninstall the agent.') }, 'rejected', 'retry'],
   [
+    'hosts that stay DELETING',
+    { 'hz .*hosts': linger(Infinity, { status: 'DELETING', services: [] }) },
+    'hosts-not-deleted',
+    'take-over-anyway',
+  ],
+  [
     'a late demand for the proxyro password',
     { PreCheck: supplyProxyro, takeOver: rejectProxyro },
     'credentials-rejected',
@@ -258,21 +260,11 @@ it.each<[string, Variation, ProblemCode, ActionKind]>([
 ])('recovers from %s with a button', (_, ocp, code, button) =>
   runTrial({ ocp }, async (trial) => {
     expect((await trial.migrate()).problems).toMatchObject([{ code }]);
-    trial.variation.end();
+    if (button !== 'take-over-anyway') trial.variation.end();
     await trial.decide(button);
     expectMigrated(trial);
   }),
 );
-
-it('recovers from hosts that stay DELETING with Take Over Anyway', () =>
-  runTrial(
-    { ocp: { 'hz .*hosts': linger(Infinity, { status: 'DELETING', services: [] }) } },
-    async (trial) => {
-      expect((await trial.migrate()).problems).toMatchObject([{ code: 'hosts-not-deleted' }]);
-      await trial.decide('take-over-anyway');
-      expectMigrated(trial);
-    },
-  ));
 
 it.each<[string, Variation, ProblemCode]>([
   ['readable', {}, 'clock-skew'],

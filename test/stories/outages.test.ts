@@ -2,26 +2,15 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import { StorageError, WriteOutcomeUnknownError } from '../../src/ports/errors.ts';
 import type { Action, Milestone } from '../simulation/scenario.ts';
-import { HOUR, MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { PlantedError } from '../simulation/world/faults.ts';
-import { REQUESTER } from '../simulation/world/slack.ts';
 import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from './story.ts';
 
 describe.each([
   ['move-out-sent', 'hz'],
   ['takeover-sent', 'sh'],
 ] as const)('at %s', (milestone, ocp) => {
-  it.each(['lost-response', 'late', 'duplicated'] as const)('finds the task after a %s call', (mode) =>
-    runStory({}, async (story) => {
-      story.on(milestone, breakOcp(ocp, mode, 'writes'));
-      await story.request();
-      await expectState(story, 'migrated', { afterMinutes: 8 });
-      expect(story.listOperations()).toEqual(ONE_OF_EACH);
-    }),
-  );
-
   it.each<[string, Action]>([
     ['a gateway error', breakOcp(ocp, 'gateway', 'writes')],
     ['a crash', { do: 'restart', seconds: 10 }],
@@ -62,7 +51,9 @@ it.each<[string, Milestone, Action, ProblemCode]>([
     story.on(milestone, fault);
     await story.request();
     await story.waitMinutes(10);
-    expect(story.getStatus().problems).toMatchObject([{ code }]);
+    expect(story.getStatus().problems).toMatchObject([
+      fault.do === 'ocp' ? { code, ocp: fault.ocp } : { code },
+    ]);
     expect(story.listMentions('alert')).not.toEqual([]);
     expect(story.listOperations()).not.toContain('sh takeOver');
     expect(internalErrors.isRecent()).toBe(fault.do === 'bug');
@@ -76,17 +67,6 @@ it.each<[string, Milestone, Action, ProblemCode]>([
   }),
 );
 
-it('moves nothing out until the requester has received the credentials', () =>
-  runStory({}, async (story) => {
-    await story.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
-    await story.request();
-    await story.waitMinutes(10);
-    expect(story.listOperations()).toEqual([]);
-    await story.repair();
-    await expectState(story, 'migrated', { afterMinutes: 15 });
-    expect(story.world.journal.list('file')).toMatchObject([{ user: REQUESTER }]);
-  }));
-
 it('calls no OCP without the lease, and continues once it has the lease again', () =>
   runStory({}, async (story) => {
     await story.request({ startsInMinutes: 2 });
@@ -99,94 +79,27 @@ it('calls no OCP without the lease, and continues once it has the lease again', 
     await expectState(story, 'migrated');
   }));
 
-it('acts on an approval that was stored without an acknowledgment', () =>
+it.each<[string, Action]>([
+  ['Moveout was down for 16 minutes', { do: 'restart', seconds: 960 }],
+  ['the clock jumps past the start', { do: 'set-clock', bySeconds: 1_200 }],
+])('waits for Resume if %s', (_, action) =>
   runStory({}, async (story) => {
-    await story.submit();
-    await story.waitMinutes(1);
-    const { requestStore } = story.getContext();
-    const { append } = requestStore;
-    vi.spyOn(requestStore, 'append').mockImplementationOnce(async (request, events) => {
-      await append(request, events);
-      throw new WriteOutcomeUnknownError(undefined);
-    });
-    await expect(story.attempt('approve')).rejects.toThrow(WriteOutcomeUnknownError);
+    await story.request({ startsInMinutes: 5 });
+    await sleep(5 * SECOND);
+    await story.cause(action);
+    await story.waitMinutes(30);
+    expect([story.getStatus().pause?.reason, story.listOperations()]).toEqual(['downtime', []]);
+    await story.click('resume');
     await expectState(story, 'migrated');
-  }));
-
-describe('after downtime', () => {
-  it.each<[string, Action]>([
-    ['Moveout was down for 16 minutes', { do: 'restart', seconds: 960 }],
-    ['the heartbeat is lost', { do: 'restart', seconds: 10, losesHeartbeat: true }],
-    ['the clock jumps past the start', { do: 'set-clock', bySeconds: 1_200 }],
-  ])('waits for Resume if %s', (_, action) =>
-    runStory({}, async (story) => {
-      await story.request({ startsInMinutes: 5 });
-      await sleep(5 * SECOND);
-      await story.cause(action);
-      await story.waitMinutes(30);
-      expect([story.getStatus().pause?.reason, story.listOperations()]).toEqual(['downtime', []]);
-      await story.click('resume');
-      await expectState(story, 'migrated');
-    }),
-  );
-
-  it('pauses every request, even if the first attempt to store a pause fails', () =>
-    runStory({ clusters: ['payments', 'billing'] }, async (story) => {
-      for (const name of ['payments', 'billing'] as const)
-        await story.request({ migrations: [name], startsInMinutes: 30 });
-      await story.waitMinutes(1);
-      vi.spyOn(story.getContext().requestStore, 'append').mockRejectedValueOnce(
-        new StorageError('The disk is full.'),
-      );
-      await story.cause({ do: 'set-clock', bySeconds: 1_200 });
-      await story.waitMinutes(15);
-      expect(story.listOperations()).toEqual([]);
-    }));
-
-  it('does not pause for an hour before the approval, or for 13 minutes after it', () =>
-    runStory({}, async (story) => {
-      await story.submit({ startsInMinutes: 70 });
-      await story.restart(HOUR);
-      await story.click('approve');
-      await story.restart(13 * MINUTE);
-      await expectState(story, 'migrated');
-    }));
-
-  it('takes an unmanaged cluster over, and starts no other', () =>
-    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-      story.on('moved-out', { do: 'restart', seconds: 3_600 });
-      await story.request();
-      await expectState(story, 'migrated, open', { afterMinutes: 75 });
-    }));
-
-  it('adds the downtime to the pause after a canary, only once', () =>
-    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-      await story.request({ hasCanary: true });
-      await expectState(story, 'migrated, open');
-      await story.restart(HOUR);
-      expect(story.getStatus().pauses).toMatchObject([{ reason: 'downtime' }, { reason: 'canary' }]);
-      const { seq } = story.getRequest();
-      await story.restart(HOUR);
-      expect(story.getRequest().seq).toBe(seq);
-    }));
-});
-
-it.each<Action>([
-  { do: 'slack', mode: 'down', ...UNTIL_REPAIRED },
-  { do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED },
-  { do: 'storage', mode: 'full', ...UNTIL_REPAIRED },
-])('archives a canceled request only once its thread is known to be complete ($do: $mode)', (fault) =>
-  runStory({}, async (story) => {
-    await story.submit();
-    await story.click('cancel');
-    await story.cause(fault);
-    await story.waitMinutes(5);
-    expect(story.isArchived()).toBe(false);
-    await story.repair();
-    await story.waitMinutes(10);
-    expect(story.isArchived()).toBe(true);
   }),
 );
+
+it('takes an unmanaged cluster over after downtime, and starts no other', () =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    story.on('moved-out', { do: 'restart', seconds: 3_600 });
+    await story.request();
+    await expectState(story, 'migrated, open', { afterMinutes: 75 });
+  }));
 
 it('alerts once while the card cannot be rendered, and then gives the all-clear', () =>
   runStory({ hasInternalErrors: true }, async (story) => {

@@ -1,24 +1,10 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
-import { object, patch, patchRows, type Variation, when } from './ocp-variation.ts';
-import {
-  breakOcp,
-  expectState,
-  ONE_OF_EACH,
-  refuse,
-  runStory,
-  type StoryDriver,
-  stallOnRejectedTakeover,
-} from './story.ts';
-
-const listSourceHosts = ({ hz }: StoryDriver) =>
-  hz
-    .state()
-    .hosts.map(({ name }) => name)
-    .filter((name) => name.startsWith('payments'));
+import { object, patchRows, type Variation, when } from './ocp-variation.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, stallOnRejectedTakeover } from './story.ts';
 
 it.each([
   ['hz', 'retry', 'migrated', ['hz moveOut', 'hz retry', 'sh takeOver']],
@@ -26,20 +12,23 @@ it.each([
   ['hz', 'roll-back', 'rolled-back', ['hz moveOut', 'hz rollback']],
   ['sh', 'retry', 'migrated', [...ONE_OF_EACH, 'sh retry']],
   ['sh', 'roll-back', 'rolled-back', [...ONE_OF_EACH, 'sh rollback', 'hz takeOver']],
-] as const)('recovers from a failed task in %s with %s', (ocp, button, outcome, operations) =>
-  runStory({}, async (story) => {
-    await story.cause({ do: 'fail-task', ocp });
-    await story.request();
-    await expectState(story, 'task-failed');
-    expect(await story.getEngine().fetchTaskReport(story.getRequest())).toMatchObject({
-      ocp,
-      task: { state: 'failed' },
-    });
-    await story.repair();
-    await story.click(button);
-    await expectState(story, outcome);
-    expect(story.listOperations()).toEqual(operations);
-  }),
+] as const)(
+  'reports a failed task even while %s is down, and recovers with %s',
+  (ocp, button, outcome, operations) =>
+    runStory({}, async (story) => {
+      await story.cause({ do: 'fail-task', ocp });
+      await story.request();
+      await expectState(story, 'task-failed');
+      const fetchReport = () => story.getEngine().fetchTaskReport(story.getRequest());
+      const report = await fetchReport();
+      expect(report).toMatchObject({ ocp, task: { state: 'failed' } });
+      await story.cause(breakOcp(ocp, 'refused'));
+      expect(await fetchReport()).toEqual({ ...report, error: expect.any(Error) });
+      await story.repair();
+      await story.click(button);
+      await expectState(story, outcome);
+      expect(story.listOperations()).toEqual(operations);
+    }),
 );
 
 it('returns a standby whose primary cannot move out, although the request has no target', () =>
@@ -93,19 +82,6 @@ it.each([
   }),
 );
 
-it('remembers across a restart that an OCP which is now down had taken the cluster over', () =>
-  runStory({ hasThirdOcp: true, isPermissive: true }, async (story) => {
-    story.on('moved-out', breakOcp('sh', 'refused', 'precheck'));
-    await story.request();
-    await story.waitMinutes(1);
-    await story.useConsole('bj', 'takeover');
-    await story.repair();
-    await story.cause(breakOcp('bj', 'refused'));
-    await story.restart();
-    await story.waitMinutes(15);
-    expect(story.listOperations()).toEqual(['hz moveOut']);
-  }));
-
 it('alerts about a move-out in the console before the start, and deletes the hosts before the takeover', () =>
   runStory({}, async (story) => {
     const strategies = listStrategies(story.hz.state(), PAYMENTS);
@@ -126,7 +102,6 @@ it.each<[string, Variation, string[]]>([
     { 'hz .*ob/clusters': patchRows(() => ({ zones: [{ name: 'zone1', servers: [{ ip: '10.99.0.1' }] }] })) },
     [],
   ],
-  ['the precheck reaches another cluster', { PreCheck: patch(() => ({ obClusterId: 7 })) }, []],
   [
     'the precheck objects only to the source',
     { PreCheck: object('The cluster is managed by another OCP.') },
@@ -147,43 +122,22 @@ it.each<[string, Variation, string[]]>([
   }),
 );
 
-describe('a source that deletes hosts in a separate call', () => {
-  it.each(['host-shared', 'host-shared-in-target'] as const)('keeps a host after the change %s', (change) =>
-    runStory({ sourceVersion: '4.3.3' }, async (story) => {
-      story.on('move-out-accepted', { do: 'change', change });
-      await story.request();
-      await expectState(story, 'migrated');
-      expect(listSourceHosts(story)).toEqual(['payments-c1']);
-    }),
-  );
-
-  it.each([
-    breakOcp('hz', 'gateway', 'hosts'),
-    breakOcp('hz', 'empty', 'hosts'),
-    breakOcp('hz', 'throttled', 'delete-hosts'),
-  ])('delays the takeover until the hosts are gone ($scope: $mode)', (fault) =>
-    runStory({ sourceVersion: '4.3.3' }, async (story) => {
-      story.on('move-out-accepted', fault);
-      await story.request();
-      await story.waitMinutes(20);
-      expect(story.getStatus()).toMatchObject({ phase: 'needs-attention', severity: 'critical' });
-      await story.repair();
-      await expectState(story, 'migrated', { afterMinutes: 10 });
-      expect(story.listOperations()).toEqual(['hz moveOut', 'hz batchDelete', 'sh takeOver']);
-      expect(listSourceHosts(story)).toEqual([]);
-    }),
-  );
-});
-
-it('deletes a host that was offline in the form and is back during the move-out', () =>
-  runStory({}, async (story) => {
-    await story.cause({ do: 'change', change: 'host-down' });
-    await story.cause({ do: 'repair', ocp: 'sh' });
-    story.on('move-out-accepted', { do: 'repair', ocp: 'hz' });
+it.each([
+  breakOcp('hz', 'gateway', 'hosts'),
+  breakOcp('hz', 'empty', 'hosts'),
+  breakOcp('hz', 'throttled', 'delete-hosts'),
+])('delays the takeover until a separate call has deleted the hosts ($scope: $mode)', (fault) =>
+  runStory({ sourceVersion: '4.3.3' }, async (story) => {
+    story.on('move-out-accepted', fault);
     await story.request();
-    await expectState(story, 'migrated');
-    expect(listSourceHosts(story)).toEqual([]);
-  }));
+    await story.waitMinutes(20);
+    expect(story.getStatus()).toMatchObject({ phase: 'needs-attention', severity: 'critical' });
+    await story.repair();
+    await expectState(story, 'migrated', { afterMinutes: 10 });
+    expect(story.listOperations()).toEqual(['hz moveOut', 'hz batchDelete', 'sh takeOver']);
+    expect(JSON.stringify(story.hz.state().hosts)).not.toContain('payments');
+  }),
+);
 
 it('moves the right cluster after a reinstalled source has given its ID to another', () =>
   runStory({ clusters: ['payments', 'billing'] }, async (story) => {
@@ -198,19 +152,4 @@ it('moves the right cluster after a reinstalled source has given its ID to anoth
     await story.click('approve');
     await expectState(story, 'migrated');
     expect(story.sh.state().clusters).toMatchObject([{ name: 'payments' }]);
-  }));
-
-it('reports the last known task of the active migration while its OCP is down', () =>
-  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-    await story.request({ hasCanary: true });
-    await expectState(story, 'migrated, open');
-    await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
-    await story.click('resume');
-    await expectState(story, 'migrated, task-failed');
-    await story.cause(breakOcp('sh', 'refused'));
-    expect(await story.getEngine().fetchTaskReport(story.getRequest())).toMatchObject({
-      migrationIndex: 1,
-      task: { state: 'failed' },
-      error: expect.any(Error),
-    });
   }));

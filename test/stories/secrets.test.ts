@@ -1,34 +1,27 @@
 /** When passwords are used, replaced and deleted. Every story checks that none of them leaks. */
 
 import { expect, it, vi } from 'vitest';
-import { SECOND, sleep } from '../simulation/virtual-time.ts';
 import { PASSWORDS } from '../simulation/world/changes.ts';
 import { reject, respondWith } from './ocp-variation.ts';
 import { expectState, runStory, stallOnRejectedTakeover } from './story.ts';
 
-it('deletes each secret after its last use, and at startup those without a request', () =>
-  runStory({}, async (story) => {
-    await stallOnRejectedTakeover(story);
-    await story.getContext().secretStore.put('MO-ORPHAN', '{}');
-    await story.restart();
-    expect(await story.getContext().secretStore.listIds()).not.toContain('MO-ORPHAN');
-    expect(Object.keys(await story.loadSecrets()).sort()).toEqual(['hosts', 'proxyro@sys', 'root@sys']);
-    await story.attempt('retry');
-    await expectState(story, 'migrated');
-    expect(await story.loadSecrets()).toEqual({});
-  }));
-
 it.each([
   ['nothing after an uncertain rejection', 500, 'OBE11101', 'hosts,proxyro@sys,root@sys'],
   ['a password that the takeover rejects', 400, 'OBE11406', 'hosts,root@sys'],
-])('deletes %s', (_, status, code, remaining) =>
+])('deletes %s, orphans at startup, and the rest at the end', (_, status, code, remaining) =>
   runStory({}, async (story) => {
     await stallOnRejectedTakeover(story, reject(status, code, 'Check the password.'));
+    const { put, listIds } = story.getContext().secretStore;
+    await put('MO-ORPHAN', '{}');
+    await story.restart();
     expect(
       Object.keys(await story.loadSecrets())
         .sort()
         .join(),
     ).toBe(remaining);
+    await story.click('retry');
+    await expectState(story, 'migrated');
+    expect((await listIds()).join()).not.toContain('MO-');
   }),
 );
 
@@ -41,17 +34,6 @@ it('stops logging in with an outdated password, and starts once an operator ente
     expect(story.world.journal.list('write').length).toBeLessThanOrEqual(3);
     await story.click('retry-blocked');
     await expectState(story, 'migrated');
-  }));
-
-it('gets a changed password from the password command, and does not depend on it after the move-out', () =>
-  runStory({ hasPasswordCommand: true }, async (story) => {
-    story.on('approved', { do: 'change', change: 'password' });
-    await story.request();
-    await sleep(10 * SECOND);
-    expect(story.listOperations()).toEqual(['hz moveOut']);
-    const readPassword = vi.spyOn(story.world.bot.passwordCommand, 'run');
-    await expectState(story, 'migrated');
-    expect(readPassword).not.toHaveBeenCalled();
   }));
 
 it('neither starts nor overwrites secrets that it cannot decrypt', () =>

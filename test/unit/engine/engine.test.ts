@@ -70,3 +70,13 @@ it.each(['hasSkippedActive', 'hasSkippedArchived'] as const)(
     expect(createEngine(engine).hasSkippedRecords()).toBe(true);
   },
 );
+
+it('freshly reads the facts of up to 50 clusters that have not moved out, and fails if one has disappeared', async () => {
+  const { engine, hz, sh } = await createIdleEngine();
+  hz.listClusters = async () => [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, status: 'MOVED_OUT' }];
+  hz.fetchCluster = async () => undefined;
+  const port = createEngine({ ...engine, ocps: [{ ...hz, recent: sh }] });
+  await expect(port.fetchSelectedFacts('hz', Array(50).fill('orders:1002'), false)).rejects.toThrow(
+    'not-listed',
+  );
+});

@@ -6,7 +6,7 @@ import { startSnapshot } from '../../../../src/engine/observation/snapshot-reade
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
 import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { APPROVAL, createIdleEngine, DISK_FULL, failWith } from '../../../fixtures/engine.ts';
+import { APPROVAL, CANCELED, createIdleEngine, DISK_FULL, failWith } from '../../../fixtures/engine.ts';
 import { buildClusterSpec, buildRequest, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
 
 const skip: Command = {
@@ -26,7 +26,7 @@ it.each<[string, EventBody, string]>([
   ['continues after a change to another migration', { ...blocked, migration: 1 }, '1,2 1,3'],
   ['stops after a change to its migration', { type: 'started', clusters: [PAYMENTS], migration: 0 }, ''],
   ['stops after a pause', { type: 'paused' }, ''],
-  ['stops after a cancellation', { type: 'closed', outcome: 'canceled' }, ''],
+  ['stops after a cancellation', CANCELED, ''],
 ])('%s', async (_, event, skipped) => {
   const { hz, execute } = await arrange(event);
   const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();

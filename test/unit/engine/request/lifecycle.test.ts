@@ -1,25 +1,47 @@
 import { expect, it } from 'vitest';
 import { createVersionToken } from '../../../../src/domain/actions/decision.ts';
+import type { EventBody } from '../../../../src/domain/request/events.ts';
 import { handleAction } from '../../../../src/engine/request/action-handler.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../../src/engine/request/downtime-guard.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
 import { loadOpenRequests } from '../../../../src/engine/request/request-lookup.ts';
 import { reconcileRequest } from '../../../../src/engine/request/request-reconciler.ts';
+import { submitRequest } from '../../../../src/engine/request/submission.ts';
+import { ignoreOperationalError, WriteOutcomeUnknownError } from '../../../../src/ports/errors.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
-import { APPROVAL, createIdleEngine, DISK_FULL } from '../../../fixtures/engine.ts';
-import { ADA, atMinute, GRACE } from '../../../fixtures/requests.ts';
+import { APPROVAL, CANCELED, createIdleEngine, DISK_FULL, failWith } from '../../../fixtures/engine.ts';
+import {
+  ADA,
+  atMinute,
+  buildRequestedEvent,
+  EXAMPLE_SPEC,
+  GRACE,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+} from '../../../fixtures/requests.ts';
 
-it.each([
-  [5, false],
-  [4.9, true],
-  [35.1, true],
-])('at minute 20, takes a heartbeat of minute %d for downtime: %s', async (minute, wasDown) => {
-  const { engine, heartbeatStore, requestStore, id } = await createIdleEngine([APPROVAL]);
+const UNACKNOWLEDGED = new WriteOutcomeUnknownError(undefined);
+
+it.each<[string, number, EventBody[], number]>([
+  ['nothing after 15 minutes', 5, [APPROVAL], 0],
+  ['each request after more than 15 minutes', 4.9, [APPROVAL], 1],
+  ['each request if the clock was set back', 35.1, [APPROVAL], 1],
+  ['nothing before the approval', 0, [], 0],
+  ['nothing once all clusters are on their way', 0, [APPROVAL, ...inFirstMigration(...MOVE_OUT_EVENTS)], 0],
+])('pauses %s, at most once and despite a storage error', async (_, minute, events, pauseCount) => {
+  const { engine, heartbeatStore, requestStore, id, request } = await createIdleEngine(events);
+  await requestStore.open('MO-000000', buildRequestedEvent({ name: 'other' }));
   const downSince = atMinute(minute).toISOString();
-  await heartbeatStore.write(downSince);
-  await writeHeartbeatAndPauseIfLate(engine);
-  expect((await requestStore.read(id))?.events.at(-1)).toMatchObject(
-    wasDown ? { type: 'paused', downSince } : APPROVAL,
+  for (let downtime = 0; downtime < 2; downtime += 1) {
+    await heartbeatStore.write(downSince);
+    await writeHeartbeatAndPauseIfLate({
+      ...engine,
+      requestStore: { ...requestStore, append: failWith(DISK_FULL) },
+    }).catch(ignoreOperationalError);
+    await writeHeartbeatAndPauseIfLate(engine);
+  }
+  expect((await requestStore.read(id))?.events.slice(request.seq)).toMatchObject(
+    Array(pauseCount).fill({ type: 'paused', downSince }),
   );
 });
 
@@ -31,9 +53,7 @@ it.each<[Partial<Cursor>, number]>([
 ])(
   'forgets an ended request, and archives it only once its thread is complete: %j',
   async (cursor, activeCount) => {
-    const { engine, requestStore, memories, id } = await createIdleEngine([
-      { type: 'closed', outcome: 'canceled' },
-    ]);
+    const { engine, requestStore, memories, id } = await createIdleEngine([CANCELED]);
     memories.set(id, {});
     await requestStore.saveCursor(id, { postedSeq: 2, ...cursor });
     expect(await reconcileRequest(engine, id)).toEqual(activeCount ? atMinute(20.25) : undefined);
@@ -42,16 +62,36 @@ it.each<[Partial<Cursor>, number]>([
   },
 );
 
-it('enqueues a request only after the work that follows its events, even if that fails', async () => {
-  const { engine, request, scheduler } = await createIdleEngine();
-  const onStored = async () => {
+it('enqueues a request after the work that follows its events, even if that fails or the write is in doubt', async () => {
+  const { engine, request, scheduler, requestStore } = await createIdleEngine();
+  const onStored = () => {
     expect(scheduler.enqueue).not.toHaveBeenCalled();
     throw DISK_FULL;
   };
-  await expect(
-    appendEvents(engine, request, { decide: () => ({ events: [{ type: 'reminded' }] }), onStored }),
-  ).rejects.toBe(DISK_FULL);
-  expect(scheduler.enqueue).toHaveBeenCalledOnce();
+  const append = () =>
+    appendEvents(engine, request, { decide: () => ({ events: [{ type: 'reminded' }] }), onStored });
+  await expect(append()).rejects.toBe(DISK_FULL);
+  for (const error of [DISK_FULL, UNACKNOWLEDGED]) {
+    requestStore.append = failWith(error);
+    await expect(append()).rejects.toBe(error);
+  }
+  expect(scheduler.enqueue).toHaveBeenCalledTimes(2);
+});
+
+it('stores the secrets of a submission first, and keeps them only if its request was stored', async () => {
+  const { engine, requestStore, secretStore, scheduler } = await createIdleEngine([CANCELED]);
+  const submit = () => submitRequest(engine, { viewId: 'V1', spec: EXAMPLE_SPEC, secrets: { key: 'new' } });
+  const { open } = requestStore;
+  requestStore.open = failWith(DISK_FULL);
+  await expect(submit()).rejects.toBe(DISK_FULL);
+  expect(await secretStore.listIds()).toEqual([]);
+
+  requestStore.open = async (id, event) => {
+    if (await secretStore.get(id)) await open(id, event);
+    throw UNACKNOWLEDGED;
+  };
+  expect(await submit()).toHaveProperty('opened');
+  expect(scheduler.enqueue).toHaveBeenLastCalledWith(...(await secretStore.listIds()));
 });
 
 it.each([

@@ -8,7 +8,14 @@ import {
   deleteUnneededSecrets,
   loadRequestSecrets,
 } from '../../../../src/engine/secrets/request-secrets.ts';
-import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';
+import {
+  APPROVAL,
+  CANCELED,
+  createIdleEngine,
+  DISK_FULL,
+  failWith,
+  LOYALTY,
+} from '../../../fixtures/engine.ts';
 import {
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -91,7 +98,7 @@ it.each([
 });
 
 it('deletes the secrets of an ended request at startup, unless it is unreadable or they cannot be decrypted', async () => {
-  const { engine, requestStore, secretStore, id } = await arrange([{ type: 'closed', outcome: 'canceled' }]);
+  const { engine, requestStore, secretStore, id } = await arrange([CANCELED]);
   await deleteStaleSecrets({ secretStore, requestStore: { ...requestStore, read: failWith(DISK_FULL) } });
   await deleteStaleSecrets({ requestStore, secretStore: { ...secretStore, get: vi.fn() } });
   expect(await secretStore.listIds()).toEqual([id]);
