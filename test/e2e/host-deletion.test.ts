@@ -20,29 +20,22 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 
-/** Starts Moveout with a third OCP, each of whose calls fails. */
-async function startAppWithThirdOcp() {
+it('allows no target while a third OCP is unreachable, tells approvers why the hosts stay, and lists them at the end', async () => {
   const app = await startAppHarness({
     otherOcps: [{ ...getOcpByName({ ocps: [] }, 'bj'), listClusters: failWith(NO_RESPONSE) }],
   });
   onTestFinished(app.stop);
-  return app;
-}
-
-it('blocks the form while a third OCP is unreachable and a target is chosen', async () => {
-  const { ada } = await startAppWithThirdOcp();
+  const { ada, grace } = app;
   const form = await openMoveOutForm(ada, 'payments');
   await form.select(FIELDS.target, 'sh');
   await form.waitFor(() => !form.hasField(FIELDS.phrase));
   await form.submit();
   expect(form.errors).toEqual({ [FIELDS.target]: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
-});
 
-it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
-  const { ada, grace } = await startAppWithThirdOcp();
-  const form = await openMoveOutForm(ada, 'payments');
+  await form.select(FIELDS.target, NO_TARGET);
+  await form.waitForField(FIELDS.phrase);
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(grace, 'approve', 'payments');

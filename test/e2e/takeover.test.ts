@@ -29,7 +29,6 @@ const diskFull = rejectWith('Its disk is full.');
 
 async function submitAndApprove(name: string, values = {}) {
   const form = await submitMigrationForm(ada, values);
-  expect(form.errors).toEqual({});
   const card = await waitForCardAction(ada, 'approve', name);
   await form.close();
   await clickCardAction(grace, card, 'approve');

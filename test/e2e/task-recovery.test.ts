@@ -12,7 +12,7 @@ afterAll(() => app.stop());
 const { ada, linus, olga } = app;
 
 /** Starts a move-out whose host goes offline after the preflight, and returns the stalled card. */
-async function startStalledMigration(cluster: string, hostId: number): Promise<MessageSnapshot> {
+async function startStalledMigration(cluster: string, hostId: number) {
   const takeHostOffline = () => app.setHostStatus(hostId, 'OFFLINE');
   app.faults.inject('hz.moveOut', { kind: 'preceded', action: takeHostOffline });
   const card = await submitMoveOutForm(ada, cluster);
@@ -21,7 +21,7 @@ async function startStalledMigration(cluster: string, hostId: number): Promise<M
 }
 
 /** Skips the failed subtask, and waits until the next one fails on the same offline host. */
-async function skipSubtask(card: MessageSnapshot): Promise<MessageSnapshot> {
+async function skipSubtask(card: MessageSnapshot) {
   await clickCardAction(linus, card, 'skip');
   // A new failure changes the version token in the button's value.
   return app.grace.waitForMessage(

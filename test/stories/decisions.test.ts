@@ -43,13 +43,16 @@ it('stores both of two simultaneous approvals', () =>
     expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
   }));
 
-it("allows only a rejection while the requester's account is unknown, and does not log its reason", () =>
+it('opens no confirmation for a denied action, and accepts a rejection without logging its reason', () =>
   runStory({}, async (story) => {
     await story.submit();
     vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
-    expect(await story.getEngine().prepareAction(story.getRequest(), APPROVER, 'approve')).toEqual({
-      denial: 'requester-unknown',
-    });
+    for (const [user, kind, denial] of [
+      [APPROVER, 'approve', 'requester-unknown'],
+      [APPROVER, 'retry', 'action-unavailable'],
+      [USER_IDS.stranger, 'cancel', 'not-in-channel'],
+    ] as const)
+      expect(await story.getEngine().prepareAction(story.getRequest(), user, kind)).toEqual({ denial });
     expect(await story.attempt('approve')).toBe('requester-unknown');
     expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
     expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
@@ -68,18 +71,6 @@ it('accepts and audits only the first of two conflicting decisions', () =>
       { user: APPROVER, action: 'approve' },
       { user: APPROVER, action: 'retry', clusters: PAYMENTS, request: story.getRequest().id },
     ]);
-  }));
-
-it('opens no confirmation for a stranger, or for an action that is not offered', () =>
-  runStory({}, async (story) => {
-    await story.submit();
-    const { prepareAction } = story.getEngine();
-    expect(await prepareAction(story.getRequest(), USER_IDS.stranger, 'cancel')).toEqual({
-      denial: 'not-in-channel',
-    });
-    expect(await prepareAction(story.getRequest(), APPROVER, 'retry')).toEqual({
-      denial: 'action-unavailable',
-    });
   }));
 
 it('continues without an unreachable OCP only if the confirmation named it', () =>

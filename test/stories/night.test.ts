@@ -6,28 +6,28 @@ import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
 import { measureMigrations } from '../tools/migration-benchmark.ts';
 import { reject, type Variation } from './ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, type StorySetup } from './story.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
 
-it.each<[string, StorySetup]>([
-  ['takeovers take 29 minutes', { durations: { takeoverMs: 29 * MINUTE, precheckMs: MINUTE } }],
-  [
-    'each call takes two seconds',
-    { durations: { callMs: 2 * SECOND, precheckMs: MINUTE }, sourceVersion: '4.3.3' },
-  ],
-])('alerts no one if prechecks take a minute, %s, and Moveout restarts', (_, setup) =>
-  runStory({ clusters: ['orders', 'payments'], ...setup }, async (story) => {
-    await story.request();
-    await expectState(story, 'open, open', { afterMinutes: 6 });
-    await story.restart(10 * SECOND);
-    // One long wait would tick only once a minute, which the watchdog would take for a delay.
-    for (let count = 0; count < 5; count += 1) await story.waitMinutes(20);
-    expect(story.getState()).toBe('migrated, migrated');
-    expect(story.listMentions('alert')).toEqual([]);
-  }),
-);
+it('alerts no one if calls, prechecks and takeovers are slow, and Moveout restarts', () =>
+  runStory(
+    {
+      clusters: ['orders', 'payments'],
+      sourceVersion: '4.3.3',
+      durations: { callMs: 2 * SECOND, precheckMs: MINUTE, takeoverMs: 29 * MINUTE },
+    },
+    async (story) => {
+      await story.request();
+      await expectState(story, 'open, open', { afterMinutes: 6 });
+      await story.restart(10 * SECOND);
+      // One long wait would tick only once a minute, which the watchdog would take for a delay.
+      for (let count = 0; count < 5; count += 1) await story.waitMinutes(20);
+      expect(story.getState()).toBe('migrated, migrated');
+      expect(story.listMentions('alert')).toEqual([]);
+    },
+  ));
 
-it('pauses once after the canary, adds downtime to that pause, and then migrates one cluster at a time', () =>
-  runStory({ clusters: ['payments', 'logistics', 'loyalty'] }, async (story) => {
+it('pauses once after the canary, adds downtime to that pause, and then migrates two clusters of one host in turn', () =>
+  runStory({ clusters: ['payments', 'loyalty', 'coupons'] }, async (story) => {
     await story.request({ hasCanary: true });
     await expectState(story, 'migrated, open, open');
     expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
@@ -36,6 +36,7 @@ it('pauses once after the canary, adds downtime to that pause, and then migrates
     await story.click('resume');
     await expectState(story, 'migrated, migrated, migrated');
     expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH, ...ONE_OF_EACH]);
+    expect(story.listFollowUps()).not.toContain('shared-host');
   }));
 
 it('finishes a migration after the off-peak hours, and leaves the next for the following night', () =>
@@ -129,13 +130,6 @@ it('migrates a cluster with at most 60 calls, of which 20 are lists and 2 are pr
   expect(count(OCP_SCOPES.lists)).toBeLessThanOrEqual(20);
   expect(count(OCP_SCOPES.precheck)).toBe(2);
 });
-
-it('migrates two clusters that share a host, each through its own port', () =>
-  runStory({ clusters: ['loyalty', 'coupons'] }, async (story) => {
-    await story.request();
-    await expectState(story, 'migrated, migrated');
-    expect(story.listFollowUps()).not.toContain('shared-host');
-  }));
 
 it('gives up at once on a cluster that OCP rejects as its metadata cluster', () =>
   runStory({ clusters: ['ocp_meta'] }, async (story) => {

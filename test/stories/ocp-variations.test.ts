@@ -60,12 +60,10 @@ function expectMigrated({ getStatus, hz, sh, world }: Trial, strategyCount = 2):
 }
 
 it.each<[string, Conditions]>([
-  ['nothing differs', {}],
   ['an OBProxy is linked', { requests: PROXIED }],
   ['both OCPs are V4.4.1', { ocp: { info: () => ({ buildVersion: '4.4.1-20260209120000' }) } }],
-  ['it is the last cluster', { isSourceBare: true }],
+  ['it is the last cluster, and the target is empty', { isTargetEmpty: true, isSourceBare: true }],
   ['it is the last cluster of V4.3.3', { isSourceBare: true, sourceVersion: '4.3.3' }],
-  ['the target is empty', { isTargetEmpty: true }],
   ['the lists are slow', { ocp: { 'clusters|hosts': delay(4) } }],
   [
     'calls are rate-limited',

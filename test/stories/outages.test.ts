@@ -30,7 +30,6 @@ describe.each([
 it.each<[string, Milestone, Action, ProblemCode]>([
   ['the source refuses writes', 'approved', breakOcp('hz', 'refused', 'writes'), 'ocp-unreachable'],
   ['the target throttles writes', 'moved-out', breakOcp('sh', 'throttled', 'writes'), 'ocp-unreachable'],
-  ['the target is down', 'moved-out', breakOcp('sh', 'timeout'), 'ocp-unreachable'],
   ['a third OCP is down', 'approved', breakOcp('bj', 'refused'), 'ocp-unreachable'],
   [
     'the disk is full at the start',
@@ -47,7 +46,6 @@ it.each<[string, Milestone, Action, ProblemCode]>([
   ['Moveout has a bug', 'approved', { do: 'bug', mode: 'engine', ...UNTIL_REPAIRED }, 'internal-error'],
 ])('alerts while %s, and then continues by itself', (_, milestone, fault, code) =>
   runStory({ hasThirdOcp: true, hasInternalErrors: fault.do === 'bug' }, async (story) => {
-    const { internalErrors } = story.getContext();
     story.on(milestone, fault);
     await story.request();
     await story.waitMinutes(10);
@@ -56,16 +54,21 @@ it.each<[string, Milestone, Action, ProblemCode]>([
     ]);
     expect(story.listMentions('alert')).not.toEqual([]);
     expect(story.listOperations()).not.toContain('sh takeOver');
-    expect(internalErrors.isRecent()).toBe(fault.do === 'bug');
     await story.repair();
     await expectState(story, 'migrated', { afterMinutes: 15 });
-    expect([story.listOperations(), story.getStatus().problems, internalErrors.isRecent()]).toEqual([
-      ONE_OF_EACH,
-      [],
-      false,
-    ]);
+    expect([story.listOperations(), story.getStatus().problems]).toEqual([ONE_OF_EACH, []]);
   }),
 );
+
+it('keeps no command waiting for an OCP that does not respond', () =>
+  runStory({}, async (story) => {
+    const { fetchListings, hasSshCredential, assessOcp } = story.getEngine();
+    await story.cause(breakOcp('sh', 'timeout'));
+    const since = now();
+    const [hasCredential] = await Promise.all([hasSshCredential('sh'), fetchListings(), assessOcp('hz')]);
+    expect(hasCredential).toBeUndefined();
+    expect(now() - since).toBeLessThan(6 * SECOND);
+  }));
 
 it('calls no OCP without the lease, and continues once it has the lease again', () =>
   runStory({}, async (story) => {

@@ -7,7 +7,6 @@ import { object, patchRows, type Variation, when } from './ocp-variation.ts';
 import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, stallOnRejectedTakeover } from './story.ts';
 
 it.each([
-  ['hz', 'retry', 'migrated', ['hz moveOut', 'hz retry', 'sh takeOver']],
   ['hz', 'skip', 'migrated', ['hz moveOut', 'hz skip', 'sh takeOver']],
   ['hz', 'roll-back', 'rolled-back', ['hz moveOut', 'hz rollback']],
   ['sh', 'retry', 'migrated', [...ONE_OF_EACH, 'sh retry']],

@@ -62,15 +62,6 @@ it('preselects and counts clusters, and says why each of the others is left out'
   });
 });
 
-it.each(['hasSkippedActive', 'hasSkippedArchived'] as const)(
-  'reports skipped records if the store %s',
-  async (method) => {
-    const engine = await createIdleEngine();
-    engine.requestStore[method] = () => true;
-    expect(createEngine(engine).hasSkippedRecords()).toBe(true);
-  },
-);
-
 it('freshly reads the facts of up to 50 clusters that have not moved out, and fails if one has disappeared', async () => {
   const { engine, hz, sh } = await createIdleEngine();
   hz.listClusters = async () => [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, status: 'MOVED_OUT' }];

@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { failureSchema } from '../../../../src/domain/migration/failure.ts';
 import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
+import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
 import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';
-import { PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+import { inFirstMigration, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
 
 it("logs a delay when its OCP or cause changes, but not an OCP's normal lag", async () => {
   const { engine, request, log } = await createIdleEngine([APPROVAL]);
@@ -31,4 +32,17 @@ it('reconciles the other migrations before it throws a storage error, and publis
     cause: 'storage-failed',
   });
   expect(scheduler.enqueuePublish).toHaveBeenCalledWith(id);
+});
+
+it('logs a failed read, and reads again if the migration has changed meanwhile', async () => {
+  const { engine, id, hz, request, log } = await createIdleEngine([APPROVAL, { type: 'paused' }]);
+  const listClusters = vi.spyOn(hz, 'listClusters').mockImplementationOnce(async () => {
+    await appendEvents(engine, request, {
+      decide: () => ({ events: inFirstMigration({ type: 'started', clusters: [PAYMENTS] }) }),
+    });
+    return [];
+  });
+  await reconcileMigrations(engine, id, 'waiting');
+  expect(listClusters).toHaveBeenCalledTimes(2);
+  expect(log.warn).toHaveBeenCalledWith('step failed', expect.anything());
 });

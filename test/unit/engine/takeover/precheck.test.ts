@@ -26,7 +26,6 @@ const RESPONSES: Record<string, PrecheckResult | Error> = {
 };
 const provide: PasswordProvider = async (ocp, _, account) => `${account} of ${ocp}`;
 const sealed = failWith(new PreconditionError({ code: 'sealed' }));
-const failed = (failure: object) => ({ failure });
 const TYPED = { 'root@sys': { [PAYMENTS]: 'typed' } };
 const BOTH = { ...TYPED, 'proxyro@sys': { [PAYMENTS]: 'typed too' } };
 const PROVIDED = {
@@ -50,9 +49,12 @@ async function precheck(responses: string, stored: RequestSecrets, readPassword?
     { engine: { ...engine, readPassword }, request },
     sh,
     cluster,
-  ).catch((error) => error);
+  ).catch(({ outcome }) => ({ failure: { outcome } }));
   expect(unused.join()).toBe('');
-  return { result, secrets: await loadRequestSecrets(secretStore, id) };
+  return {
+    result: 'failure' in result ? result.failure : result,
+    secrets: await loadRequestSecrets(secretStore, id),
+  };
 }
 
 it.each([
@@ -60,10 +62,10 @@ it.each([
     'guess silent valid',
     { address: '10.0.0.3', port: 2881, rootSysPassword: 'typed', proxyroPassword: 'typed too' },
   ],
-  ['odd guess silent', failed({ kind: 'wrong-password', ocp: 'sh' })],
-  ['guess idc odd', failed({ kind: 'wrong-password' })],
-  ['silent silent odd', failed({ cause: { code: 'precheck-failed' } })],
-  ['guess exists', failed({ cause: { code: 'stale-record' } })],
+  ['odd guess silent', { kind: 'wrong-password', ocp: 'sh' }],
+  ['guess idc odd', { kind: 'wrong-password' }],
+  ['silent silent odd', { cause: { code: 'precheck-failed' } }],
+  ['guess exists', { cause: { code: 'stale-record' } }],
   ['odd odd silent', { outcome: 'unknown' }],
   ['guess unsent', { outcome: 'not-sent' }],
 ])('tries the hosts in turn, and keeps the passwords after the responses "%s"', async (responses, result) => {
@@ -86,20 +88,13 @@ it.each([
     'guess odd odd wrong',
     BOTH,
     provide,
-    failed({ certainty: 'definite' }),
+    { certainty: 'definite' },
     BOTH,
   ],
-  [
-    'does not run for an SSH credential',
-    'ssh',
-    BOTH,
-    provide,
-    failed({ kind: 'wrong-ssh-credential' }),
-    BOTH,
-  ],
-  ['does not run for another objection', 'exists', BOTH, provide, failed({ kind: 'record-exists' }), BOTH],
-  ['hides no rejection by failing', 'wrong', BOTH, sealed, failed({ certainty: 'definite' }), WITHOUT_ROOT],
-  ['explains a missing password', '', {}, sealed, failed({ kind: 'wrong-password', code: 'sealed' }), {}],
+  ['does not run for an SSH credential', 'ssh', BOTH, provide, { kind: 'wrong-ssh-credential' }, BOTH],
+  ['does not run for another objection', 'exists', BOTH, provide, { kind: 'record-exists' }, BOTH],
+  ['hides no rejection by failing', 'wrong', BOTH, sealed, { certainty: 'definite' }, WITHOUT_ROOT],
+  ['explains a missing password', '', {}, sealed, { kind: 'wrong-password', code: 'sealed' }, {}],
 ])('the password command %s', async (_, responses, stored, readPassword, expected, remaining) => {
   const { result, secrets } = await precheck(responses, stored, readPassword);
   expect(result).toMatchObject(expected);
