@@ -1,99 +1,95 @@
-/** Building a cluster's spec, and comparing it with the cluster later. */
 import { expect, it } from 'vitest';
+import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
 import {
-  createClusterSpec,
   isUnreadBackupApproved,
   listAddedHosts,
-  listSpecHosts,
+  listLinkedProxies,
   shouldKeepClusterInfo,
 } from '../../../../src/domain/cluster/cluster-plan.ts';
-import type { ClusterSpec } from '../../../../src/domain/cluster/cluster-spec.ts';
-import { isSameCluster } from '../../../../src/domain/cluster/identity.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
+import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 import { buildClusterSpec, EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
+import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
-const plan = { together: ['orders:1002'] };
-
-it.each([
-  ['the selected hosts', buildClusterFacts(), [1, 3], { deleted: [1, 3], retained: [2], offline: [] }],
-  [
-    'no host of another cluster',
-    buildClusterFacts(),
-    [1, 99],
-    { deleted: [1], retained: [2, 3], offline: [] },
-  ],
-  [
-    'no host that runs another service',
-    buildClusterFacts({
-      hosts: [
-        buildExampleHost(1),
-        buildExampleHost(2, [{ type: 'OMS', name: 'oms' }]),
-        buildExampleHost(3, [], 'OFFLINE'),
-      ],
-    }),
-    [1, 2, 3],
-    { deleted: [1, 3], retained: [2], offline: [3] },
-  ],
-])('marks %s for deletion', (_, facts, chosen, expected) => {
-  const clusterSpec = createClusterSpec(facts, chosen, plan);
-  const listIds = (hosts: readonly { readonly id: number }[]) => hosts.map(({ id }) => id);
-  const offline = listSpecHosts(clusterSpec).filter(({ isOffline }) => isOffline);
-  expect({
-    deleted: listIds(clusterSpec.hostsToDelete),
-    retained: listIds(clusterSpec.retainedHosts),
-    offline: listIds(offline),
-  }).toEqual(expected);
-});
-
-it('lists the hosts that were added since the approval', () => {
-  const clusterSpec = createClusterSpec(buildClusterFacts(), [1], plan);
-  expect(listAddedHosts(clusterSpec, ORDERS_CLUSTER)).toEqual([]);
-  expect(
-    listAddedHosts(clusterSpec, { ...ORDERS_CLUSTER, hosts: [...ORDERS_CLUSTER.hosts, buildExampleHost(4)] }),
-  ).toEqual(['orders-4']);
-});
-
-it.each([
-  ['one shared address', 'orders', ['10.0.0.9', '10.0.0.3'], true],
-  ['the same key but no shared address', 'orders', ['10.0.0.9'], false],
-  ['a server listed by name', 'orders', ['orders-1'], true],
-  ['no listed addresses', 'orders', [], undefined],
-  ['another name', 'orders2', ['10.0.0.3'], false],
-])('compares clusters that have %s', (_, name, addresses, expected) => {
-  const clusterSpec = createClusterSpec(buildClusterFacts(), [1], plan);
-  expect(isSameCluster(clusterSpec, { name, obClusterId: 1002, addresses })).toBe(expected);
-});
-
-it.each([
-  ['no warning', [], false],
-  ['a warning about all tenants', [{ code: 'backups-unread', ocp: 'hz', scopes: ['every tenant'] }], true],
-  ['a warning about only one of two', [{ code: 'backups-unread', ocp: 'hz', scopes: ['sales'] }], false],
-  ['an unrecognized warning', [{ code: 'unrecognized', storedCode: 'added-later' }], false],
-] satisfies [string, ClusterSpec['warnings'], boolean][])(
-  'decides whether an unreadable strategy was approved with %s',
-  (_, warnings, expected) => {
-    const clusterSpec = { ...createClusterSpec(buildClusterFacts(), [], plan), warnings };
-    expect(isUnreadBackupApproved(clusterSpec, ['sales', 'the second copy of orders'])).toBe(expected);
+testRule(
+  'deletes only checked hosts that nothing else uses',
+  (traits, checked) => {
+    const { hostsToDelete, retainedHosts, warnings } = buildSpecWithTraits(
+      traits,
+      splitList(checked).map(Number),
+    );
+    return [
+      hostsToDelete.map(({ id }) => `delete ${id}`),
+      retainedHosts.map(({ id, isOffline, deleteIfOnline, isUseUnknown }) => ({
+        kind: `keep ${id}`,
+        isOffline,
+        deleteIfOnline,
+        isUseUnknown,
+      })),
+      warnings.find(({ code }) => code === 'rollback-needs-credential'),
+    ];
   },
+  [
+    'two zones | 1, 3, 99 | delete 3, delete 1',
+    'neighbor, no SSH credential | 1, 2 | delete 1, keep 2, rollback-needs-credential hz',
+    'unreported services | 1, 2 | delete 1, keep 2 isUseUnknown',
+    'two offline | 2, 10 | delete 2, keep 1, keep 10 isOffline',
+    'two offline, no SSH credential | | keep 1, keep 2 isOffline, keep 10 isOffline',
+    'two offline, no SSH credential, to sh | | keep 1, keep 2 deleteIfOnline isOffline, keep 10 isOffline, rollback-needs-credential hz',
+  ],
 );
 
-it.each([
-  ['a host is deleted', 'ONLINE', [1], undefined, true],
-  ['an offline host may be deleted later', 'OFFLINE', [], 'sh', true],
-  ['the source keeps every host', 'ONLINE', [], undefined, false],
-])('decides whether a rollback needs an SSH credential if %s', (_, status, hostIds, target, isNeeded) => {
-  const facts = buildClusterFacts({ hosts: [buildExampleHost(1, [], status)] });
-  const { warnings } = createClusterSpec(facts, hostIds, { ...plan, target, hasSourceSshCredential: false });
-  expect(warnings.some(({ code }) => code === 'rollback-needs-credential')).toBe(isNeeded);
+it('recognizes an added host by its address, which also tells it from a namesake', () => {
+  const hosts = [
+    ...ORDERS_CLUSTER.hosts,
+    buildExampleHost(4),
+    { ...buildExampleHost(1), address: '10.9.9.9' },
+  ];
+  expect(listAddedHosts(buildSpecWithTraits('', [1]), { ...ORDERS_CLUSTER, hosts })).toEqual([
+    'orders-4',
+    'orders-1 10.9.9.9',
+  ]);
 });
 
-it.each([
-  ['PRIMARY', undefined, true],
-  ['PRIMARY', [], false],
-  ['STANDBY', ['odp'], false],
-])('keeps the address of a %s with the OBProxies %j: %s', (type, proxyClusters, expected) => {
-  const spec = { ...EXAMPLE_SPEC, keepClusterInfo: true } as const;
-  expect(shouldKeepClusterInfo(spec, buildClusterSpec({ proxyClusters }), { ...ORDERS_CLUSTER, type })).toBe(
-    expected,
-  );
-});
+testRule(
+  'accepts only the unreadable strategies that approvers were warned about',
+  (traits, unread) => isUnreadBackupApproved(buildSpecWithTraits(traits), splitList(unread)),
+  [
+    'log storage | pay | false',
+    'unread strategies | crm, the second copy of the cluster | true',
+    'unread strategies | crm, pay | false',
+    'unread strategies | every tenant | false',
+    'unread tenant strategies | crm, the second copy of pay | true',
+    'unread tenant strategies | the cluster | false',
+    'unread tenant strategies | the second copy of the cluster | false',
+  ],
+);
+
+const LINKS: Record<string, Pick<Cluster, 'type' | 'proxyClusters'>> = {
+  linked: { type: 'PRIMARY', proxyClusters: ['odp'] },
+  unlinked: { type: 'PRIMARY', proxyClusters: [] },
+  unreported: { type: 'PRIMARY' },
+  standby: { type: 'STANDBY' },
+};
+
+testRule(
+  'lists the OBProxies of primaries',
+  (cell) => listLinkedProxies(splitList(cell).map((name) => combine(LINKS, name))) ?? 'unknown',
+  ['standby, unlinked, linked | odp', 'linked, unreported | unknown'],
+);
+
+testRule(
+  'keeps the address according to the approved links and the current role',
+  (box, approved, current) =>
+    shouldKeepClusterInfo(
+      { ...EXAMPLE_SPEC, keepClusterInfo: box === 'checked' || undefined },
+      buildClusterSpec(combine(LINKS, approved)),
+      { ...ORDERS_CLUSTER, ...combine(LINKS, current) },
+    ),
+  [
+    'checked | unreported | unlinked | true',
+    'checked | unlinked | linked | false',
+    'checked | linked | standby | false',
+    'unchecked | linked | linked |',
+  ],
+);

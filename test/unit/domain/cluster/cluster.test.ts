@@ -1,51 +1,42 @@
-import { expect, it } from 'vitest';
 import {
-  type ClusterSummary,
   findSimilarClusters,
-  listManagedClusters,
   matchesClusterName,
+  parseClusterKey,
 } from '../../../../src/domain/cluster/cluster.ts';
+import { isSameCluster } from '../../../../src/domain/cluster/identity.ts';
+import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
+import { parseClusters } from '../../../fixtures/inventory.ts';
+import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
-function buildSummary(
-  ocp: string,
-  id: number,
-  name: string,
-  obClusterId: number,
-  status = 'RUNNING',
-): ClusterSummary {
-  return { ocp, id, name, obClusterId, type: 'PRIMARY', status, standbys: [], addresses: [] };
-}
-
-it.each(['shop', 'SHOP', 'shop:1001', 'Shop:1001'])(
-  'matches the input "%s" to the cluster shop:1001',
-  (input) => {
-    expect(matchesClusterName(input, { name: 'shop', obClusterId: 1001 })).toBe(true);
-  },
+testRule(
+  'matches input to the cluster Shop:1001',
+  (input) => matchesClusterName(input, parseClusterKey('Shop:1001')),
+  ['SHOP | true', 'shop:1001 | true', 'shop:1 | false', 'shop:10011 | false', 'sho | false'],
 );
 
-it.each(['', ':1001', 'shop:', 'shop:1', 'shop:10011', 'sho'])(
-  'does not match the input "%s" to the cluster shop:1001',
-  (input) => {
-    expect(matchesClusterName(input, { name: 'shop', obClusterId: 1001 })).toBe(false);
-  },
+testRule(
+  'suggests managed clusters with a similar name',
+  (input) =>
+    findSimilarClusters([{ ocp: 'hz', clusters: parseClusters('Payments, pay MOVED_OUT') }], input).map(
+      ({ name }) => name,
+    ),
+  ['pay | Payments', 'PAYMENTS-old | Payments', 'paymnets | Payments', 'paymxxxs |'],
 );
 
-it('lists managed clusters without moved-out ones, even if another OCP is unreadable', () => {
-  const managed = buildSummary('hz', 1, 'shop', 1001);
-  const listings = [
-    { ocp: 'dead', unreadable: { message: 'Timed out.' } },
-    { ocp: 'hz', clusters: [managed, buildSummary('hz', 2, 'shop', 1001, 'MOVED_OUT')] },
-  ];
-  expect(listManagedClusters(listings)).toEqual([managed]);
-});
-
-it.each([
-  ['payments', 'payment', true],
-  ['payments', 'paymnets', true],
-  ['payments', 'pyments', true],
-  ['payments', 'Payments-old', true],
-  ['payments', 'loyalty', false],
-])('suggests the cluster %s for the input %s: %s', (name, input, isSimilar) => {
-  const listings = [{ ocp: 'hz', clusters: [buildSummary('hz', 1, name, 1001)] }];
-  expect(findSimilarClusters(listings, input)).toHaveLength(isSimilar ? 1 : 0);
-});
+testRule(
+  'recognizes a cluster by its key and one server',
+  (key, addresses) =>
+    isSameCluster(buildSpecWithTraits('', [1]), {
+      ...parseClusterKey(key),
+      addresses: splitList(addresses),
+    }) ?? 'unknown',
+  [
+    'orders:1002 | 10.0.0.9, 10.0.0.3 | true',
+    'orders:1002 | orders-1 | true',
+    'orders:1002 | 10.0.0.9 | false',
+    'orders:1002 | | unknown',
+    'orders:0 | 10.0.0.3 | unknown',
+    'orders:1003 | 10.0.0.3 | false',
+    'orders2:1002 | 10.0.0.3 | false',
+  ],
+);

@@ -1,197 +1,74 @@
-/** The blockers and warnings that the preflight checks report before a move-out. */
-import { describe, expect, it } from 'vitest';
-import type { Cluster, ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
-import {
-  type ClusterFacts,
-  type Finding,
-  type MigrationPlan,
-  runPreflight,
-} from '../../../../src/domain/cluster/preflight.ts';
-import type { Task } from '../../../../src/domain/cluster/task.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { runPreflight } from '../../../../src/domain/cluster/preflight.ts';
+import { buildFactsAndPlan } from '../../../fixtures/cluster-traits.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
-const ALONE: MigrationPlan = { together: ['orders:1002'] };
-const WITH_TARGET: MigrationPlan = { ...ALONE, target: 'sh' };
-const PAIR: MigrationPlan = { together: ['orders:1003', 'orders:1002'] };
-const standbys = [{ name: 'orders', obClusterId: 1003 }];
-const standby: ClusterSummary = { ...ORDERS_CLUSTER, ocp: 'sh', id: 9, obClusterId: 1003, type: 'STANDBY' };
-const listing = (...clusters: ClusterSummary[]) => ({ listings: [{ ocp: 'sh', clusters }] });
-/** A cluster with the same key in the target. */
-const namesake = (address: string, status = 'RUNNING') =>
-  listing({ ...ORDERS_CLUSTER, ocp: 'sh', addresses: [address], status });
-const unreachable: Partial<ClusterFacts> = {
-  listings: [{ ocp: 'sh', unreadable: { message: 'Timed out.' } }],
-};
-const proxy = { hosts: [buildExampleHost(1), buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }])] };
-const sharedHost = {
-  hosts: [buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'coupons:7' }]), buildExampleHost(2)],
-};
-const allOffline = { hosts: [buildExampleHost(1, [], 'OFFLINE')] };
-const offline = { hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] };
-
-function listFindings(
-  level: Finding['level'],
-  change: Partial<Cluster>,
-  facts: Partial<ClusterFacts>,
-  plan: MigrationPlan,
-) {
-  return runPreflight(buildClusterFacts(change, facts), plan).filter((finding) => finding.level === level);
-}
-
-describe('the cluster status', () => {
-  it.each([
-    ['RUNNING', 0],
-    ['STOPPED', 0],
-    ['UNAVAILABLE', 0],
-    ['OPERATING', 1],
-    ['MOVINGOUT', 1],
-    ['MOVED_OUT', 1],
-    ['A_NEW_ONE', 1],
-  ])('%s produces %i blockers', (status, count) => {
-    expect(listFindings('blocker', { status }, {}, ALONE)).toHaveLength(count);
-  });
-
-  it('is named if the cluster is OPERATING without a task', () => {
-    expect(listFindings('blocker', { status: 'OPERATING' }, { task: undefined }, ALONE)).toMatchObject([
-      { failure: { cause: { code: 'unsupported-status', status: 'OPERATING' } } },
-    ]);
-  });
-});
-
-describe('a cluster with an unfinished task', () => {
-  const task = { id: 1003, name: 'x', status: 'x', isRollback: false, prohibitRollback: false, subtasks: [] };
-  it.each<[string, Task['state'], object]>([
-    ['OPERATING', 'running', { code: 'other-task-running' }],
-    ['OPERATING', 'failed', { code: 'other-task-failed', taskId: 1003 }],
-    ['MOVINGOUT', 'failed', { code: 'other-task-failed', taskId: 1003 }],
-    ['MOVINGOUT', 'aborted', { code: 'move-out-aborted' }],
-  ])('explains the blocker if the status is %s and the task is %s', (status, state, cause) => {
-    const [first] = listFindings('blocker', { status }, { task: { ...task, state } }, ALONE);
-    expect(first).toMatchObject({ failure: { cause } });
-  });
-});
-
-it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[]]>([
-  ['a former standby after a failover', { standbys }, listing({ ...standby, type: 'PRIMARY' }), ALONE, []],
-  ['a RUNNING cluster with all hosts offline', allOffline, {}, WITH_TARGET, [{ isUnread: true }]],
-  [
-    'an UNAVAILABLE cluster with all hosts offline',
-    { ...allOffline, status: 'UNAVAILABLE' },
-    {},
-    WITH_TARGET,
-    [],
-  ],
-  ['a standby in another OCP', { standbys }, listing(standby), ALONE, [{ standby }]],
-  ['no reported hosts', { hosts: [], status: 'STOPPED' }, {}, ALONE, [{ isUnread: true }]],
-  [
-    'a standby without an ID',
-    { standbys },
-    listing({ ...standby, obClusterId: 0 }),
-    ALONE,
-    [{ level: 'blocker' }],
-  ],
-  ['a MOVED_OUT standby', { standbys }, listing({ ...standby, status: 'MOVED_OUT' }), ALONE, []],
-  ['a standby that no OCP lists', { standbys }, listing(), ALONE, []],
-  ['an unreachable OCP that may manage a standby', { standbys }, unreachable, ALONE, [{ isUnread: true }]],
-  ['an unreachable OCP and no standby', {}, unreachable, ALONE, []],
-  ['the primary of a standby', { type: 'STANDBY', standbys }, listing(standby), ALONE, []],
-  ['a standby in the same migration', { standbys }, listing(standby), PAIR, []],
-  [
-    'an OBProxy on a host, with a target',
-    proxy,
-    {},
-    WITH_TARGET,
-    [{ failure: { cause: { code: 'proxy-on-hosts', proxy: 'odp-pay' } } }],
-  ],
-  ['an OBProxy on a host, without a target', proxy, {}, ALONE, []],
-  ['a namesake in the target', {}, namesake('10.9.9.9'), WITH_TARGET, [{ level: 'blocker' }]],
-  ['a MOVED_OUT namesake in the target', {}, namesake('10.9.9.9', 'MOVED_OUT'), WITH_TARGET, []],
-  ['the same cluster in the target', {}, namesake('10.0.0.2'), WITH_TARGET, []],
-  ['a namesake, without a target', {}, namesake('10.9.9.9'), ALONE, []],
-  ['a second cluster on a host', sharedHost, {}, WITH_TARGET, []],
-])('reports the expected blockers for %s', (_, change, facts, plan, expected) => {
-  expect(listFindings('blocker', change, facts, plan)).toMatchObject(expected);
-});
-
-const withStrategy = (traits: object) => ({
-  backupStrategies: [{ scope: 'pay', isKeyMissing: false, ...traits }],
-});
-const oldTarget = {
-  ...WITH_TARGET,
-  backupSupport: { hasTenantStrategyApi: false, needsFirstBackups: false },
-};
-const noSkip = { hasMoveOutOptions: false };
-it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object | undefined]>([
-  ['a healthy cluster', {}, {}, ALONE, undefined],
-  ['a second cluster on a host', sharedHost, {}, ALONE, { neighbor: 'coupons:7' }],
-  [
-    'a second cluster in the same migration',
-    sharedHost,
-    {},
-    { together: ['coupons:7', 'orders:1002'] },
-    undefined,
-  ],
-  [
-    'an offline host, where OCP cannot skip it',
-    offline,
-    noSkip,
-    ALONE,
-    { hosts: ['orders-2'], canSkip: false },
-  ],
-  ['an offline host that OCP skips', offline, {}, ALONE, { hosts: ['orders-2'], canSkip: true }],
-  ['an arbitration service', { hasArbitration: true }, {}, ALONE, { code: 'arbitration-service' }],
-  ['shared storage, without a target', { usesSharedStorage: true }, {}, ALONE, { code: 'shared-storage' }],
-  [
-    'a masked storage key',
-    {},
-    withStrategy({ isKeyMissing: true }),
-    WITH_TARGET,
-    { obstacle: 'storage-key-missing' },
-  ],
-  ['a masked storage key, without a target', {}, withStrategy({ isKeyMissing: true }), ALONE, undefined],
-  [
-    'separate log storage, without a target',
-    {},
-    withStrategy({ hasSeparateLogStorage: true }),
-    ALONE,
-    { obstacle: 'separate-log-storage' },
-  ],
-  ["a tenant's strategy and a current target", {}, withStrategy({}), WITH_TARGET, undefined],
-  [
-    "a tenant's strategy and an old target",
-    {},
-    withStrategy({}),
-    oldTarget,
-    { obstacle: 'ocp-too-old', scopes: ['pay'] },
-  ],
-  [
-    "the cluster's strategy and an old target",
-    {},
-    withStrategy({ scope: 'the cluster' }),
-    oldTarget,
-    undefined,
-  ],
-  ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, { tenant: 'crm' }],
-  ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
-  [
-    'a backup strategy that OCP does not report',
-    {},
-    { unreadBackups: ['ledger'] },
-    ALONE,
-    { scopes: ['ledger'] },
-  ],
-])('reports the expected warnings for %s', (_, change, facts, plan, warning) => {
-  const expected = warning === undefined ? [] : [{ warning }];
-  expect(listFindings('warning', change, facts, plan)).toMatchObject(expected);
-});
-
-it.each<[string, Partial<Cluster>, ClusterFacts['tenantNames'], object[]]>([
-  ['its name', { name: 'ocp_meta' }, undefined, [{ code: 'suspected-metadata' }]],
-  ['a tenant', {}, ['sys', 'OCP_MONITOR'], [{ code: 'suspected-metadata', tenant: 'OCP_MONITOR' }]],
-  ['unread tenants', { listedTenants: ['sys'] }, undefined, [{ code: 'tenants-unread' }]],
-  ['similar names', { name: 'ocp_metadata' }, ['ocp'], []],
-])('judges whether a cluster is the metadata cluster by %s', (_, change, tenantNames, warnings) => {
-  expect(runPreflight(buildClusterFacts(change, { tenantNames }), ALONE)).toMatchObject(
-    warnings.map((warning) => ({ level: 'warning', warning })),
+/** A blocker is written with the word `blocker`, and with `isUnread` if it may end by itself. */
+const listFindings = (traits: string) =>
+  runPreflight(...buildFactsAndPlan(traits)).map((finding) =>
+    finding.level === 'warning' ? finding.warning : { ...finding, standby: finding.standby?.ocp },
   );
-});
+
+testRule('requires a stable status', listFindings, [
+  'stopped |',
+  'operating | unsupported-status orders:1002 hz OPERATING blocker',
+  'operating, running task | other-task-running orders:1002 hz blocker',
+  'operating, failed task | other-task-failed orders:1002 hz 8 blocker',
+  'operating, aborted task | unsupported-status orders:1002 hz OPERATING blocker',
+  'moving out, running task | unsupported-status orders:1002 hz MOVINGOUT blocker',
+  'moving out, failed task | other-task-failed orders:1002 hz 8 blocker',
+  'moving out, aborted task | move-out-aborted orders:1002 hz blocker',
+]);
+
+testRule('blocks a primary while an OCP may manage its standby', listFindings, [
+  'has standbys, standby in sh | standby-first orders:1002 sh orders:1003 blocker sh',
+  'has standbys, standby in sh, same request | standby-first orders:1002 sh orders:1003 blocker sh',
+  'has standbys, standby in sh, same migration |',
+  'has standbys, standby in sh, is standby |',
+  'has standbys, standby without ID | standby-first orders:1002 sh orders:0 blocker sh',
+  'has standbys, standby promoted |',
+  'has standbys, standby moved out |',
+  'has standbys, unrelated standby |',
+  'has standbys, sh is down | standbys-unknown sh orders:1003, replica:4 timeout sh isUnread blocker, unknown-hosts-retained orders-1, orders-2, orders-3 hz sh',
+]);
+
+testRule('blocks a cluster whose key another one has in the target', listFindings, [
+  'to sh, namesake in sh | name-conflict orders:1002 sh blocker',
+  'to bj, namesake in sh |',
+  'namesake in sh |',
+  'to sh, namesake moved out |',
+  'to sh, unrelated standby |',
+  'to sh, also in sh |',
+]);
+
+testRule('checks the hosts', listFindings, [
+  'OBProxy, to sh | proxy-on-hosts orders:1002 hz odp blocker',
+  'OBProxy |',
+  'neighbor | shared-host coupons:7',
+  'neighbor, to sh | shared-host coupons:7',
+  'neighbor, same migration |',
+  'neighbor, same request |',
+  'no hosts | hosts-unreported orders:1002 hz isUnread blocker',
+  'unreported services | unknown-hosts-retained orders-2 hz hz',
+  'unreported services, to sh | services-unreported orders:1002 hz isUnread blocker',
+  'sh is down | unknown-hosts-retained orders-1, orders-2, orders-3 hz sh',
+  'sh is down, to sh | timeout sh isUnread blocker',
+  'sh is down, to bj | host-use-unknown orders:1002 sh timeout sh isUnread blocker',
+  'all offline | all-hosts-offline orders:1002 hz isUnread blocker',
+  'all offline, unavailable | hosts-offline canSkip orders-2 hz',
+  'all offline, stopped, old source | hosts-offline orders-2 hz',
+  'two offline, to sh | hosts-offline canSkip orders-2, orders-10 hz, deleted-if-online orders-2 hz',
+]);
+
+testRule('warns of what may not survive the migration', listFindings, [
+  'monitor tenant | suspected-metadata hz OCP_MONITOR',
+  'unread tenants | tenants-unread hz',
+  'shared storage, arbitration, standby tenant | shared-storage hz, arbitration-service, standby-tenant crm',
+  'standby tenant, is standby |',
+  'masked key, to sh | backups-not-reproducible storage-key-missing hz pay',
+  'masked key |',
+  'log storage | backups-not-reproducible separate-log-storage hz pay',
+  'tenant strategy, to sh |',
+  'tenant strategy, to V4.2.2 | backups-not-reproducible ocp-too-old hz pay',
+  'cluster strategy, to V4.2.2 |',
+  'unread strategies | backups-unread hz the cluster, crm',
+]);

@@ -17,6 +17,7 @@ import {
   WAITING,
   withoutTarget,
 } from '../../../fixtures/migration-states.ts';
+import { buildTask } from '../../../fixtures/planner.ts';
 import { PAYMENTS } from '../../../fixtures/requests.ts';
 
 const record = ORDERS_CLUSTER;
@@ -27,15 +28,7 @@ const HIDDEN: Presence = { ...SILENT, reason: 'hidden' };
 const arriving = (state: Task['state']): Presence => ({
   kind: 'arriving',
   record,
-  task: {
-    id: 8,
-    name: 'Take over',
-    state,
-    status: state.toUpperCase(),
-    isRollback: false,
-    prohibitRollback: false,
-    subtasks: [],
-  },
+  task: buildTask(8, state),
 });
 const WAIVED = { ...UNMANAGED, waivedOcps: ['hz'] };
 const REMOVED = { ...UNMANAGED, history: { ...EMPTY_HISTORY, removedIds: { [PAYMENTS]: record.id } } };
@@ -76,6 +69,14 @@ it.each<SightingRow<'begins' | 'ends' | 'is unchanged'>>([
   ['the OCP does not respond', UNMANAGED, 'source', SILENT, 'is unchanged'],
   ['the OCP lists no clusters', UNMANAGED, 'source', { ...ABSENT, isListEmpty: true }, 'is unchanged'],
   ['the OCP is seen without the cluster', UNMANAGED, 'source', ABSENT, 'ends'],
+  ['only a stale record is left', UNMANAGED, 'source', { kind: 'stale-record', record }, 'ends'],
+  [
+    'the source lists a new record',
+    REMOVED,
+    'source',
+    { ...MANAGED, record: { ...record, id: 2 } },
+    'begins',
+  ],
   ['the OCP has become the recorded location', WAITING, 'source', MANAGED, 'ends'],
 ])('when %s, a sighting $4', (_, migration, role, presence, expected) => {
   const report = buildReport(role, presence);

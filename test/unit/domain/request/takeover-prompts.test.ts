@@ -1,24 +1,32 @@
-import { expect, it } from 'vitest';
+import { databaseAccountSchema } from '../../../../src/domain/request/secrets.ts';
 import { revisePasswordPrompts } from '../../../../src/domain/request/takeover-prompts.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
-// Each letter is a cluster, each word is an input, and a star marks a required one.
-it.each([
-  ['root@sys', 'abc', 'wrong', '', 'abc*'],
-  ['root@sys', 'abc', 'wrong', 'abc', 'abc*'],
-  ['root@sys', 'abcdefg', 'wrong', 'cdefg', 'ab* c* d* e* f* g*'],
-  ['root@sys', 'abcdefg', 'wrong', 'bcdefg', 'a*'],
-  ['proxyro@sys', 'abc', 'wrong', 'c', 'ab c'],
-  ['proxyro@sys', 'abc', 'omitted', 'abc', 'a* b* c*'],
-  ['proxyro@sys', 'abcdefg', 'omitted', 'bcdefg', 'bcdefg*'],
-] as const)(
-  'revises a %s input for %s that was %s for "%s" to %s',
-  (account, clusters, how, rejected, expected) => {
-    const prompts = revisePasswordPrompts(
-      [{ account, clusters: [...clusters], isRequired: account === 'root@sys' }],
-      [...rejected].map((cluster) => ({ cluster, account, failure: {}, isOmitted: how === 'omitted' })),
-    );
-    expect(prompts.map((prompt) => prompt.clusters.join('') + (prompt.isRequired ? '*' : '')).join(' ')).toBe(
-      expected,
-    );
-  },
+// Both accounts have one input for the clusters a to g. Columns: the account, and for which clusters its password
+// was wrong or omitted.
+testRule(
+  'revises the password inputs',
+  (name, wrong, omitted) =>
+    revisePasswordPrompts(
+      databaseAccountSchema.options.map((account) => ({
+        account,
+        clusters: [...'abcdefg'],
+        isRequired: false,
+      })),
+      [...wrong, ...omitted].map((cluster) => ({
+        cluster,
+        account: databaseAccountSchema.parse(name),
+        failure: {},
+        isOmitted: omitted.includes(cluster),
+      })),
+    ).map(({ clusters, account: _, ...flags }) => ({ clusters: clusters.join(''), ...flags })),
+  [
+    'root@sys | abcdefg | | abcdefg, abcdefg',
+    'root@sys | gz | | abcdef, g isIndividual isRequired, abcdefg',
+    'root@sys | bcdefg | | a, abcdefg',
+    'proxyro@sys | cdefg | | abcdefg, ab, c isIndividual, d isIndividual, e isIndividual, f isIndividual, g isIndividual',
+    'proxyro@sys | | g | abcdefg, abcdef, g isIndividual isRequired',
+    'proxyro@sys | b | cdefg | abcdefg, bcdefg isRequired',
+    'proxyro@sys | | abcdefg | abcdefg, abcdefg isRequired',
+  ],
 );

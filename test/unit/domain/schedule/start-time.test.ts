@@ -1,9 +1,9 @@
-import { describe, expect, it } from 'vitest';
 import { getApprovalDeadline } from '../../../../src/domain/request/deadlines.ts';
 import type { StartPolicy } from '../../../../src/domain/request/events.ts';
 import { getNextStartTime, getStartTime } from '../../../../src/domain/schedule/start-time.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
 /** Parses a day and time in December 2026. */
 const parseTime = (text: string) => new Date(`2026-12-${text}:00Z`);
@@ -17,91 +17,82 @@ const NIGHTS = 'Mon-Sun 22:00-05:00';
 const FREEZE = '2026-12-10..2026-12-11; 2026-12-20..2026-12-21';
 const calendar = createTestCalendar(NIGHTS, FREEZE);
 
-describe('getStartTime', () => {
-  // The request was approved on December 1 at 00:00. Columns: title, start policy, `since`, `now`, expected
-  // start.
-  it.each([
-    ['right after the approval', 'on-approval', '01T10:00', '01T10:00', '01T10:00'],
-    ['the previous migration ends in the daytime', 'on-approval', '02T14:00', '02T14:00', '02T14:00'],
-    ['Moveout was down for an hour', 'on-approval', '01T10:00', '01T11:00', '01T10:00'],
-    ['Moveout was down for three hours', 'on-approval', '01T10:00', '01T13:01', 'never'],
-    ['approved in a freeze', 'on-approval', '10T15:00', '10T15:00', '12T00:00'],
-    ['approved just before a freeze', 'on-approval', '09T23:59', '09T23:59', '09T23:59'],
-    ['a freeze begins before it has started', 'on-approval', '09T23:59', '10T00:30', '12T00:00'],
-    ['that freeze has ended', 'on-approval', '09T23:59', '12T01:00', '12T00:00'],
-    ['Moveout was down after that freeze', 'on-approval', '09T23:59', '12T02:01', 'never'],
-    ['it was missed before the freeze began', 'on-approval', '09T21:59', '10T00:30', 'never'],
-    ['a pause that lasts for 30 days', 'on-approval', '31T00:00', '31T00:00', 'never'],
-
-    ['approved in the day, for the night', 'off-peak', '01T10:00', '01T10:00', '01T22:00'],
-    ['approved in the night', 'off-peak', '01T23:10', '01T23:10', '01T23:10'],
-    ['a minute before the night ends', 'off-peak', '02T04:59', '02T04:59', '02T22:00'],
-    ['half an hour before the night ends', 'off-peak', '02T04:30', '02T04:30', '02T22:00'],
-    ['the previous migration ends in the morning', 'off-peak', '02T05:20', '02T05:20', '02T22:00'],
-    ['resumed in the daytime', 'off-peak', '05T12:00', '05T12:00', '05T22:00'],
-    ['Moveout was down all night', 'off-peak', '01T10:00', '02T09:00', '02T22:00'],
-    ['down for half of the night', 'off-peak', '01T10:00', '02T01:00', '02T01:00'],
-    ['down until a minute before the night ends', 'off-peak', '02T03:30', '02T04:59', '02T22:00'],
-    ['the night is cut by a freeze', 'off-peak', '09T23:40', '09T23:40', '12T00:00'],
-    ['no night is left within 30 days', 'off-peak', '30T23:40', '30T23:40', 'never'],
-
-    ['at a chosen time in the day', '03T14:00', '01T10:00', '01T10:00', '03T14:00'],
-    ['approved an hour after the chosen time', '03T14:00', '03T15:00', '03T15:00', '03T15:00'],
-    ['a later migration after a daytime start', '03T14:00', '04T09:00', '04T09:00', '04T09:00'],
-    ['Moveout was down for 13 hours', '03T14:00', '01T10:00', '04T03:00', 'never'],
-    ['at a chosen time in the night', '03T02:00', '01T10:00', '01T10:00', '03T02:00'],
-    ['at a chosen time just before morning', '03T04:45', '01T10:00', '01T10:00', '03T22:00'],
-    ['a later migration when the night is over', '03T02:00', '03T05:10', '03T05:10', '03T22:00'],
-    ['approved when that night is over', '03T04:00', '03T05:30', '03T05:30', '03T22:00'],
-    ['at a chosen time in a night of the freeze', '11T02:00', '01T10:00', '01T10:00', '12T00:00'],
-    ['a later migration after the freeze', '11T02:00', '12T06:00', '12T06:00', '12T22:00'],
-    ['at a chosen day of the freeze', '11T14:00', '01T10:00', '01T10:00', '12T00:00'],
-    ['a chosen time after the 30 days', '31T14:00', '01T10:00', '01T10:00', 'never'],
-  ])('computes the start: %s (%s)', (_, start, since, now, expected) => {
+// The request was approved on December 1 at 00:00. Columns: title, start policy, `since` and `now`.
+testRule(
+  'computes the start',
+  (_, start, since, now) => {
     const constraints = { start: parseStartPolicy(start), calendar, approvedAt: parseTime('01T00:00') };
-    expect(formatStart(getStartTime(constraints, parseTime(since), parseTime(now)))).toBe(expected);
-  });
-
-  it('never starts an off-peak request if no off-peak hours are configured', () => {
-    const constraints = {
-      start: parseStartPolicy('off-peak'),
-      calendar: createTestCalendar(''),
-      approvedAt: parseTime('01T00:00'),
-    };
-    expect(getStartTime(constraints, parseTime('01T10:00'), parseTime('01T10:00'))).toBe('never');
-  });
-});
-
-it.each([
+    return formatStart(getStartTime(constraints, parseTime(since), parseTime(now)));
+  },
   [
-    'the off-peak hours change',
-    'off-peak',
-    '01T10:00',
-    createTestCalendar('Mon-Sun 08:00-18:00'),
-    '01T22:00',
-  ],
-  ['the off-peak hours are removed', 'off-peak', '01T10:00', createTestCalendar(''), '01T22:00'],
-  ['the time zone changes', 'off-peak', '01T10:00', { ...calendar, timezone: 'Asia/Shanghai' }, '01T22:00'],
-  ['the approval is two hours late', '01T08:00', '01T10:00', calendar, 'never'],
-  ['a freeze is added', 'off-peak', '01T10:00', createTestCalendar(NIGHTS, '2026-12-01'), '02T00:00'],
-  ['the clock is set back', 'on-approval', '01T02:00', calendar, '01T02:00'],
-])('keeps the approved start policy when %s', (_, start, now, settings, expected) => {
-  const { timezone, offPeak = [] } = calendar;
-  const spec = { ...EXAMPLE_SPEC, start: parseStartPolicy(start), hours: { timezone, offPeak } };
-  const approvedAt = parseTime('01T10:00').toISOString();
-  const request = { spec, approvals: [{ user: 'U0GRACE', at: approvedAt }], since: approvedAt };
-  expect(formatStart(getNextStartTime(request, parseTime(now), { calendar: settings }))).toBe(expected);
-});
+    'right after the approval | on-approval | 01T10:00 | 01T10:00 | 01T10:00',
+    'the previous migration ends in the daytime | on-approval | 02T14:00 | 02T14:00 | 02T14:00',
+    'Moveout was down for two hours | on-approval | 01T10:00 | 01T12:00 | 01T10:00',
+    'Moveout was down for over two hours | on-approval | 01T10:00 | 01T12:01 | never',
+    'approved in a freeze | on-approval | 10T15:00 | 10T15:00 | 12T00:00',
+    'approved just before a freeze | on-approval | 09T23:59 | 09T23:59 | 09T23:59',
+    'a freeze begins before it has started | on-approval | 09T23:59 | 10T00:30 | 12T00:00',
+    'that freeze has ended | on-approval | 09T23:59 | 12T01:00 | 12T00:00',
+    'Moveout was down after that freeze | on-approval | 09T23:59 | 12T02:01 | never',
+    'it was missed before the freeze began | on-approval | 09T21:59 | 10T00:30 | never',
+    'a pause that lasts for 30 days | on-approval | 31T00:00 | 31T00:00 | never',
 
-it.each([
-  ['on-approval', '02T10:00'],
-  ['off-peak', '02T10:00'],
-  ['05T02:00', '05T04:00'],
-  ['01T12:00', '01T14:00'],
-])('closes the approval of a request with the start %s at %s', (start, deadline) => {
-  const request = {
-    requestedAt: parseTime('01T10:00').toISOString(),
-    spec: { start: parseStartPolicy(start) },
-  };
-  expect(formatStart(getApprovalDeadline(request, 24 * 3_600_000))).toBe(deadline);
-});
+    'approved in the day, for the night | off-peak | 01T10:00 | 01T10:00 | 01T22:00',
+    'approved in the night | off-peak | 01T23:10 | 01T23:10 | 01T23:10',
+    '31 minutes before the night ends | off-peak | 02T04:29 | 02T04:29 | 02T04:29',
+    'half an hour before the night ends | off-peak | 02T04:30 | 02T04:30 | 02T22:00',
+    'the previous migration ends in the morning | off-peak | 02T05:20 | 02T05:20 | 02T22:00',
+    'resumed in the daytime | off-peak | 05T12:00 | 05T12:00 | 05T22:00',
+    'Moveout was down all night | off-peak | 01T10:00 | 02T09:00 | 02T22:00',
+    'down for half of the night | off-peak | 01T10:00 | 02T01:00 | 02T01:00',
+    'down until a minute before the night ends | off-peak | 02T03:30 | 02T04:59 | 02T22:00',
+    'the night is cut by a freeze | off-peak | 09T23:40 | 09T23:40 | 12T00:00',
+    'no night is left within 30 days | off-peak | 30T23:40 | 30T23:40 | never',
+
+    'at a chosen time in the day | 03T14:00 | 01T10:00 | 01T10:00 | 03T14:00',
+    'approved an hour after the chosen time | 03T14:00 | 03T15:00 | 03T15:00 | 03T15:00',
+    'a later migration after a daytime start | 03T14:00 | 04T09:00 | 04T09:00 | 04T09:00',
+    'Moveout was down for 13 hours | 03T14:00 | 01T10:00 | 04T03:00 | never',
+    'at a chosen time in the night | 03T02:00 | 01T10:00 | 01T10:00 | 03T02:00',
+    'at a chosen time just before morning | 03T04:45 | 01T10:00 | 01T10:00 | 03T22:00',
+    'a later migration when the night is over | 03T02:00 | 03T05:10 | 03T05:10 | 03T22:00',
+    'approved when that night is over | 03T04:00 | 03T05:30 | 03T05:30 | 03T22:00',
+    'at a chosen time in a night of the freeze | 11T02:00 | 01T10:00 | 01T10:00 | 12T00:00',
+    'a later migration after the freeze | 11T02:00 | 12T06:00 | 12T06:00 | 12T22:00',
+    'at a chosen day of the freeze | 11T14:00 | 01T10:00 | 01T10:00 | 12T00:00',
+    'a chosen time after the 30 days | 31T14:00 | 01T10:00 | 01T10:00 | never',
+  ],
+);
+
+// The last approval came on December 1 at 10:00. Columns: title, start policy, `now`, and the current settings.
+testRule(
+  'keeps the approved start policy',
+  (_, start, now, hours, freeze, zone) => {
+    const { timezone, offPeak = [] } = calendar;
+    const spec = { ...EXAMPLE_SPEC, start: parseStartPolicy(start), hours: { timezone, offPeak } };
+    const since = '2026-12-01T10:00Z';
+    const approvals = ['2026-12-01T00:00Z', since].map((at) => ({ user: '', at }));
+    return formatStart(
+      getNextStartTime({ spec, approvals, since }, parseTime(now), {
+        calendar: createTestCalendar(hours, freeze, zone),
+      }),
+    );
+  },
+  [
+    'the hours and the time zone change | off-peak | 01T10:00 | Mon-Sun 08:00-18:00 | | Asia/Tokyo | 01T22:00',
+    'the hours are removed, and a freeze is added | off-peak | 01T10:00 | | 2026-12-01 | UTC | 02T00:00',
+    'the approval is almost two hours late | 01T08:01 | 01T10:05 | | | UTC | 01T10:00',
+    'the approval is two hours late | 01T08:00 | 01T10:00 | | | UTC | never',
+    'the clock is set back | on-approval | 01T02:00 | | | UTC | 01T02:00',
+  ],
+);
+
+testRule(
+  'closes the approval of a request from December 1 at 10:00',
+  (start) =>
+    getApprovalDeadline(
+      { requestedAt: '2026-12-01T10:00Z', spec: { start: parseStartPolicy(start) } },
+      86_400_000,
+    ),
+  ['off-peak | 12-02T10:00', '05T02:00 | 12-05T04:00', '01T12:00 | 12-01T14:00'],
+);
