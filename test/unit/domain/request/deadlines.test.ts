@@ -1,38 +1,36 @@
-import { expect, it } from 'vitest';
-import { findNextDeadline } from '../../../../src/domain/request/deadlines.ts';
-import type { EventBody } from '../../../../src/domain/request/events.ts';
-import { applyEvent } from '../../../../src/domain/request/request.ts';
-import { HOUR_MS } from '../../../../src/domain/schedule/calendar.ts';
-import {
-  atMinute,
-  buildEvent,
-  buildRequest,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-} from '../../../fixtures/requests.ts';
-
-const AFTER_31_DAYS = atMinute(31 * 24 * 60);
-const expired = { type: 'closed', outcome: 'expired' } as const;
-const stalledAfterMoveOut = inFirstMigration({ type: 'started', clusters: [PAYMENTS] }, ...MOVE_OUT_EVENTS, {
-  type: 'stalled',
-  reason: 'unreachable',
-});
+import { findNextDeadline, isPastStartDeadline } from '../../../../src/domain/request/deadlines.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
+import { atMinute } from '../../../fixtures/requests.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
 // An overdue deadline that changes nothing would make the request due on every tick.
-it.each<[string, readonly EventBody[], EventBody | undefined]>([
-  ['is due to expire if its migration has not started', [], expired],
-  ['has no deadline once it has expired', [expired], undefined],
-  ['has no deadline if its migration is stalled after the move-out', stalledAfterMoveOut, undefined],
-])('a request that was approved over 30 days ago %s', (_, events, expected) => {
-  const request = buildRequest([{ type: 'approved' }, ...events]);
-  expect(findNextDeadline(request, AFTER_31_DAYS, HOUR_MS)?.event).toEqual(expected);
-});
+testRule(
+  "finds the next deadline, given the minute and the approval's minutes to live",
+  (script, minute, ttl) =>
+    findNextDeadline(playScript(script).request, atMinute(Number(minute)), Number(ttl) * 60_000),
+  [
+    'two approvals: | 59 | 60 | 10:15 reminded',
+    'two approvals: | 60 | 60 | 11:00 expired closed',
+    'two approvals: | 5 | 15 | 10:15 expired closed',
+    'two approvals: reminded | 20 | 60 | 11:00 expired closed',
+    'two approvals: closed rejected | 5 | 60 |',
+    'two approvals, batch: approved, migrate | 5 | 60 | 12-02T10:01 expired closed',
+    'stall blocked | 5 | 60 | 12-02T10:00 expired closed',
+    'move-out, stall unreachable | 5 | 60 |',
+  ],
+);
 
-it('counts the 30 days from the last approval', () => {
-  const request = applyEvent(
-    buildRequest([{ type: 'approved' }], { requiredApprovals: 2 }),
-    buildEvent({ type: 'approved' }, 'U0LINUS', atMinute(24 * 60).toISOString()),
-  );
-  expect(findNextDeadline(request, AFTER_31_DAYS, HOUR_MS)?.at).toEqual(AFTER_31_DAYS);
-});
+testRule(
+  'gives up two hours after the first failure since the last decision',
+  (script, minute) =>
+    playScript(script).request.migrations.map((migration) =>
+      isPastStartDeadline(migration, atMinute(Number(minute))),
+    ),
+  [
+    'stall blocked | 120 | false',
+    'stall blocked, stall-cleared, stall unreachable | 121 | true',
+    'stall blocked, stall-cleared | 121 | false',
+    'stall blocked, paused, stall-cleared, resumed, stall blocked | 121 | false',
+    'stall blocked, paused, resumed, stall blocked | 121 | true',
+  ],
+);

@@ -1,102 +1,105 @@
 /** How urgent a problem is, and which actions are risky. */
 import { expect, it } from 'vitest';
-import type { ActionKind } from '../../../../src/domain/request/events.ts';
-import { getUrgency, mayNeedHandOff, type Urgency } from '../../../../src/domain/status/advice.ts';
+import { ACTION_KINDS } from '../../../../src/domain/request/events.ts';
+import {
+  describeProblemClusters,
+  getUrgency,
+  listProblemActions,
+  mayNeedHandOff,
+} from '../../../../src/domain/status/advice.ts';
+import type { Problem } from '../../../../src/domain/status/problem.ts';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
-import { createStatusReport } from '../../../../src/domain/status/report.ts';
-import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
-import { UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
-import { buildFixture, type FixtureName, listFixtures } from '../../../gallery/requests.ts';
-import { Story } from '../../../gallery/story.ts';
+import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
+import type { RequestStatus } from '../../../../src/domain/status/status.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
+import { listFixtures } from '../../../gallery/requests.ts';
 
-it.each<[FixtureName, Urgency[]]>([
-  ['problem-task-failed', ['now']],
-  ['problem-outcome-unknown', ['now']],
-  ['problem-managed-twice', ['now']],
-  ['problem-slow-subtask', ['now']],
-  ['problem-storage-failed', ['now']],
-  ['two-stalled', ['now', 'now']],
-  ['problem-host-offline', ['later']],
-  ['problem-preflight-failed', ['later']],
-  ['problem-managed-by-other-ocp', ['later']],
-  ['brief-outage-before-start', ['automatic']],
-])('rates %s as %j', (name, urgencies) => {
-  const { status } = buildFixture(name).view;
-  expect(status.problems.map((problem) => getUrgency(problem, status))).toEqual(urgencies);
-  const [report] = createStatusReport([status], [], [], false).requests;
-  expect(report?.isAlerting).toBe(!urgencies.includes('automatic'));
-});
+const forEachProblem = (judge: (problem: Problem, status: RequestStatus) => unknown) => (script: string) => {
+  const { status } = playScript(script);
+  return status.problems.map((problem) => judge(problem, status));
+};
 
-const sendTakeover = (story: Story) => story.moveOut().send('takeover');
-
-it.each<[ActionKind, string, boolean, (story: Story) => Story]>([
-  ['roll-back', 'before any takeover', false, (story) => story.moveOut()],
+testRule(
+  'rates each problem',
+  forEachProblem((...args) => `${getProblemSeverity(...args)} ${getUrgency(...args)}`),
   [
-    'roll-back',
-    'after an unsent takeover',
-    false,
-    (story) => sendTakeover(story).record({ type: 'operation-deferred' }),
+    'stall blocked | error later',
+    'stall-at other | error later',
+    'stall-at both, see in-source | critical now',
+    'send move-out source, stall outcome-unknown | critical now',
+    'pair: move-out, stall rejected | critical now',
+    'pair: moving-out, stall rejected, see missing | critical now',
+    'pair: moving-out, see slow missing | warning now',
+    'moving-out, see slow | warning later',
+    'moving-out, see slow in-both | critical now',
+    'moving-out, see idle | critical now',
+    'moving-out, see bj-delay missing | warning automatic',
+    'move-out, see bj-delay | critical now',
+    'see full-disk | error later',
+    'moving-out, see full-disk | error now',
+    'batch: moving-out, fail-task, next, stall-at none | critical now, error now',
+    'batch: move-out, see slow, next, stall-at other | critical now, error later',
+    'batch: stall blocked, next, stall-at none | critical now, error later',
   ],
-  ['roll-back', 'after an unanswered takeover', true, sendTakeover],
-  ['roll-back', 'during a takeover', true, (story) => story.moveOut().run('takeover')],
-  [
-    'roll-back',
-    'after Resend',
-    true,
-    (story) => sendTakeover(story).stall({ reason: 'outcome-unknown' }).choose('resend'),
-  ],
-  ['roll-forward', 'during a move-out', true, (story) => story.start().run('move-out')],
-])('in an outage, %s %s is an override: %s', (kind, _, expected, tell) => {
-  const story = new Story(buildFixture('running').request.spec, 0).approve();
-  const { request, now } = tell(story).stall({ reason: 'unreachable' });
-  const status = deriveRequestStatus(
-    request,
-    {},
-    { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 0 },
-  );
-  expect(isOverride(kind, status)).toBe(expected);
-});
+);
 
-it.each<[FixtureName, boolean]>([
-  ['source-emptied-without-target', true],
-  ['source-emptied', false],
-  ['problem-ocp-inconclusive', false],
-])('advises a hand-off in %s: %s', (name, expected) => {
-  const { status } = buildFixture(name).view;
-  expect(status.problems.map((problem) => mayNeedHandOff(problem, status))).toEqual([expected]);
-});
+testRule(
+  'offers each problem its own actions',
+  forEachProblem((...args) => `[${listProblemActions(...args)}]`),
+  [
+    'batch: stall blocked, next, move-out, reject, next, stall-at none | [retry,roll-back,hand-off], [], [retry-blocked]',
+    'move-out, see slow | []',
+  ],
+);
+
+testRule(
+  'doubts that a cluster is unmanaged if an OCP may have taken it over',
+  forEachProblem((...args) => describeProblemClusters(...args).map(({ management }) => management.kind)),
+  [
+    'batch: move-out, taking-over, stall unreachable, next, move-out, reject | unknown, unmanaged',
+    'moving-out, operation-succeeded, stall unreachable | unmanaged',
+    'pair: stall-at none | managed, unknown',
+  ],
+);
+
+testRule(
+  'advises a hand-off if the source is empty after a move-out without a target',
+  forEachProblem(mayNeedHandOff),
+  [
+    'no target: moving-out, stall unreachable empty | true',
+    'no target: moving-out, stall unreachable | false',
+    'no target: stall unreachable empty | false',
+    'moving-out, stall unreachable empty | false',
+  ],
+);
+
+testRule(
+  'decides whether an action is an override',
+  (kind, script) =>
+    ACTION_KINDS.some((action) => action === kind && isOverride(action, playScript(script).status)),
+  [
+    'roll-back | moving-out, stall unreachable | false',
+    'roll-back | move-out, send takeover target, operation-deferred, stall unreachable | false',
+    'roll-back | move-out, send takeover target, stall outcome-unknown | true',
+    'roll-back | move-out, send takeover target, stall outcome-unknown, choose resend, stall unreachable | true',
+    'roll-back | move-out, taking-over, stall unreachable | true',
+    'roll-back | move-out, taking-over, fail-task | false',
+    'roll-back | move-out, taking-over, fail-task, see sh-silent | true',
+    'roll-back | move-out, reject record-exists, see sh-silent | true',
+    'roll-back | move-out, stall rejected stale, see sh-silent | false',
+    'roll-back | batch: next, move-out, sight bj, reject, see bj-silent | true',
+    'roll-forward | moving-out, fail-task | true',
+    'roll-forward | move-out, choose roll-back, reject | false',
+    'roll-forward | move-out, choose roll-back, send takeover source, stall unreachable | true',
+    'roll-forward | no target: move-out, choose roll-back, reject | true',
+  ],
+);
 
 it('never recommends an override', () => {
   for (const {
     title,
     view: { status },
   } of listFixtures(['single', 'pair']))
-    expect(
-      status.recommendedAction !== undefined && isOverride(status.recommendedAction, status),
-      title,
-    ).toBe(false);
-});
-
-it('recommends retrying a blocked migration only if Moveout cannot do that itself', () => {
-  expect(buildFixture('problem-preflight-failed').view.status.recommendedAction).toBeUndefined();
-  expect(buildFixture('blocked-by-password').view.status.recommendedAction).toBe('retry-blocked');
-});
-
-it.each<FixtureName>(['target-down-after-failed-takeover', 'target-down-with-old-record'])(
-  'treats a rollback as an override in %s',
-  (name) => {
-    expect(isOverride('roll-back', buildFixture(name).view.status)).toBe(true);
-  },
-);
-
-it('does not extend the time to wait after a failed retry', () => {
-  const [first] = buildFixture('problem-task-failed').view.status.problems;
-  expect(buildFixture('failed-again').view.status.problems).toMatchObject([{ firstStallAt: first?.since }]);
-});
-
-it('does not recommend resuming while a cluster awaits its manual takeover', () => {
-  expect(buildFixture('paused-after-hand-off').view.status).toMatchObject({
-    severity: 'warning',
-    recommendedAction: undefined,
-  });
+    expect(status.recommendedAction && isOverride(status.recommendedAction, status), title).toBeFalsy();
 });

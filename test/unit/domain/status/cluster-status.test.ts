@@ -1,30 +1,61 @@
-/** A cluster's status follows the latest evidence. */
 import { expect, it } from 'vitest';
+import { parseClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../../src/domain/follow-up/cluster-record.ts';
-import { listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
-import {
-  buildRequest,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-  TRACKED_CLUSTER,
-} from '../../../fixtures/requests.ts';
+import { getClusterLabel, listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
+import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
-it.each([
-  ['unmanaged', 'the takeover has not finished', 2, {}],
-  ['unknown', 'the takeover succeeded but the target is unreachable', 3, {}],
-  ['elsewhere', 'a third OCP manages it', 2, { [PAYMENTS]: 'other' }],
-] as const)('calls a stalled cluster %s if %s', (kind, _, eventCount, locations) => {
-  const events = inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, eventCount), {
-    type: 'stalled',
-    reason: 'unreachable',
-  });
-  const [cluster] = listClusterStatuses(buildRequest([{ type: 'approved' }, ...events]), {
-    migrations: [{ locations, inconclusiveOcps: ['sh'] }],
-  });
-  expect(cluster?.management.kind).toBe(kind);
-});
+// The database was RUNNING at the request, and STOPPED when an operation was sent.
+testRule(
+  'derives the phase, the manager and the database from the latest evidence',
+  (script) =>
+    playScript(script).status.clusters.map(({ phase, management, database }) => [
+      phase,
+      management,
+      database,
+    ]),
+  [
+    'see missing | queued, unknown, 10:00 RUNNING',
+    'stall unreachable | blocked, managed hz, RUNNING',
+    'stall-at none | stalled, unmanaged 10:01',
+    'stall-at other, see in-bj | stalled, elsewhere bj, 10:00 RUNNING',
+    'stall-at both | stalled, managed hz, sh, RUNNING',
+    'stall-at both, see sh-silent | stalled, unknown, 10:00 RUNNING',
+    'started, send move-out source | moving-out, unknown, 10:01 STOPPED',
+    'moving-out, see unavailable in-bj | moving-out, managed hz, UNAVAILABLE',
+    'moving-out, see task-1 | moving-out, unmanaged, 10:01 STOPPED',
+    'moving-out, operation-succeeded, stall listing-mismatch | stalled, unmanaged 10:02, 10:01 STOPPED',
+    'moving-out, fail-task gone | stalled, unmanaged 10:02, 10:01 STOPPED',
+    'moving-out, stall unreachable | stalled, unknown, 10:01 STOPPED',
+    'moving-out, stall unreachable empty, see unavailable | stalled, unknown, 10:01 UNAVAILABLE',
+    'moving-out, stall unreachable, see in-source | stalled, managed hz, STOPPED',
+    'moving-out, stall unreachable, see sh-silent | stalled, managed hz, STOPPED',
+    'moving-out, sight bj, see gone bj-silent | moving-out, unknown, 10:01 STOPPED',
+    'moving-out, sight bj, see gone sh-silent | moving-out, unmanaged, 10:01 STOPPED',
+    'moving-out, confirm, sight bj, see bj-silent | taking-over, unmanaged 10:02, 10:02 STOPPED',
+    'move-out, see in-bj | taking-over, elsewhere bj, 10:01 STOPPED',
+    'move-out, stall-at none | stalled, unmanaged 10:01, 10:01 STOPPED',
+    'move-out, taking-over, stall unreachable, see task-1 | stalled, unmanaged 10:01, 10:01 STOPPED',
+    'move-out, taking-over, operation-succeeded | taking-over, managed sh, STOPPED',
+    'move-out, taking-over, operation-succeeded, stall unreachable | stalled, unknown, 10:01 STOPPED',
+    'migrate, see gone | migrated, managed sh, STOPPED',
+    'no target: move-out | moving-out, unmanaged 10:01, 10:01 STOPPED',
+    'pair: move-out, ended rolled-back aborted | not-migrated, managed hz, RUNNING, rolled-back, managed hz, STOPPED',
+  ],
+);
+
+testRule(
+  'labels a:1 by its name only if that is unique, even among the excluded clusters',
+  (excluded) => {
+    const cluster = parseClusterKey('a:1');
+    return getClusterLabel(
+      { migrations: [[cluster]], excluded: splitList(excluded).map(parseClusterKey) },
+      cluster,
+    );
+  },
+  ['b:1 | a', 'b:1, a:2 | a:1'],
+);
 
 it.each<[string, Partial<TrackedCluster>, string | undefined]>([
   ['nothing else has happened', {}, undefined],
@@ -33,19 +64,8 @@ it.each<[string, Partial<TrackedCluster>, string | undefined]>([
   ['a later request was canceled', { request: 'MO-B', source: 'sh', locations: { sh: true } }, undefined],
   ['someone has moved it in a console', { locations: { sh: false, bj: true } }, 'moved-in-console'],
 ])('keeps the result of a migrated cluster if %s', (_, overrides, change) => {
-  const request = buildRequest([
-    { type: 'approved' },
-    ...inFirstMigration({ type: 'ended', outcome: 'migrated' }),
-  ]);
+  const { request } = playScript('ended migrated');
   const tracked = { ...TRACKED_CLUSTER, locations: { hz: false, sh: true }, ...overrides };
   const [cluster] = listClusterStatuses(request, { trackedClusters: [{ cluster: tracked, followUps: [] }] });
   expect([cluster?.phase, cluster?.externalChange?.kind]).toEqual(['migrated', change]);
-});
-
-it('does not call a cluster managed after a restart while its move-out is stalled on the source', () => {
-  const events = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), { type: 'stalled', reason: 'unreachable' });
-  const request = buildRequest([{ type: 'approved' }, ...events]);
-  const [cluster] = listClusterStatuses(request, {});
-  expect(cluster?.management.kind).toBe('unknown');
-  expect(cluster?.database.asOf).toBeDefined();
 });

@@ -1,81 +1,36 @@
-/** The status marks a step as done only once it was observed, and marks a stall at its step. */
-import { expect, it } from 'vitest';
-import type { Task } from '../../../../src/domain/cluster/task.ts';
-import type { MigrationEvent } from '../../../../src/domain/request/events.ts';
-import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
-import { listProgressSteps } from '../../../../src/domain/status/progress-steps.ts';
-import {
-  buildClusterSpec,
-  buildRequest,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-} from '../../../fixtures/requests.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
-const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS] };
-const acceptedEvents = MOVE_OUT_EVENTS.slice(0, 2);
-const succeededEvents = MOVE_OUT_EVENTS.slice(0, 3);
-const hostStall: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
-const managedTwice: MigrationEvent = {
-  type: 'stalled',
-  reason: 'managed-twice',
-  locations: { [PAYMENTS]: 'both' },
-};
-const abandonSource: MigrationEvent = {
-  type: 'recovery-chosen',
-  action: 'roll-forward',
-  locations: {},
-  clusters: [PAYMENTS],
-  isOcpAbandoned: true,
-};
-
-const listSteps = ({ spec, migrations }: MigrationRequest, task?: Task) =>
-  migrations.flatMap((migration) => listProgressSteps(spec, migration, { task }));
-
-/** Returns the states of the two steps in the source: the move-out, and the deletion of hosts. */
-function getSourceStepStates(events: readonly MigrationEvent[], migrations = [[buildClusterSpec()]]): string {
-  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)], { migrations });
-  const steps = listSteps(request).filter(({ kind }) => kind === 'move-out' || kind === 'host-deletion');
-  return steps.map(({ state }) => state).join(' ');
-}
-
-it.each<[string, readonly MigrationEvent[], string]>([
-  ['the task has succeeded, and the list was not read', succeededEvents, 'running pending'],
-  ['a host was not deleted', [...MOVE_OUT_EVENTS, hostStall], 'done stalled'],
-  ['the hosts are being deleted', MOVE_OUT_EVENTS, 'done running'],
+testRule(
+  'marks a step as done only once it was observed',
+  (script) =>
+    playScript(script)
+      .status.steps.flat()
+      .map(({ state, ...step }) => (state === 'done' ? step : { ...step, state })),
   [
-    'the hosts were deleted',
-    [...MOVE_OUT_EVENTS, { type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] }],
-    'done done',
+    'started, stall blocked |',
+    'started, ended not-migrated |',
+    'pair: started, credentials-delivered | preflight, credentials running, move-out pending, host-deletion pending, takeover pending',
+    'moving-out, fail-task, see task-1 | preflight, credentials, move-out stalled FAILED 2 3, host-deletion pending, takeover pending',
+    'moving-out, operation-succeeded | preflight, credentials, move-out running, host-deletion pending, takeover pending',
+    'moving-out, stall unreachable, choose roll-forward abandon | preflight, credentials, takeover running',
+    'moving-out, stall unreachable, choose roll-forward abandon, reject, choose retry | preflight, credentials, takeover running',
+    'moving-out, ended rolled-back | preflight, credentials, rollback',
+    'moving-out, ended rolled-back aborted | preflight, credentials',
+    'move-out | preflight, credentials, move-out, host-deletion running, takeover pending',
+    'move-out, stall-at both | preflight, credentials, move-out, host-deletion stalled, takeover pending',
+    'move-out, stall-at target | preflight, credentials, move-out, takeover',
+    'move-out, hosts-deleted, stall-at source, choose retry, moving-out | preflight, credentials, move-out running, host-deletion pending, takeover pending',
+    'move-out, hosts-deleted | preflight, credentials, move-out, host-deletion payments-a1, takeover running',
+    'move-out, hosts-deleted payments-a1 | preflight, credentials, move-out, takeover running',
+    'move-out, hosts-deleted, stall hosts-not-deleted | preflight, credentials, move-out, host-deletion stalled, takeover pending',
+    'move-out, taking-over, see task-1 | preflight, credentials, move-out, takeover running',
+    'move-out, ended migrated | preflight, credentials, move-out, takeover',
+    'move-out, ended handed-off | preflight, credentials, move-out, host-deletion pending, takeover pending',
+    'pair: move-out, stall hosts-not-deleted | preflight, credentials, move-out pending, host-deletion stalled, takeover pending',
+    'pair: move-out, hosts-deleted, primary, move-out | preflight, credentials, move-out, host-deletion running, takeover pending',
+    'pair: move-out, hosts-deleted, primary, move-out, hosts-deleted, taking-over, confirm | preflight, credentials, move-out, host-deletion orders-12, payments-a1, takeover running',
+    'started, stall-at both | preflight, credentials stalled, move-out pending, host-deletion pending, takeover pending',
+    'ended migrated | takeover',
   ],
-  [
-    'an operator has abandoned the unreachable source',
-    [...acceptedEvents, { type: 'stalled', reason: 'unreachable' }, abandonSource],
-    '',
-  ],
-  ['someone has taken the cluster over without a move-out', [managedTwice], 'pending pending'],
-  ['the migration has ended without a move-out', [{ type: 'ended', outcome: 'migrated' }], ''],
-  ['both OCPs manage the cluster after its move-out', [...MOVE_OUT_EVENTS, managedTwice], 'done stalled'],
-])('marks the steps in the source when %s', (_, events, expected) => {
-  expect(getSourceStepStates([started, ...events])).toBe(expected);
-});
-
-it("marks only the host step as failed when a standby's host remains and the primary has not moved out", () => {
-  const events = [{ ...started, clusters: [PAYMENTS, 'primary:1001'] }, ...MOVE_OUT_EVENTS, hostStall];
-  expect(getSourceStepStates(events, [[buildClusterSpec(), buildClusterSpec({ name: 'primary' })]])).toBe(
-    'pending stalled',
-  );
-});
-
-it.each([
-  ['the takeover task', 9, true],
-  ['the move-out task', 8, false],
-])("shows only the takeover's subtasks during a takeover, given %s", (_, id, isShown) => {
-  const request = buildRequest([
-    { type: 'approved' },
-    ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)),
-  ]);
-  const task = { id, subtasks: [{ name: 'Check hosts', status: 'RUNNING' }] } as unknown as Task;
-  expect(listSteps(request, task).some(({ subtask }) => subtask?.name === 'Check hosts')).toBe(isShown);
-});
+);
