@@ -1,6 +1,11 @@
 /** When each action is available, who may use it, and when it is denied. */
+
 import { expect, it } from 'vitest';
-import { type CurrentLocations, getAvailableActions } from '../../../../src/domain/actions/actions.ts';
+import {
+  ACTIONS,
+  type CurrentLocations,
+  getAvailableActions,
+} from '../../../../src/domain/actions/actions.ts';
 import {
   type ActionInput,
   createVersionToken,
@@ -16,6 +21,7 @@ import {
 } from '../../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { choose, located, stall } from '../../../fixtures/migration-states.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
 import {
   ADA,
   buildRequest,
@@ -28,6 +34,7 @@ import {
   TAKEOVER_EVENTS,
   TWO_MIGRATIONS,
 } from '../../../fixtures/requests.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
 const approved: EventBody = { type: 'approved' };
 const paused: EventBody = { type: 'paused' };
@@ -332,3 +339,9 @@ it.each<[ActionKind, string, beforeCard: EventBody[], beforeClick: EventBody[]]>
   expect(decide(request, kind, { versionToken })).toBe('stale-card');
   expect(decide(request, kind)).toEqual(ACCEPTED);
 });
+
+testRule(
+  'resumes without a confirmation only if nothing starts and Moveout was not down',
+  (script) => ACTIONS.resume.isHarmless?.(playScript(script).request),
+  ['stall blocked, paused | true', 'stall blocked, downtime | false'],
+);

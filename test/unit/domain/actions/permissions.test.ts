@@ -56,3 +56,8 @@ it.each<RoleDenial>(['unknown', 'channel-inaccessible', 'slack-app-misconfigured
     expect(check('not-on-allowlist', failure)).toBe(failure);
   },
 );
+
+it.each(['requesterDenial', 'approverDenial'])('makes a user with only a %s an operator', (denial) => {
+  const actor = { id: GRACE, isAdmin: false, [denial]: 'not-on-allowlist' };
+  expect(checkOperatorPermission(ADA, actor)).toBeUndefined();
+});

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
 import {
+  findClusterByName,
+  getUniqueHostName,
   isUnreadBackupApproved,
   listAddedHosts,
   listLinkedProxies,
@@ -8,7 +10,7 @@ import {
 } from '../../../../src/domain/cluster/cluster-plan.ts';
 import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
 import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { buildClusterSpec, EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
+import { buildClusterSpec, EXAMPLE_SPEC, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
 import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
@@ -93,3 +95,13 @@ testRule(
     'unchecked | linked | linked |',
   ],
 );
+
+it('finds a later cluster of a request by its name', () => {
+  expect(findClusterByName({ ...EXAMPLE_SPEC, ...TWO_MIGRATIONS }, 'Loyalty')?.id).toBe(2);
+});
+
+it('tells namesake hosts of a primary and its standby apart', () => {
+  const host = { ...buildExampleHost(1), name: 'payments-a1' };
+  const clusterSpecs = [buildClusterSpec({ hostsToDelete: [host] }), buildClusterSpec()];
+  expect(getUniqueHostName({ clusterSpecs }, host)).toBe('payments-a1 10.0.0.1');
+});

@@ -1,4 +1,5 @@
 import { forecastBackups } from '../../../../src/domain/follow-up/backup-forecast.ts';
+import { parseBackupScope } from '../../../../src/domain/follow-up/backup-scope.ts';
 import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
@@ -27,3 +28,9 @@ testRule(
     'to sh, lost earlier, tenant strategy | kept, kept',
   ],
 );
+
+testRule('parses a scope', parseBackupScope, [
+  'every tenant | all-tenants',
+  'the second copy of pay | second-copy tenant pay',
+  'the second copy of the cluster | second-copy cluster',
+]);

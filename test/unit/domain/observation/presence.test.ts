@@ -8,7 +8,7 @@ import {
   isUnresponsive,
   mayHaveCluster,
 } from '../../../../src/domain/observation/presence.ts';
-import { createSnapshot, getQueryKey } from '../../../../src/domain/observation/snapshot.ts';
+import { createSnapshot, getQueryKey, read, readEach } from '../../../../src/domain/observation/snapshot.ts';
 import {
   answer,
   buildTask,
@@ -148,4 +148,11 @@ it("collects a cluster's facts without the settings of its strategies, which may
   );
   expect(facts).toMatchObject({ ...tenants, task: { id: 8 } });
   expect(facts?.backupStrategies).toEqual([traits]);
+});
+
+it('asks for the missing reads of all OCPs at once', () => {
+  const queries = ['hz', 'sh'].map((ocp) => ({ kind: 'clusters', ocp }) as const);
+  expect(() => readEach(queries, (query) => read(createSnapshot(0), query))).toThrow(
+    expect.objectContaining({ queries }),
+  );
 });

@@ -94,6 +94,11 @@ describe('a backup strategy', () => {
       [BOTH, UNANSWERED, { atSecond: 2 }],
       { strategy: TENANT },
     ],
+    [
+      'of a tenant does not wait for the setup of another',
+      [arrivedWith(TENANT, { ...TENANT, scope: 'crm' }), SETTING_UP],
+      { strategy: { scope: 'crm' } },
+    ],
     ['of the cluster waits for the setup of a tenant', [BOTH, SETTING_UP, { atSecond: 299 }], RETRIES],
     [
       'of the cluster waits for five minutes at most',

@@ -63,6 +63,14 @@ describe('the deletion of hosts', () => {
       [{ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST, ...REPLICA.hosts] } }, { atSecond: 600 }],
       stalls('hosts-not-deleted', 'empty-cluster-list'),
     ],
+    [
+      'trusts an empty cluster list if only an offline host runs the cluster',
+      {
+        ...MOVED_OUT,
+        hz: { ...EMPTY, hosts: [{ ...HOST, id: 20, name: 'other', address: '10.9.9.9', status: 'OFFLINE' }] },
+      },
+      'hosts-deleted',
+    ],
     ['trusts a list of other clusters', { ...MOVED_OUT, hz: { hosts: [HOST] }, sh: EMPTY }, ...DELETES],
     [
       'distrusts an empty host list',

@@ -362,6 +362,27 @@ describe('the observation for the status', () => {
     ],
     ['reports a subtask after 30 minutes', [SLOW, { atSecond: 1_800 }], { slowSubtask: { since: START } }],
     [
+      'reports the first unfinished subtask after its own time limit',
+      [
+        {
+          ...SLOW,
+          hz: movingOut('running', {
+            subtasks: [
+              { id: 1, name: '', status: 'SUCCESSFUL' },
+              { id: 2, name: '', status: 'READY', timeoutSeconds: 60 },
+            ],
+          }),
+        },
+        { atSecond: 60 },
+      ],
+      { slowSubtask: { subtask: { id: 2 } } },
+    ],
+    [
+      'trusts the list for the other cluster of a pair',
+      withEvents(PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
+      { locations: { 'replica:1001': 'source' } },
+    ],
+    [
       'times each subtask separately',
       [
         SLOW,
@@ -431,6 +452,11 @@ describe('the observation before an action', () => {
     [
       'puts the current standby first',
       { ...PAIR, hz: managing({ type: 'STANDBY' }) },
+      { clusters: [PAYMENTS, 'replica:1001'] },
+    ],
+    [
+      'prefers the role that the target reports',
+      { ...PAIR, hz: managing(), sh: managing({ type: 'STANDBY' }) },
       { clusters: [PAYMENTS, 'replica:1001'] },
     ],
     [

@@ -194,6 +194,12 @@ describe('a takeover', () => {
       { kind: 'discard-secret', sent: { secrets } },
       'operation-rejected',
     ],
+    [
+      'names the stale record that it was rejected for',
+      [HOSTS_DELETED, { ...rejected({ kind: 'record-exists' }), sh: managing({ status: 'MOVED_OUT' }) }],
+      'discard-secret',
+      { failure: { cause: { code: 'stale-record', ocp: 'sh' } } },
+    ],
     ['waits as long as OCP asks', [...THROTTLED, { atSecond: 10 }], RETRIES],
     ['is sent again after that wait', [...THROTTLED, { atSecond: 11 }], ...TAKES_OVER],
     [

@@ -123,6 +123,11 @@ describe('the preparation of a move-out', () => {
     ['ignores OBProxies without a target', { ...PROXIED, spec: { target: undefined } }, 'started'],
     ['accepts unreadable OBProxies that the approvers knew of', PROXIES_UNREAD, 'started'],
     [
+      'accepts unreadable OBProxies if one was approved',
+      { ...PROXIES_UNREAD, spec: approving({ proxyClusters: ['odp'] }) },
+      'started',
+    ],
+    [
       'waits for OBProxies that have become unreadable',
       [{ ...PROXIES_UNREAD, spec: approving({ proxyClusters: [] }) }, { atSecond: 300 }],
       stalls('unreachable', 'proxies-unreported'),
@@ -185,6 +190,28 @@ describe('a blocked migration', () => {
     [
       'does not report the same blocker twice',
       [BLOCKED, { ...DUE, hz: managing({ proxyClusters: ['odp'] }) }],
+      STAYS_STALLED,
+    ],
+    [
+      'reports a failure of another kind',
+      [
+        blockedBy({ kind: 'idc-mismatch' }),
+        { ...DUE, sh: objecting('before-move-out', { kind: 'record-exists' }) },
+      ],
+      'stalled',
+    ],
+    [
+      'does not report a rejected SSH credential again as missing',
+      [
+        blockedBy({ kind: 'wrong-ssh-credential' }),
+        {
+          ...DUE,
+          sh: objecting('before-move-out', {
+            kind: 'wrong-ssh-credential',
+            cause: { code: 'ssh-credential-missing', ocp: 'sh', hosts: [] },
+          }),
+        },
+      ],
       STAYS_STALLED,
     ],
     [

@@ -54,6 +54,24 @@ describe('the report of a failed task', () => {
       { task: { subtasks: [{ isOffline: true }] } },
     ],
     [
+      'finds the hosts of a takeover by the ID in the target',
+      {
+        ...TAKING_OVER,
+        sh: { ...HOST_CHECK, ...managing({ id: 5, status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }) },
+      },
+      { task: { subtasks: [{ isOffline: true }] } },
+    ],
+    [
+      'does not say that the cluster has left if its details are unreadable',
+      { ...MOVING_OUT, hz: { tasks: [buildTask(8, 'failed')], failing: ['cluster'] } },
+      { task: { isGone: undefined } },
+    ],
+    [
+      'does not say that the cluster has left during a takeover',
+      { ...TAKING_OVER, sh: { tasks: [buildTask(9, 'failed')] } },
+      { task: { isGone: undefined } },
+    ],
+    [
       'says that the cluster has left anyway',
       { ...MOVING_OUT, hz: { tasks: [buildTask(8, 'failed')] } },
       { task: { isGone: true } },
@@ -151,6 +169,11 @@ describe('the recovery of a failed task', () => {
     ['stalls if it is rejected', [RETRY, rejected()], stalled('task-failed', FAILURE)],
     ['stays stalled after a rejection', [RETRY, rejected(), {}], STAYS_STALLED],
     ['ignores the rejection of a duplicate', [RETRY, { ...rejected(), sh: takingOver('running') }], POLLS],
+    [
+      'stalls if it is rejected and the task has an unknown status',
+      [RETRY, { ...rejected(), sh: takingOver('unknown') }],
+      stalled('task-failed', FAILURE),
+    ],
     ['believes a success at once', [RETRY, { sh: takingOver('succeeded') }], 'operation-succeeded'],
     [
       'stalls if it is rejected and the task is gone',

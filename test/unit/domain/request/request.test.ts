@@ -1,9 +1,10 @@
 /** Folding a request from its events. test/model-check explores every path of a migration. */
+
 import { expect, it } from 'vitest';
 import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import type { EventBody } from '../../../../src/domain/request/events.ts';
 import { eventSchema } from '../../../../src/domain/request/events.ts';
-import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
+import { foldRequest, InvalidHistoryError, mayNeedFollowUp } from '../../../../src/domain/request/request.ts';
 import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
@@ -113,3 +114,23 @@ it.each(['root@sys', 'proxyro@sys', 'hosts'])(
     expect(mergeSecrets(stored, { key: 'new' }).key).toBe('new');
   },
 );
+
+testRule(
+  'expects follow-ups after a move-out or a hand-off',
+  (script) => playScript(script).request.migrations.map(mayNeedFollowUp),
+  [
+    'move-out | false',
+    'move-out, ended rolled-back | true',
+    'moving-out, ended rolled-back | false',
+    'moving-out, ended handed-off | true',
+  ],
+);
+
+it('stores the IDs of Enterprise Grid users and of user groups', () => {
+  const event = {
+    ...buildRequestedEvent(),
+    actor: 'W0ADA',
+    spec: { ...EXAMPLE_SPEC, approvers: ['W0GRACE', 'S0DBA'] },
+  };
+  expect(eventSchema.parse(event)).toEqual(event);
+});

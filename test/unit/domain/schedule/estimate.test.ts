@@ -6,7 +6,7 @@ import {
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import { atMinute } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
   'estimates the end and each night at 10:30, given the hours and the minutes per migration',
@@ -41,4 +41,16 @@ testRule(
     'migrate | hz | bj |',
     'migrate | bj | sh |',
   ],
+);
+
+testRule(
+  'takes the median duration',
+  (durations) => {
+    const route = { source: 'hz' };
+    return getMedianDurationMs(
+      route,
+      splitList(durations).map((ms) => ({ ...route, ms: Number(ms) })),
+    );
+  },
+  ['10, 900, 9 | 10', '10, 20 | 20'],
 );

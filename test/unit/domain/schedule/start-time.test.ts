@@ -46,6 +46,7 @@ testRule(
     'Moveout was down all night | off-peak | 01T10:00 | 02T09:00 | 02T22:00',
     'down for half of the night | off-peak | 01T10:00 | 02T01:00 | 02T01:00',
     'down until a minute before the night ends | off-peak | 02T03:30 | 02T04:59 | 02T22:00',
+    'down from late in one night into the next | off-peak | 02T04:00 | 02T23:00 | 02T23:00',
     'the night is cut by a freeze | off-peak | 09T23:40 | 09T23:40 | 12T00:00',
     'no night is left within 30 days | off-peak | 30T23:40 | 30T23:40 | never',
 

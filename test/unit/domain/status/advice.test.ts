@@ -36,6 +36,7 @@ testRule(
     'moving-out, see idle | critical now',
     'moving-out, see bj-delay missing | warning automatic',
     'move-out, see bj-delay | critical now',
+    'batch: next, move-out, see idle, crash | critical now',
     'see full-disk | error later',
     'moving-out, see full-disk | error now',
     'batch: moving-out, fail-task, next, stall-at none | critical now, error now',

@@ -39,6 +39,7 @@ testRule(
     'move-out, taking-over, stall unreachable, see task-1 | stalled, unmanaged 10:01, 10:01 STOPPED',
     'move-out, taking-over, operation-succeeded | taking-over, managed sh, STOPPED',
     'move-out, taking-over, operation-succeeded, stall unreachable | stalled, unknown, 10:01 STOPPED',
+    'pair: moving-out, sight bj, see gone bj-silent | moving-out, unmanaged, 10:01 RUNNING, moving-out, managed hz, STOPPED',
     'migrate, see gone | migrated, managed sh, STOPPED',
     'no target: move-out | moving-out, unmanaged 10:01, 10:01 STOPPED',
     'pair: move-out, ended rolled-back aborted | not-migrated, managed hz, RUNNING, rolled-back, managed hz, STOPPED',

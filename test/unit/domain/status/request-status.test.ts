@@ -1,6 +1,11 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
+import type { FollowUp } from '../../../../src/domain/follow-up/follow-up.ts';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
+import { listFollowUpsByUrgency } from '../../../../src/domain/status/follow-up-status.ts';
+import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
+import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
+import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
@@ -51,3 +56,61 @@ testRule('lists the manual steps', (script) => playScript(script).status.manualS
   'leftovers: move-out, ended rolled-back stale | stale-record payments:1001 sh',
   'ended not-migrated stale |',
 ]);
+
+testRule(
+  'says when a request starts or started, and how long it may take',
+  (script) => {
+    const { startsAt, startedAt, roughDurationMs, estimate, isCanaryPending } = playScript(script).status;
+    return [
+      startsAt && `starts ${startsAt.slice(11, 16)}`,
+      startedAt,
+      roughDurationMs && `${roughDurationMs / 60_000} min`,
+      estimate?.endsAt,
+      { isCanaryPending, isLowerBound: estimate?.isLowerBound },
+    ];
+  },
+  [
+    'pair, canary, at noon: | starts 12:00, 30 min',
+    'at noon: stall-at none | 15 min',
+    'at noon: closed canceled | 0',
+    'batch, canary: ended not-migrated | 30 min, isCanaryPending',
+    'batch: move-out, ended migrated, paused | 10:01, 10:32, isLowerBound',
+    'batch: move-out, ended migrated, next, stall blocked | 10:01, 10:32, isLowerBound',
+    'batch: move-out, ended migrated, next, move-out, choose roll-back | 10:01, 10:31, isLowerBound',
+    'batch: move-out, choose roll-back, ended rolled-back, resumed, next, move-out, ended migrated | 10:01, 10:31',
+    'batch: next, move-out, ended migrated, previous, started | 10:02, 10:32',
+  ],
+);
+
+testRule(
+  'names the start on a frozen day as if the request were approved or resumed then',
+  (script, day) => {
+    const context = { calendar: createTestCalendar('', day), now: new Date(day), approvalTtlMs: 0 };
+    return deriveRequestStatus(playScript(script).request, {}, context).startsAt;
+  },
+  ['two approvals: | 2026-12-05 | 12-06T00:00', 'paused | 2026-11-05 | 11-06T00:00', 'paused | 2026-12-05 |'],
+);
+
+testRule(
+  'offers a new request for the clusters that are still in the source',
+  (script) => playScript(script).status.requestableClusters,
+  [
+    'batch, excluded: move-out, ended handed-off, next, move-out, ended rolled-back, closed canceled | loyalty:1001 loyalty, cards:1001 cards, busy:1 busy',
+  ],
+);
+
+it('lists the most urgent follow-ups first', () => {
+  const strategy = { scope: 'pay' };
+  const followUps: FollowUp[] = [
+    { kind: 'managed-twice', ocps: [] },
+    { kind: 'unmanaged' },
+    { kind: 'handoff-task-failed' },
+    { kind: 'location-unknown' },
+    { kind: 'backups-off', strategy },
+    { kind: 'first-backup', strategy },
+    { kind: 'backups-unknown', strategy },
+    { kind: 'backup-pending', strategy },
+  ];
+  const listed = listFollowUpsByUrgency([{ cluster: TRACKED_CLUSTER, followUps: followUps.toReversed() }]);
+  expect(listed.map(({ followUp }) => followUp)).toEqual(followUps);
+});
