@@ -32,7 +32,7 @@ testRule(
     ];
   },
   [
-    'two zones | 1, 3, 99 | delete 3, delete 1',
+    'two zones, operating | 1, 3, 99 | delete 3, delete 1',
     'neighbor, no SSH credential | 1, 2 | delete 1, keep 2, rollback-needs-credential hz',
     'unreported services | 1, 2 | delete 1, keep 2 isUseUnknown',
     'two offline | 2, 10 | delete 2, keep 1, keep 10 isOffline',

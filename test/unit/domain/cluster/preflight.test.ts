@@ -50,6 +50,8 @@ testRule('checks the hosts', listFindings, [
   'no hosts | hosts-unreported orders:1002 hz isUnread blocker',
   'unreported services | unknown-hosts-retained orders-2 hz hz',
   'unreported services, to sh | services-unreported orders:1002 hz isUnread blocker',
+  'no addresses in sh, to bj | services-unreported orders:1002 sh isUnread blocker',
+  'unreported services, sh is down, to sh | timeout sh isUnread blocker, services-unreported orders:1002 hz isUnread blocker',
   'sh is down | unknown-hosts-retained orders-1, orders-2, orders-3 hz sh',
   'sh is down, to sh | timeout sh isUnread blocker',
   'sh is down, to bj | host-use-unknown orders:1002 sh timeout sh isUnread blocker',
@@ -61,6 +63,7 @@ testRule('checks the hosts', listFindings, [
 
 testRule('warns of what may not survive the migration', listFindings, [
   'monitor tenant | suspected-metadata hz OCP_MONITOR',
+  'monitor tenant, known metadata | metadata-cluster orders:1002 hz blocker',
   'unread tenants | tenants-unread hz',
   'shared storage, arbitration, standby tenant | shared-storage hz, arbitration-service, standby-tenant crm',
   'standby tenant, is standby |',

@@ -60,13 +60,16 @@ testRule(
       [request],
       [{ ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true }],
     );
-    return [eligible.map(formatNames), ineligible.map(({ reason }) => reason)];
+    return [
+      eligible.map(formatNames),
+      ineligible.map(({ migration, reason }) => `${formatNames(migration)} ${reason}`),
+    ];
   },
   [
     'a, locked, b MOVED_OUT, s+c STOPPED | a, s+c',
-    'a OPERATING, s+b OPERATING | status, status',
-    's+own | metadata',
-    's+ocp_meta, monitor | suspected-metadata, suspected-metadata',
+    'a OPERATING, s+b OPERATING | a status, s+b status',
+    's+own | s+own metadata',
+    's+ocp_meta, monitor | s+ocp_meta suspected-metadata, monitor suspected-metadata',
   ],
 );
 
@@ -82,3 +85,8 @@ testRule(
     '| a, b, s a | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
   ],
 );
+
+it('adds the standby of a chosen primary, but not the primary of a chosen standby', () => {
+  const listed = parseClusters('s+a, t+b');
+  expect(groupWithStandbys(listed.slice(1, 3), listed).map(formatNames)).toEqual(['s+a', 't']);
+});

@@ -15,6 +15,7 @@ const withActivity = (activity?: Partial<BackupActivity>) => ({
 const REPORTS: Record<string, Partial<BackupReport>> = {
   'all tenants covered': { coversAllTenants: true },
   'unread tenants': { unreadable: ['every tenant'] },
+  listed: { strategies: [{ scope: 'pay', settings: {}, isKeyMissing: false, summary: '' }] },
   'no backup': withActivity(),
   running: withActivity({ isRunning: true }),
   failed: withActivity({ failedAt: atMinute(6) }),
@@ -35,7 +36,8 @@ testRule(
     'all tenants covered | 7 | the cluster, on, every tenant, on',
     'succeeded, unread tenants | 7 | pay, unreadable, every tenant, unreadable',
     'succeeded | 7 | pay, on',
-    'failed | 7 | pay, first-backup-due',
+    'listed | 7 | pay, on',
+    'listed, failed | 7 | pay, first-backup-due',
     'old results | 14 | pay, first-backup-pending',
     'no backup | 15 | pay, first-backup-due',
     'no backup | -60 | pay, first-backup-due',

@@ -9,7 +9,7 @@ import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import {
-  buildApprovedEvent,
+  buildEventLog,
   buildRequest,
   buildRequestedEvent,
   EXAMPLE_SPEC,
@@ -100,7 +100,9 @@ it.each<EventBody>([
 });
 
 it('rejects a log that does not begin with the request', () => {
-  expect(() => foldRequest('MO-7K3F2A', [buildApprovedEvent()])).toThrow(InvalidHistoryError);
+  expect(() => foldRequest('MO-7K3F2A', buildEventLog([{ type: 'approved' }]).slice(1))).toThrow(
+    InvalidHistoryError,
+  );
 });
 
 it.each(['root@sys', 'proxyro@sys', 'hosts'])(

@@ -1,6 +1,10 @@
 import { getApprovalDeadline } from '../../../../src/domain/request/deadlines.ts';
 import type { StartPolicy } from '../../../../src/domain/request/events.ts';
-import { getNextStartTime, getStartTime } from '../../../../src/domain/schedule/start-time.ts';
+import {
+  getNextStartTime,
+  getStartTime,
+  mayMissOffPeak,
+} from '../../../../src/domain/schedule/start-time.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
@@ -96,4 +100,15 @@ testRule(
       86_400_000,
     ),
   ['off-peak | 12-02T10:00', '05T02:00 | 12-05T04:00', '01T12:00 | 12-01T14:00'],
+);
+
+testRule(
+  'warns if a start may miss the configured off-peak hours',
+  (start, hours) => mayMissOffPeak(parseStartPolicy(start), createTestCalendar(hours).offPeak),
+  [
+    'on-approval | Mon 1:00-2:00 | true',
+    '03T14:00 | Mon 1:00-2:00 | true',
+    'off-peak | Mon 1:00-2:00 | false',
+    'on-approval | | false',
+  ],
 );

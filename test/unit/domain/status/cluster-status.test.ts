@@ -20,6 +20,7 @@ testRule(
     'stall unreachable | blocked, managed hz, RUNNING',
     'stall-at none | stalled, unmanaged 10:01',
     'stall-at other, see in-bj | stalled, elsewhere bj, 10:00 RUNNING',
+    'pair: stall-at both source | stalled, managed hz, RUNNING, stalled, managed hz, sh, RUNNING',
     'stall-at both | stalled, managed hz, sh, RUNNING',
     'stall-at both, see sh-silent | stalled, unknown, 10:00 RUNNING',
     'started, send move-out source | moving-out, unknown, 10:01 STOPPED',
