@@ -20,7 +20,7 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
-import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 it('allows no target while a third OCP is unreachable, tells approvers why the hosts stay, and lists them at the end', async () => {
   const app = await startAppHarness({
@@ -33,11 +33,11 @@ it('allows no target while a third OCP is unreachable, tells approvers why the h
   await form.waitFor(() => !form.hasField(FIELDS.phrase));
   await form.submit();
   expect(form.errors).toEqual({ [FIELDS.target]: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
+  await form.close();
 
-  await form.select(FIELDS.target, NO_TARGET);
-  await form.waitForField(FIELDS.phrase);
-  await fillRequestForm(form);
-  await form.submit();
+  const formWithoutTarget = await openMoveOutForm(ada, 'payments');
+  await fillRequestForm(formWithoutTarget);
+  await formWithoutTarget.submit();
   const card = await waitForCardAction(grace, 'approve', 'payments');
   expect.soft(getMessageText(card)).toMatch(/payments-a1.*OCP bj/);
   await clickCardAction(grace, card, 'approve');

@@ -8,7 +8,7 @@ import type { Reply } from '../../src/slack/messages/reply.ts';
 import { buildFixture, type Size } from '../gallery/requests.ts';
 import { Story } from '../gallery/story.ts';
 
-type Step = (story: Story) => unknown;
+type ThreadStep = (story: Story) => unknown;
 
 /** A title, a script, and the request's size, which is `batch` by default. */
 export type ScriptRow = [string, string, Size?];
@@ -17,11 +17,11 @@ const SUBTASK = { id: 1, name: 'Stop agent', status: 'RUNNING' };
 const strategy = { scope: 'points' };
 
 const block =
-  (failure: Failure): Step =>
+  (failure: Failure): ThreadStep =>
   (story) =>
     story.stall({ reason: 'blocked', failure });
 const delay =
-  (isStorage: boolean): Step =>
+  (isStorage: boolean): ThreadStep =>
   (story) =>
     story.observe({ delay: { failure: {}, since: story.now, isStorage, isLasting: true } });
 
@@ -33,7 +33,7 @@ function observeTask(story: Story, subtasks = [SUBTASK], isSlow = false) {
   });
 }
 
-const STEPS: Readonly<Record<string, Step>> = {
+const STEPS: Readonly<Record<string, ThreadStep>> = {
   approve: (story) => story.approve(),
   cancel: (story) => story.add({ type: 'closed', outcome: 'canceled' }),
   downtime: (story) => story.add({ type: 'paused' }, 'moveout'),

@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest';
 import { findFreePort } from '../../../support/free-port.ts';
 
 /** The payloads of a response's packets, in Latin-1. Without any, the server hangs up. */
-export type Reply = readonly string[];
+export type QueryReply = readonly string[];
 
 const GREETING = '\x0a8\0\x01\0\0\0saltsalt\0\0\x82'.padEnd(47, '\0');
 const END = '\xfe\0\0\0\0';
@@ -16,12 +16,12 @@ const { fromCharCode } = String;
 const withLength = (text: string) => fromCharCode(text.length) + text;
 
 /** Encodes an error. */
-export function encodeError(errno: number, sqlState = 'HY000'): Reply {
+export function encodeError(errno: number, sqlState = 'HY000'): QueryReply {
   return [`\xff${fromCharCode(errno % 256, errno >> 8)}#${sqlState}no`];
 }
 
 /** Encodes a result with binary columns. Commas separate the names and the values. */
-export function encodeRows(header: string, ...rows: string[]): Reply {
+export function encodeRows(header: string, ...rows: string[]): QueryReply {
   const columns = header
     .split(',')
     .map((name) => `\x03def\0\0\0${withLength(name)}\0\x0c\x3f\0\xff\0\0\0\xfd\0\0\0\0\0`);
@@ -35,9 +35,9 @@ export function encodeRows(header: string, ...rows: string[]): Reply {
 }
 
 /** Starts the server until the test finishes, and returns its URL. It accepts every login. */
-export async function startDatabaseStub(respond: (sql: string) => Reply): Promise<string> {
+export async function startDatabaseStub(respond: (sql: string) => QueryReply): Promise<string> {
   const server = createServer({ noDelay: true }, (socket) => {
-    function send(reply: Reply, firstSequenceId: number) {
+    function send(reply: QueryReply, firstSequenceId: number) {
       if (reply.length === 0) socket.end();
       for (const [index, payload] of reply.entries())
         socket.write(fromCharCode(payload.length, 0, 0, firstSequenceId + index) + payload, 'latin1');

@@ -11,7 +11,7 @@ import {
   encodeRows,
   NO_ROW_CHANGED,
   ONE_ROW_CHANGED,
-  type Reply,
+  type QueryReply,
   startDatabaseStub,
 } from './database-stub.ts';
 
@@ -48,8 +48,8 @@ it.each([
   },
 );
 
-type Script = Record<string, Reply[]>;
-const HANG_UP: Reply = [];
+type Script = Record<string, QueryReply[]>;
+const HANG_UP: QueryReply = [];
 const NO_TABLE = encodeError(1146, '42S02');
 
 /** Opens a database that gives the scripted replies, in turn, to the statements that contain their key. */
