@@ -1,19 +1,19 @@
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
+import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import { connect, type Socket } from 'node:net';
 
 /** How the proxy treats a CONNECT request. */
 export type ProxyMode = 'allow' | 'refuse' | 'hang-up' | 'wait';
 
 /** Starts an HTTP CONNECT proxy whose mode decides how it treats tunnel requests. */
-export async function startHttpProxy(initialMode: ProxyMode) {
-  let currentMode = initialMode;
+export async function startHttpProxy(currentMode: ProxyMode, tls?: ServerOptions) {
   const tunnels: string[] = [];
   const sockets = new Set<Socket>();
   const pendingTunnels: (() => void)[] = [];
   const destroySockets = () => {
     for (const socket of sockets) socket.destroy();
   };
-  const server: Server = createServer();
+  const server = tls ? createTlsServer(tls) : createServer();
   server.on('connect', (request, socket: Socket) => {
     tunnels.push(request.url ?? '');
     sockets.add(socket);
@@ -27,7 +27,10 @@ export async function startHttpProxy(initialMode: ProxyMode) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   return {
-    url: new URL(`http://127.0.0.1:${typeof address === 'object' ? address?.port : 0}`),
+    url: new URL(
+      `${tls ? 'https://localhost' : 'http://127.0.0.1'}:${typeof address === 'object' ? address?.port : 0}`,
+    ),
+    server,
     /** The requested tunnel targets, as `host:port`. */
     tunnels,
     /** Opens the tunnels that were held back in `wait` mode. */

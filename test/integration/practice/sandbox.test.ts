@@ -4,11 +4,18 @@ import assert from 'node:assert';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
 import { buildSettings, S3_KEY } from '../../fixtures/ocp-strategy.ts';
-import { denyAccess, replyInTurn, startStubOcpServer } from '../../support/stub-server.ts';
+import {
+  denyAccess,
+  replyInTurn,
+  replyWithError,
+  replyWithPage,
+  type StubRoutes,
+  startStubOcpServer,
+} from '../../support/stub-server.ts';
 
 const SHOP = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING' };
 
-async function openSandbox() {
+async function openSandbox(routes?: StubRoutes) {
   const { port, requests } = await startStubOcpServer({
     '/api/v2/info': { buildVersion: '4.3.5' },
     '/api/v2/ob/clusters': [
@@ -28,12 +35,16 @@ async function openSandbox() {
       ],
       denyAccess,
     ),
-    '/api/v2/ob/clusters/6/tenants': [{ id: 9, name: 'pay' }],
+    '/api/v2/ob/clusters/6/tenants': replyInTurn(
+      replyWithPage([{ id: 1, name: 'sys' }], { totalElements: 2 }),
+      replyWithPage([{ id: 9, name: 'pay' }], { totalElements: 2 }),
+    ),
     '/api/v2/ob/clusters/6/backup/config/backupStrategy': buildSettings(),
     '/api/v2/ob/clusters/6/tenants/9/backup/config/backupStrategy': buildSettings({
       storage: { s3AccessKey: { ...S3_KEY, accessKeySecret: 'SK**88' } },
     }),
     '/api/v2/ob/clusters/6/tenants/9/backup/task/dataBackupTasks': [{ status: 'DOING' }],
+    ...routes,
   });
   const connection = {
     name: 'hz',
@@ -57,12 +68,13 @@ async function openSandbox() {
 }
 
 it('reads each path until it succeeds once, and manages without the OBProxies', async () => {
-  const { ocp, lines } = await openSandbox();
+  const { ocp, lines, requests } = await openSandbox();
   expect(lines.join()).toContain('OBProxies');
   await expect(ocp.fetchCluster(6)).rejects.toThrow('No permission');
-  await ocp.fetchCluster(6);
+  await Promise.all([ocp.fetchCluster(6), ocp.fetchCluster(6)]);
   expect(await ocp.fetchCluster(6)).toMatchObject({ ...SHOP, hosts: [{ address: 'a', zone: 'z2' }] });
   expect(await ocp.fetchHostOptions()).toMatchObject({ types: [{ id: 31 }], credentials: [{ id: 32 }] });
+  expect(requests.join()).toContain('targetType=HOST');
   expect(await ocp.fetchResources()).toMatchObject({ arbitration: ['unknown'] });
 });
 
@@ -80,6 +92,33 @@ it("asks the real OCP for its version, but not for an export or a moved-out clus
   const { ocp, requests, lines } = await openSandbox();
   await ocp.exportCredentials(SHOP, 'Correct-horse-7');
   await Promise.allSettled([ocp.listTenantNames(5), ocp.fetchVersion()]);
+  expect(ocp.notice).toContain('Practice');
+  expect(await ocp.formatImportInstructions('shop.osf')).toContain('shop.osf');
   expect(requests.slice(3)).toEqual(['GET /api/v2/info']);
   expect(lines[1]).toContainEqual({ ocp: 'hz', call: 'POST /own', body: "{ secret: '***' }" });
+});
+
+it('tries a wrong password only once, and promises no retry', async () => {
+  const rejectLogin = vi.fn(replyWithError(401, 0, 'No.'));
+  await expect(
+    openSandbox({ '/api/v2/ob/clusters': rejectLogin, '/api/v2/compute/hosts': rejectLogin }),
+  ).rejects.toMatchObject({
+    code: 'setup-invalid',
+    message: expect.stringMatching(/OCP_HZ_PASSWORD(?!.*minutes)/),
+  });
+  expect(rejectLogin).toHaveBeenCalledOnce();
+});
+
+it('copies the OBProxies, and gives a taken-over cluster a new ID that the real OCP is never asked about', async () => {
+  const { ocp } = await openSandbox({
+    '/api/v2/compute/hosts': [{ id: 70, innerIpAddress: 'a' }],
+    '/api/v2/ob/clusters/6/servers': [{ ip: 'a', hostId: 70 }],
+    '/api/v2/obproxy/clusters': [{ id: 1 }],
+  });
+  expect((await ocp.fetchResources()).proxies).toHaveLength(1);
+  await ocp.fetchCluster(6);
+  await ocp.moveOut(6, { deleteHostIds: [], skipHostIds: [] });
+  await expect.poll(() => ocp.fetchCluster(6)).toBeUndefined();
+  await ocp.takeOver({ address: 'a', port: 2881, rootSysPassword: 'any' });
+  expect(await ocp.fetchCluster(71)).toHaveProperty('name', 'shop');
 });

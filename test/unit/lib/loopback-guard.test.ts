@@ -6,6 +6,8 @@ import { isTrustedRequest } from '../../../src/lib/loopback-guard.ts';
 it.each([
   ['localhost:80', 'http://localhost:80', true],
   ['[::1]:80', undefined, true],
+  ['10.0.0.5', undefined, true],
+  ['127.0.0.1.evil-localhost', undefined, false],
   ['localhost.evil.test', undefined, false],
   ['127.0.0.1:80', 'http://127.0.0.1:8080', false],
   ['127.0.0.1', 'null', false],

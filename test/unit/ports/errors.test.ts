@@ -46,6 +46,7 @@ it('attributes a failure to Slack or Moveout, and names its root cause once', ()
 it.each([
   [outage, 'Down (first)', 'storage-failed', 'Error: second'],
   [bug, 'TypeError: cyclic', 'TypeError', 'errors.test.ts'],
+  [new DOMException('Late', 'TimeoutError'), 'TimeoutError: Late', 'TimeoutError', 'Late'],
   [null, 'null', 'object', 'null'],
 ])('logs %s with its code and the stacks of its causes', (thrown, error, code, stack) => {
   expect(describeError(thrown)).toEqual({ error, code, stack: expect.stringContaining(stack) });

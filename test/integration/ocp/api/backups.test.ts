@@ -56,7 +56,11 @@ it.each<[string, StubRoutes, object]>([
     { unreadable: ['the cluster'], strategies: [{ scope: 'pay' }] },
   ],
   ['a failing tenant list', { [TENANTS]: SERVER_ERROR }, { unreadable: ['every tenant'] }],
-  ['a failing strategy', { [PAY_STRATEGY]: SERVER_ERROR }, { unreadable: ['pay'] }],
+  [
+    'two failing strategies',
+    { [CLUSTER_STRATEGY]: denyAccess, [PAY_STRATEGY]: SERVER_ERROR },
+    { unreadable: ['the cluster', 'pay'], parseError: expect.stringContaining('No permission') },
+  ],
   [
     'a malformed strategy',
     { [PAY_STRATEGY]: { id: 7, backupEnabled: false } },
@@ -64,9 +68,9 @@ it.each<[string, StubRoutes, object]>([
   ],
   ['a strategy in an unknown format', { [PAY_STRATEGY]: { backupEnabled: true } }, { unreadable: ['pay'] }],
   [
-    'a secondary backup',
-    { [PAY_STRATEGY]: { ...SETTINGS, secondaryBackupEnabled: true } },
-    { unreadable: ['the second copy of pay'] },
+    'a secondary backup and a separate log storage',
+    { [PAY_STRATEGY]: { ...SETTINGS, secondaryBackupEnabled: true, logStorageMode: 'INDEPENDENT' } },
+    { unreadable: ['the second copy of pay'], strategies: [{ hasSeparateLogStorage: true }] },
   ],
   [
     'OceanBase 3',
@@ -75,8 +79,8 @@ it.each<[string, StubRoutes, object]>([
   ],
   [
     'an unreadable standby tenant',
-    { [TENANTS]: [PAY, { id: 2, name: 'copy', role: 'STANDBY' }] },
-    { standbyTenants: ['copy'], coversAllTenants: false },
+    { [TENANTS]: [PAY, { id: 2, name: 'sys_copy', role: 'STANDBY' }] },
+    { standbyTenants: ['sys_copy'], unreadable: ['sys_copy'], coversAllTenants: false },
   ],
   [
     'a failing backup list',
@@ -129,7 +133,9 @@ const SHARED = buildSettings({ config: { storageId: 26, configName: 'shared' } }
 const listClusters = (length: number) => ({
   '/api/v2/ob/clusters': Array.from({ length }, (_, index) => ({ id: 100 + index, name: 'other' })),
 });
-const SHARED_WITH_OLDEST = { '/api/v2/ob/clusters/100/backup/config/backupStrategy': SHARED };
+const SHARED_WITH_OLDEST = {
+  '/api/v2/ob/clusters/100/backup/config/backupStrategy': { ...SHARED, backupMode: 'LOGICAL_BACKUP' },
+};
 
 it.each<[string, StubRoutes, object, object[]]>([
   ['OCP accepts it', { [CREATE]: ACCEPTED }, { set: { taskId: 41 } }, [SETTINGS]],
@@ -155,6 +161,13 @@ it.each<[string, StubRoutes, object, object[]]>([
     [SETTINGS],
   ],
   ['the 20th newest cluster has its storage', listClusters(20), { set: {} }, [SETTINGS, SHARED]],
+  [
+    'OCP also refuses the shared storage',
+    { [CREATE]: replyInTurn(REFUSED, REFUSED, ACCEPTED), ...listClusters(1) },
+    REJECTED,
+    [SETTINGS, SHARED],
+  ],
+  ['the search for its storage fails', { '/api/v2/ob/clusters': dropConnection }, REJECTED, [SETTINGS]],
   ['the 21st newest cluster has its storage', listClusters(21), REJECTED, [SETTINGS]],
   [
     'its own cluster has its storage',
@@ -168,13 +181,13 @@ it.each<[string, StubRoutes, object, object[]]>([
     { obstacle: 'not-ready' },
     [],
   ],
-  ['the tenant is not listed', { [TENANTS]: [] }, { obstacle: 'not-ready' }, []],
+  ['the tenant is not listed', { [TENANTS]: [{ ...PAY, name: 'pay2' }] }, { obstacle: 'not-ready' }, []],
   ['OCP is too old', { [INFO]: { buildVersion: '4.3.1' } }, { obstacle: 'ocp-too-old' }, []],
 ])(
   "sends a strategy without the source's IDs, only as often as is safe, if %s",
   async (_, routes, expected, sent) => {
     const { ocp, requestBodies, loggedCalls } = await connect({
-      [CREATE]: replyInTurn(REFUSED, ACCEPTED),
+      [CREATE]: replyInTurn(REFUSED, { backupObjectOpsResultList: [{ beSuccessful: true }] }),
       [PAY_STRATEGY]: NO_STRATEGY,
       ...SHARED_WITH_OLDEST,
       ...routes,
@@ -217,7 +230,9 @@ it('quotes a storage path that holds no key', async () => {
 });
 
 it('reads the latest backups only on request, and the tenants of every page', async () => {
-  const pages = [{ id: 1, name: 'sys' }, PAY].map((tenant) => replyWithPage([tenant], { totalElements: 2 }));
+  const pages = ['sys', 'crm', 'pay'].map((name, index) =>
+    replyWithPage([{ id: 7 + index, name }], { totalElements: 3 }),
+  );
   const { ocp } = await connect({ [TENANTS]: replyInTurn(...pages) });
-  expect(await ocp.fetchBackups(5)).toMatchObject({ tenantNames: ['sys', 'pay'], firstBackups: [] });
+  expect(await ocp.fetchBackups(5)).toMatchObject({ tenantNames: ['sys', 'crm', 'pay'], firstBackups: [] });
 });

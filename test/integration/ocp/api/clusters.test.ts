@@ -17,7 +17,7 @@ const SERVERS = '/api/v2/ob/clusters/5/servers';
 const HOSTS = '/api/v2/compute/hosts';
 const PROXIES = '/api/v2/obproxy/clusters';
 const ARBITRATION = '/api/v2/arbitration/services';
-const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'RUNNING' };
+const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'STOPPED' };
 const CRM = { ...SHOP, id: 6, name: 'crm' };
 const MOVED_OUT = {
   id: 7,
@@ -34,7 +34,10 @@ const shopWith = (fields: object) => ({ [CLUSTERS]: [MOVED_OUT, CRM, { ...SHOP, 
 const page = (totalElements: number, ...records: object[]) => replyWithPage(records, { totalElements });
 const proxy = (name: string, obClusterId: unknown) => ({
   name,
-  obLinks: [{ clusterName: 'shop', obClusterId }],
+  obLinks: [
+    { clusterName: 'crm', obClusterId: 1001 },
+    { clusterName: 'shop', obClusterId },
+  ],
 });
 
 it('lists the clusters of every page, with unknown values for what is unreadable', async () => {
@@ -44,6 +47,10 @@ it('lists the clusters of every page, with unknown values for what is unreadable
     id: 8,
     name: 'odd',
     status: '<!channel>',
+    zones: 4,
+    rootServers: 4,
+    tenants: 4,
+    obproxyClusters: 4,
     obVersion: 4,
     standbyClusters: [{ name: 'odd' }, { obClusterId: 2 }],
   };
@@ -137,7 +144,7 @@ it.each<[string, StubRoutes, object]>([
   [
     'no hosts after a move-out',
     { ...shopWith({ status: 'MOVED_OUT' }), [SERVERS]: denyAccess },
-    { obClusterId: 1001, hosts: [] },
+    { obClusterId: 1001, type: 'PRIMARY', hosts: [] },
   ],
   [
     'the standbys that have not moved out',
@@ -204,6 +211,14 @@ it.each(['listClusters', 'listHosts'] as const)(
     expect([...counts, requests.length]).toEqual([1, 4, 6, 9]);
   },
 );
+
+it('reads only the servers again for a cluster in the same scope', async () => {
+  const { ocp, requests } = await connect();
+  const scope = {};
+  await ocp.fetchCluster(5, scope);
+  await ocp.fetchCluster(5, scope);
+  expect(requests.slice(4)).toEqual([`GET ${SERVERS}`]);
+});
 
 it('counts the resources whose details are unreadable', async () => {
   const { ocp } = await connect({

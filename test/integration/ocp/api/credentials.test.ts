@@ -12,7 +12,7 @@ import {
 
 const KEY = 'Correct-horse-7';
 const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };
-const credentialExport = { path: '/own/{clusterId}?name={clusterName}&id={obClusterId}' };
+const credentialExport = { path: '//own/{clusterId}?name={clusterName}&id={obClusterId}' };
 
 it('sends the key in the body, and returns the file under a safe name', async () => {
   const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
@@ -20,7 +20,7 @@ it('sends the key in the body, and returns the file under a safe name', async ()
     name: 'shop_a_b-1001-credentials.osf',
     bytes: Buffer.from('cipher<'),
   });
-  expect(requests).toEqual(['POST /own/5?id=1001&name=shop%2Fa%26b']);
+  expect(requests).toEqual(['POST //own/5?id=1001&name=shop%2Fa%26b']);
   expect(ocp.manualExportInstructions).toBeUndefined();
   expect(requestBodies).toEqual([{ secret: KEY }]);
 });

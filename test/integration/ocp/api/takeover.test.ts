@@ -21,6 +21,7 @@ it("classifies the precheck's objections before it masks them, and lists the unk
   const result = { valid: false, messages: ['Wrong password for 10.0.0.1'] };
   const servers = [
     { ip: 'a', host: {}, result: { valid: true } },
+    { ip: 'c', host: {}, result: { valid: true, messages: [PARAMS.rootSysPassword, 'Slow'] } },
     { ip: 'b', host: null, result },
     { ip: 'b' },
     { ip: '10.0.0.3', result: { valid: false } },
@@ -31,6 +32,8 @@ it("classifies the precheck's objections before it masks them, and lists the unk
     valid: false,
     objections: [
       { detail: 'Wrong *** for 10.0.0.1', kind: 'wrong-password', certainty: 'probable' },
+      { detail: '***' },
+      { detail: 'Slow' },
       { detail: expect.stringContaining('10.0.0.3') },
     ],
     unknownHosts: ['b', '10.0.0.3'],
@@ -68,11 +71,11 @@ it.each([
 
 it('passes a precheck without logging a problem', async () => {
   const { ocp, loggedCalls } = await stubOcp(
-    replyWithData({ result: { valid: true }, servers: [{ ip: 'a' }] }),
+    replyWithData({ result: { valid: true, messages: ['Slow'] }, servers: [{ ip: 'a' }] }),
   );
   expect(await ocp.precheckTakeover(PARAMS)).toEqual({
     valid: true,
-    objections: [],
+    objections: [{ detail: 'Slow' }],
     unknownHosts: ['a'],
     conflicts: [],
   });
@@ -90,11 +93,12 @@ it('sends SSH details with a takeover only if it has new hosts', async () => {
 
 it('offers the readable host types and SSH credentials, and manages without the credentials', async () => {
   const item = { id: 1, name: 'default' };
-  const { ocp } = await stubOcp({
-    '/api/v2/compute/hosts': [{ ...item, innerIpAddress: 'a' }],
+  const { ocp, requests } = await stubOcp({
+    '/api/v2/compute/hosts': [{ ...item, innerIpAddress: 'a', status: 'OFFLINE' }],
     '/api/v2/compute/hostTypes': [{}, item],
     '/api/v2/profiles/me/credentials': replyInTurn([{}, item, { id: 9, targetType: 'OB' }], dropConnection),
   });
   for (const credentials of [[item], undefined])
     expect(await ocp.fetchHostOptions()).toEqual({ known: ['a'], types: [item], credentials });
+  expect(requests.join()).toContain('credentials?page=1&size=2000&targetType=HOST');
 });

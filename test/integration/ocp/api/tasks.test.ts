@@ -45,12 +45,21 @@ it('orders subtasks by their upstreams and parallel index, despite cycles and un
     tasks: [
       { id: 1, upstreams: [3], parallelIdx: 1, name, status: 'DISREGARDED' },
       { id: 2, upstreams: '', parallelIdx: 0, name, status: 'FAILED', runTime: 0.5, startTime: 7 },
-      { id: 3, upstreams: [77, 4], tags: [{}, { svrIp: 'a' }], runTime: 2, timeout: 60, prohibitSkip: true },
+      {
+        id: 3,
+        upstreams: [77, 4, 5],
+        tags: [{}, { svrIp: 'a' }],
+        runTime: 2,
+        timeout: 60,
+        prohibitSkip: true,
+      },
       { id: 4, upstreams: [4], tags: [{ svrIp: 'a' }, { svrIp: 'b' }], timeout: 0 },
+      { id: 5, tags: 7 },
     ],
   });
   expect(task?.subtasks).toMatchObject([
     { id: 4, host: undefined, runTime: 0, timeoutSeconds: undefined, prohibitSkip: false },
+    { id: 5 },
     { id: 3, host: 'a', runTime: 2, timeoutSeconds: 60, prohibitSkip: true },
     { id: 2, failureKind: 'host-check-failed' },
     { id: 1, failureKind: undefined, status: 'SUCCESSFUL' },
@@ -59,7 +68,7 @@ it('orders subtasks by their upstreams and parallel index, despite cycles and un
 
 it('lists the newest tasks that may belong to the cluster, even if OCP ignores the query', async () => {
   const tasks = [
-    { id: 1 },
+    { id: 1, clusterId: '', cluster: {}, tags: 7 },
     { id: 2, cluster: { id: 6 } },
     { id: 3, clusterId: 5, tags: [{ clusterId: 6 }] },
     { id: 4, tags: [{ clusterId: 6 }, {}], subtasks: [{}] },
@@ -70,10 +79,10 @@ it('lists the newest tasks that may belong to the cluster, even if OCP ignores t
 });
 
 const PREFIX = '2026-01-02 03:04:05.678  INFO 57 --- [pool-1,8ae3] c.o.o.Some$Task : ';
-const CONTEXT = [`${PREFIX}Run subtask, context=Context(stringMap={password=a`, 'b, host_id=3})'];
+const CONTEXT = [`${PREFIX}Run subtask, context=Context(stringMap={password=a)`, '1b), host_id=3})'];
 
 it.each([
-  [['a', ' b\r', ''], 'b'],
+  [['a', ' 2026-01-02T03:04:05Z mkdir -p /data\r', ' '], 'mkdir -p /data'],
   [
     ['Wrapped', 'Caused by: refused at noon', '\tat Some.run(Some.java:5)', '\t... 12 more'],
     'Caused by: refused at noon',
@@ -113,7 +122,7 @@ const OPTIONS = { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterIn
 it.each([
   ['4.3.1', {}, false, false],
   ['4.3.2', {}, true, false],
-  ['4.3.4', {}, true, false],
+  ['4.3.4_bp1', {}, true, false],
   ['V4.3.5-20250101', OPTIONS, true, true],
   ['4.3.10', OPTIONS, true, false],
   ['4.4', OPTIONS, true, false],

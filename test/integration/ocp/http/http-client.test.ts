@@ -17,7 +17,13 @@ it.each([
 ])(
   'holds back every call after HTTP %i with code %s for %i ms, each time',
   async (status, code, backoffMs, error) => {
-    const { ocp, requests, clock } = await stubOcp(replyWithError(status, code, 'No.'), { login });
+    const { ocp, requests, clock } = await stubOcp(
+      (...call): void => {
+        clock.nowMs += 500;
+        replyWithError(status, code, 'No.')(...call);
+      },
+      { login },
+    );
     for (const count of [1, 2]) {
       await expect(ocp.fetchTask(7)).rejects.toMatchObject(error);
       expect(requests).toHaveLength(count);
@@ -34,20 +40,24 @@ it('logs writes, and a failing read only when its own result changes', async () 
   const replies = replyInTurn(
     {},
     {},
+    [{}],
     denyAccess,
     otherDenial,
-    otherDenial,
+    replyWithError(403, 'IAM10017', 'In other words.'),
     [],
     otherDenial,
     [],
     otherDenial,
     [],
+    denyAccess,
   );
   const { ocp, loggedCalls } = await stubOcp(replies, { login });
-  for (const clusterId of [1, 1, 1, 1, 1, 1, 1, 2, 1]) await Promise.allSettled([ocp.listTasks(clusterId)]);
+  for (const clusterId of [1, 1, 1, 1, 1, 1, 1, 1, 2, 1])
+    await Promise.allSettled([ocp.listTasks(clusterId)]);
   await ocp.deleteHosts([1]);
+  await Promise.allSettled([1, 2].map(ocp.fetchTask));
   expect(loggedCalls.map(({ level }) => level).join(' ')).toBe(
-    'error debug info info debug debug info debug debug info',
+    'error debug error info info debug debug info debug debug info info info',
   );
 });
 

@@ -11,7 +11,7 @@ import {
   stubOcp,
 } from '../../../support/stub-server.ts';
 
-const USER = { kind: 'user', username: 'ops', password: 'p4ss "word"/+&' } as const;
+const USER = { kind: 'user', username: 'ops', password: 'p4ss  "wörd"/+&' } as const;
 const ACCESS_KEY = { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' } as const;
 
 it.each<[string, string, string, StubHandler]>([
@@ -19,6 +19,12 @@ it.each<[string, string, string, StubHandler]>([
   ['a rejected access key, which OCP never locks', 'rejected', 'rejected', replyWithError(401, 0, '')],
   ['a bare server error', 'unknown', 'unknown', replyWithError(500, 0, '')],
   ['a server error with a reason', 'unknown', 'rejected', replyWithError(500, 0, 'A backup runs.')],
+  [
+    'a server error with only a sub-error',
+    'unknown',
+    'rejected',
+    replyWithJson(500, { successful: false, error: { subErrors: [{ message: 'No.' }] } }),
+  ],
   ['a server error with an ambiguous code', 'unknown', 'rejected', replyWithError(500, 'OBE11101', '')],
   ['a server error with a definite code', 'rejected', 'rejected', replyWithError(500, 11252, '')],
   ['a failure with HTTP 200', 'rejected', 'rejected', replyWithJson(200, { successful: false })],
@@ -62,7 +68,7 @@ it('takes a web page for a missing endpoint only if other endpoints work, and th
   for (const outcome of ['unknown', 'unknown', 'rejected'])
     await expect(ocp.listClusters()).rejects.toMatchObject({ outcome });
   await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
-  await expect(ocp.fetchTask(18)).rejects.toThrow('OCP_HZ_URL');
+  await expect(ocp.fetchTask(18)).rejects.toThrow(/OCP_HZ_URL.*console/);
 });
 
 it.each([
@@ -71,9 +77,9 @@ it.each([
     {
       code: 'COM10001',
       message: 'No',
-      subErrors: [{ message: 'Host h3 is\n offline ' }, null, { message: 'No.' }],
+      subErrors: [{ message: 'Host  h3 has\n no IDC。 ' }, null, { message: 'No.' }],
     },
-    { code: 'COM10001', detail: 'Host h3 is offline. No.' },
+    { code: 'COM10001', detail: 'Host h3 has no IDC。 No.', kind: 'idc-mismatch', certainty: 'probable' },
   ],
   [
     'up to the last whole character that fits',
@@ -87,7 +93,7 @@ it.each([
 });
 
 it.each([
-  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked(?!.*quote).*5 minutes', { ...USER, password: "'p4ssw0rd" }],
+  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked(?!.*quote).*5 minutes', { ...USER, password: `'p4ssw0rd"` }],
   ['IAM10004', 'quotes', { ...USER, password: "'p4ssw0rd'" }],
   ['IAM10000', 'ACCESS_KEY_ID.*clocks(?!.*minutes)', ACCESS_KEY],
   ['COM30000', 'USERNAME.*ACCESS_KEY_ID', ACCESS_KEY],
@@ -102,7 +108,7 @@ it.each([
 
 it.each([
   [USER, USER.password],
-  [USER, btoa(`ops:${USER.password}`)],
+  [USER, Buffer.from(`ops:${USER.password}`).toString('base64')],
   [ACCESS_KEY, ACCESS_KEY.id],
   [ACCESS_KEY, ACCESS_KEY.secret],
 ])('masks a login that OCP echoes (%#)', async (login, secret) => {

@@ -1,10 +1,12 @@
 /** What reaches an OCP and how often, directly or through a proxy. */
 
 import crypto from 'node:crypto';
+import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import tls from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { signRequest } from '../../../../src/ocp/http/auth.ts';
+import { replaceBuiltin } from '../../../support/builtin-mock.ts';
 import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
 import {
   captureOcpError,
@@ -23,8 +25,8 @@ const [key, cert, expired] = ['key', 'cert', 'expired-cert'].map((name) =>
   readFileSync(`test/fixtures/tls/localhost-${name}.pem`, 'utf8'),
 );
 
-async function startProxy(mode: ProxyMode) {
-  const proxy = await startHttpProxy(mode);
+async function startProxy(mode: ProxyMode, options?: tls.TlsOptions) {
+  const proxy = await startHttpProxy(mode, options);
   onTestFinished(proxy.stop);
   return proxy;
 }
@@ -35,12 +37,7 @@ it.each([dropConnection, replyWithText(502), replyWithText(503), replyWithText(5
     const { ocp, requests } = await stubOcp(handler);
     for (const call of [ocp.fetchTask, ocp.retryTask])
       await expect(call(7)).rejects.toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
-    expect(
-      requests
-        .join()
-        .match(/GET|POST/g)
-        ?.join(),
-    ).toBe('GET,GET,GET,POST');
+    expect(requests.join()).toMatch(/^(GET [^,]+,){3}POST [^,]+$/);
   },
 );
 
@@ -70,6 +67,12 @@ it("keeps OCP's reason when the last attempt of a read fails", async () => {
   await expect(ocp.fetchTask(7)).rejects.toThrow('Upgrading.');
 });
 
+it('aborts a pending write when it closes, and reports only a later one as not sent', async () => {
+  const { ocp, close } = await stubOcp((): unknown => close());
+  for (const outcome of ['unknown', 'not-sent'])
+    await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome });
+});
+
 it('times out even if bytes keep trickling in', async () => {
   const trickle: StubHandler = (response) => {
     const timer = setInterval(() => response.write(' '), 20);
@@ -81,7 +84,6 @@ it('times out even if bytes keep trickling in', async () => {
 
 it.each([
   ['nothing listens on the port', '127.0.0.1:2', 'ECONNREFUSED.*OCP_HZ_URL.$'],
-  ['the host name does not resolve', 'ocp.invalid', 'OCP_HZ_URL'],
   ['the CA is unknown', 'localhost:PORT', 'OCP_HZ_CA_FILE'],
   ['the certificate has expired', 'localhost:PORT', 'CERT_HAS_EXPIRED.*Renew', expired],
   ['the certificate is for another name', '127.0.0.1:PORT', 'ALTNAME_INVALID.*host name', cert],
@@ -94,15 +96,26 @@ it.each([
   });
 });
 
+it.each([
+  ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'CA_FILE'],
+  ['SELF_SIGNED_CERT_IN_CHAIN', 'CA_FILE'],
+  ['ERR_SSL_WRONG_VERSION_NUMBER', 'plain http'],
+  ['EPROTO', 'plain http'],
+  ['ENOTFOUND', 'DNS'],
+])('points from the root cause %s to %s', async (code, advice) => {
+  const { ocp } = await stubOcp({}, { url: new URL('https://ocp.invalid') });
+  replaceBuiltin(
+    tls,
+    'connect',
+    vi.fn().mockThrow(new AggregateError([Object.assign(new Error(), { code })])),
+  );
+  await expect(ocp.retryTask(7)).rejects.toThrow(advice);
+});
+
 it('reports a request that cannot be signed as not sent, with the cause', async () => {
   const { ocp } = await stubOcp({});
   const cause = new Error('MD5 is disabled for FIPS');
-  const createHash = vi.spyOn(crypto, 'createHash').mockThrow(cause);
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    createHash.mockRestore();
-    syncBuiltinESMExports();
-  });
+  replaceBuiltin(crypto, 'createHash', vi.fn().mockThrow(cause));
   await expect(ocp.deleteHosts([1])).rejects.toMatchObject({
     code: 'ocp-not-sent',
     cause,
@@ -110,11 +123,18 @@ it('reports a request that cannot be signed as not sent, with the cause', async 
   });
 });
 
-it('trusts a private CA, with and without a proxy, and closes the tunnel after a write', async () => {
+it('trusts a private CA besides the public ones, also for a proxy, logs in to the proxy, and closes the tunnel after a write', async () => {
   const handler = vi.fn(replyWithPage([]));
   const { createClient, port } = await startStubOcpServer(handler, { key, cert });
-  const { url, tunnels } = await startProxy('allow');
+  const { url, tunnels, server } = await startProxy('allow', { key, cert });
+  url.username = 'ops';
+  url.password = 'p@ss';
+  const tunnelRequest = once(server, 'connect');
+  const connect = vi.fn(tls.connect);
+  replaceBuiltin(tls, 'connect', connect);
   for (const proxy of [undefined, url]) await createClient({ proxy, ca: cert }).ocp.retryTask(7);
+  expect(connect.mock.lastCall).toHaveProperty('0.ca', [...tls.rootCertificates, cert]);
+  expect(await tunnelRequest).toHaveProperty('0.headers.proxy-authorization', `Basic ${btoa('ops:p@ss')}`);
   expect(tunnels).toEqual([`localhost:${port}`]);
   expect(handler.mock.lastCall?.[1].headers.connection).toBe('close');
 });

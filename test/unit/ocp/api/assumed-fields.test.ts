@@ -21,7 +21,8 @@ it.each<[unknown, boolean]>([
 it.each<[object, object | undefined]>([
   [{}, undefined],
   [{ logStorageMode: 'SHARED', logBackupStorageBaseInfo: { storageUrl: '/data' } }, undefined],
-  [{ logStorageMode: 'INDEPENDENT' }, {}],
+  [{ logStorageMode: 'INDEPENDENT', logBackupStorageBaseInfo: {} }, {}],
+  [{ logBackupStorageBaseInfo: { storageUrl: '' } }, undefined],
   [{ logBackupStorageBaseInfo: { storageUrl: '/logs' } }, { storageUrl: '/logs' }],
 ])('reads %j as the log storage %j, at either level of a strategy', (fields, expected) => {
   expect(findSeparateLogStorage({ ...fields, obBackupServiceStorageConfig: {} }, '/data')).toEqual(expected);

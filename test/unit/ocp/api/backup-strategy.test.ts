@@ -25,6 +25,7 @@ it.each([
     'full on Monday and Sunday, incremental on Saturday, 02:15',
     false,
   ],
+  [{ dayAndDataBackupModelMap: { 2: 'INCREMENTAL_BACKUP' } }, 'incremental', false],
   [{ backupScheduleMode: 'MONTH' }, 'full on day 2', false],
   [{ backupScheduleTime: '02:15:00' }, '02:15, S3', false],
   [{ startLogBackup: true }, 'logs', false],
@@ -85,4 +86,10 @@ it.each(['OSS', 'COS'])('finds the key and the endpoint of a bucket in %s', (typ
     });
   expect(parseAt('east').isKeyMissing).toBe(false);
   expect(withListedStorage(parseAt('east'), [parseAt('west')])).toBeUndefined();
+});
+
+it('tells strategies apart by how long they keep backups', () => {
+  const keepFor = (backupDataRetentionDays: number) =>
+    parseStrategy({ schedule: { cleanEnabled: true, backupDataRetentionDays } });
+  expect(isSameStrategy(keepFor(7), keepFor(30))).toBe(false);
 });

@@ -1,5 +1,5 @@
 /** Checks request signing against examples from OCP's documentation and from OceanBase's own OCP client. */
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { buildStringToSign, signRequest, toCanonicalQuery } from '../../../../src/ocp/http/auth.ts';
 
 const DOCUMENTATION_EXAMPLE = {
@@ -17,16 +17,11 @@ const CLIENT_EXAMPLE = {
   pathAndQuery: '/api/v2/tasks/instances/1000',
 };
 
-it.each([
-  [
-    'the documentation',
-    DOCUMENTATION_EXAMPLE,
-    '2fc0c299cc94c6be266f2ceece765d4d',
+it("signs the examples from OCP's documentation and from its client", () => {
+  expect(signRequest(DOCUMENTATION_EXAMPLE, '2fc0c299cc94c6be266f2ceece765d4d')).toBe(
     'TsQD6HDOuZuJ409m0wdnZPmijlc=',
-  ],
-  ['a client', CLIENT_EXAMPLE, 'SKEXAMPLE-secret-0001', 'GWAMAKLxi7sa00hV6t3gfhe1qCw='],
-])('signs the example from %s', (_name, request, secret, expected) => {
-  expect(signRequest(request, secret)).toBe(expected);
+  );
+  expect(signRequest(CLIENT_EXAMPLE, 'SKEXAMPLE-secret-0001')).toBe('GWAMAKLxi7sa00hV6t3gfhe1qCw=');
 });
 
 it('builds the string to sign from seven fields, keeping empty ones and hashing the body with MD5', () => {
@@ -36,13 +31,11 @@ it('builds the string to sign from seven fields, keeping empty ones and hashing 
   );
 });
 
-describe('toCanonicalQuery', () => {
-  it.each([
-    [{}, ''],
-    [{ b: 2, a: 1 }, 'a=1&b=2'],
-    [{ name: "a b/c,d!'()*~-_." }, 'name=a%20b%2Fc%2Cd%21%27%28%29%2A~-_.'],
-    [{ name: '支付' }, 'name=%E6%94%AF%E4%BB%98'],
-  ])('encodes %j', (query, expected) => {
-    expect(toCanonicalQuery(query)).toBe(expected);
-  });
+it.each([
+  [{}, ''],
+  [{ b: 2, a: 1 }, 'a=1&b=2'],
+  [{ name: "a b/c,d!'()*~-_." }, 'name=a%20b%2Fc%2Cd%21%27%28%29%2A~-_.'],
+  [{ name: '支付' }, 'name=%E6%94%AF%E4%BB%98'],
+])('encodes the query %j', (query, expected) => {
+  expect(toCanonicalQuery(query)).toBe(expected);
 });
