@@ -7,13 +7,17 @@ import {
   splitUsersAndGroups,
   type UserRole,
 } from '../../../../src/domain/actions/permissions.ts';
-import { ADA, GRACE } from '../../../fixtures/requests.ts';
+import { ADA } from '../../../fixtures/requests.ts';
+
+/** An Enterprise Grid user. */
+const GRACE = 'W0GRACE';
 
 /** The user belongs to the listed ones of the channel, the workspace (as a full member) and the user groups. */
 it.each<[string, UserRole, memberships: string[], allowed: string[] | undefined, RoleDenial | undefined]>([
   ['anyone in the channel may view', 'viewer', ['channel'], [ADA], undefined],
   ['nobody outside the channel may view', 'viewer', ['workspace'], undefined, 'not-in-channel'],
   ['a member need not be in the channel', 'member', ['workspace'], [ADA], undefined],
+  ['a guest is not a member', 'member', ['channel'], undefined, 'not-full-member'],
   ['a guest may not request', 'requester', ['channel'], [GRACE], 'not-full-member'],
   ['nobody outside the channel may approve', 'approver', ['workspace'], [GRACE], 'not-in-channel'],
   [
@@ -23,7 +27,7 @@ it.each<[string, UserRole, memberships: string[], allowed: string[] | undefined,
     undefined,
     undefined,
   ],
-  ['a listed user may approve', 'approver', ['channel', 'workspace'], [GRACE], undefined],
+  ['a listed user may approve', 'approver', ['channel', 'workspace'], [ADA, GRACE], undefined],
   [
     'a member of one listed group may approve',
     'approver',
@@ -56,8 +60,3 @@ it.each<RoleDenial>(['unknown', 'channel-inaccessible', 'slack-app-misconfigured
     expect(check('not-on-allowlist', failure)).toBe(failure);
   },
 );
-
-it.each(['requesterDenial', 'approverDenial'])('makes a user with only a %s an operator', (denial) => {
-  const actor = { id: GRACE, isAdmin: false, [denial]: 'not-on-allowlist' };
-  expect(checkOperatorPermission(ADA, actor)).toBeUndefined();
-});

@@ -27,7 +27,9 @@ import {
   WAITING,
   withoutTarget,
 } from '../../../fixtures/migration-states.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
 import { buildRequest, inFirstMigration } from '../../../fixtures/requests.ts';
+import { testRule } from '../../../fixtures/rule-table.ts';
 
 it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
   ['nothing has left the source', WAITING, {}, ['retry']],
@@ -85,3 +87,18 @@ it.each<[ActionKind, string, Migration, boolean]>([
 ])('%s %s', (action, _, migration, expected) => {
   expect(ACTIONS[action].isHarmless?.(toRequest(migration))).toBe(expected);
 });
+
+testRule(
+  'asks for the inputs of each cluster that still needs them',
+  (script) => {
+    const { request, status } = playScript(script);
+    return findTakeoverNeedingInput(status.recovery ? 'retry' : 'retry-blocked', request)?.clusterSpecs.map(
+      ({ name }) => name,
+    );
+  },
+  [
+    'pair: stall-at none | replica, payments',
+    'pair: stall-at none target | replica',
+    'batch: stall blocked wrong-password, next, stall blocked, next, stall blocked wrong-password | payments, cards',
+  ],
+);

@@ -10,7 +10,8 @@ import {
 } from '../../../../src/domain/cluster/cluster-plan.ts';
 import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
 import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { buildClusterSpec, EXAMPLE_SPEC, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+import { REPLICA_SPEC } from '../../../fixtures/planner.ts';
+import { buildClusterSpec, EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
 import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
@@ -71,13 +72,14 @@ const LINKS: Record<string, Pick<Cluster, 'type' | 'proxyClusters'>> = {
   linked: { type: 'PRIMARY', proxyClusters: ['odp'] },
   unlinked: { type: 'PRIMARY', proxyClusters: [] },
   unreported: { type: 'PRIMARY' },
+  'linked standby': { type: 'STANDBY', proxyClusters: ['other'] },
   standby: { type: 'STANDBY' },
 };
 
 testRule(
   'lists the OBProxies of primaries',
   (cell) => listLinkedProxies(splitList(cell).map((name) => combine(LINKS, name))) ?? 'unknown',
-  ['standby, unlinked, linked | odp', 'linked, unreported | unknown'],
+  ['standby, linked standby, unlinked, linked | odp', 'linked, unreported | unknown'],
 );
 
 testRule(
@@ -96,8 +98,13 @@ testRule(
   ],
 );
 
-it('finds a later cluster of a request by its name', () => {
-  expect(findClusterByName({ ...EXAMPLE_SPEC, ...TWO_MIGRATIONS }, 'Loyalty')?.id).toBe(2);
+it('finds a later standby of a request by its name', () => {
+  expect(
+    findClusterByName(
+      { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec()], [REPLICA_SPEC, buildClusterSpec()]] },
+      'Replica',
+    )?.id,
+  ).toBe(2);
 });
 
 it('tells namesake hosts of a primary and its standby apart', () => {

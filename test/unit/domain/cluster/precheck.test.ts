@@ -25,6 +25,7 @@ const FAILED: PrecheckResult = { valid: false, objections: [], unknownHosts: [],
 const RESULTS: Record<string, Partial<PrecheckResult>> = {
   valid: { valid: true },
   'no cluster': { cluster: undefined },
+  'same ID': { cluster: { ...cluster, name: 'orders' } },
   namesake: { cluster: { ...cluster, obClusterId: 7 } },
 };
 const OBJECTIONS: Record<string, Failure> = {
@@ -71,6 +72,7 @@ testRule(
     ),
   [
     'valid, no cluster | identity-unconfirmed payments:1 sh',
+    'valid, same ID | identity-unconfirmed payments:1 orders:1 sh',
     'valid, namesake | identity-unconfirmed payments:1 payments:7 sh',
     'namesake | identity-unconfirmed payments:1 payments:7 sh',
     'no cluster | precheck-failed isStopped sh',
@@ -117,6 +119,8 @@ testRule(
   [
     'record | payments MOVED_OUT | record-exists stale-record payments:1 hz odp moved-out hz',
     'record | payments TAKINGOVER | record-exists stale-record payments:1 hz taking-over hz',
+    'record | payments:0 TAKINGOVER | record-exists stale-record payments:1 hz taking-over hz',
+    'record | payments:2 MOVED_OUT, payments STOPPED | record-exists Exists.',
     'record | orders MOVED_OUT, payments | record-exists Exists.',
     'order | payments MOVED_OUT | primary-first Order.',
   ],

@@ -25,6 +25,7 @@ testRule('blocks a primary while an OCP may manage its standby', listFindings, [
   'has standbys, standby in sh, same migration |',
   'has standbys, standby in sh, is standby |',
   'has standbys, standby without ID | standby-first orders:1002 sh orders:0 blocker sh',
+  'has standbys, standby in hz | standby-first orders:1002 hz orders:1003 blocker hz',
   'has standbys, standby promoted |',
   'has standbys, standby moved out |',
   'has standbys, unrelated standby |',
@@ -42,6 +43,7 @@ testRule('blocks a cluster whose key another one has in the target', listFinding
 
 testRule('checks the hosts', listFindings, [
   'OBProxy, to sh | proxy-on-hosts orders:1002 hz odp blocker',
+  'offline OBProxy, to sh | proxy-on-hosts orders:1002 hz odp blocker, hosts-offline canSkip orders-2 hz',
   'OBProxy |',
   'neighbor | shared-host coupons:7',
   'neighbor, to sh | shared-host coupons:7',
@@ -64,10 +66,11 @@ testRule('checks the hosts', listFindings, [
 testRule('warns of what may not survive the migration', listFindings, [
   'monitor tenant | suspected-metadata hz OCP_MONITOR',
   'monitor tenant, known metadata | metadata-cluster orders:1002 hz blocker',
+  'listed meta tenant | suspected-metadata hz ocp_meta',
   'unread tenants | tenants-unread hz',
   'shared storage, arbitration, standby tenant | shared-storage hz, arbitration-service, standby-tenant crm',
   'standby tenant, is standby |',
-  'masked key, to sh | backups-not-reproducible storage-key-missing hz pay',
+  'one masked key, to sh | backups-not-reproducible storage-key-missing hz pay',
   'masked key |',
   'log storage | backups-not-reproducible separate-log-storage hz pay',
   'tenant strategy, to sh |',

@@ -7,6 +7,7 @@ import {
   partitionByEligibility,
   selectFirstBatch,
 } from '../../../../src/domain/cluster/selection.ts';
+import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 import { parseClusters, parseResources } from '../../../fixtures/inventory.ts';
 import { buildClusterSpec, buildRequest, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
@@ -27,6 +28,7 @@ testRule(
     'a shared OBProxy | | b c10 | | a, s+b, c10, c9',
     'a shared host within an OBProxy | a c10, b, c9 | a b c9 c10 | | a, c10, s+b, c9',
     'between two neighbors | a c9, b, c10 | c9 c10 | | a, c9, c10, s+b',
+    'a chosen standby first | | | s:1 | s+b, a, c9, c10',
     'the chosen one first, with its neighbor | b c10 | | b:1 | s+b, c10, a, c9',
   ],
 );
@@ -57,7 +59,7 @@ testRule(
     }));
     const { eligible, ineligible } = partitionByEligibility(
       clusters,
-      [request],
+      [buildRequest([]), request],
       [{ ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true }],
     );
     return [
@@ -68,6 +70,9 @@ testRule(
   [
     'a, locked, b MOVED_OUT, s+c STOPPED | a, s+c',
     'a OPERATING, s+b OPERATING | a status, s+b status',
+    'a:2+a, a:3+b, locked:2 | a+a, a+b, locked',
+    'locked+a | a',
+    'ocp_meta+a, own+b | ocp_meta+a suspected-metadata, own+b metadata',
     's+own | s+own metadata',
     's+ocp_meta, monitor | s+ocp_meta suspected-metadata, monitor suspected-metadata',
   ],
@@ -75,18 +80,25 @@ testRule(
 
 testRule(
   'groups OBProxies with the clusters that they serve or run next to',
-  (hosts, served) =>
-    groupByProxy(parseClusters('c, s+b, a, t+ocp_meta'), parseResources(hosts, served)).map(
+  (hosts, served, metadataKey) =>
+    groupByProxy(parseClusters('c, s+b, a, t+ocp_meta'), parseResources(hosts, served), metadataKey).map(
       ({ proxies, migrations, omitted }) =>
         `${proxies.map(({ name }) => name)} [${migrations.join(' ')}] omits [${omitted}]`,
     ),
   [
-    'c odp1 | a ocp_meta, b | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
-    '| a, b, s a | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
+    'c odp1 | a ocp_meta, b | | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
+    '| a c | a:1 | odp0 [c:1] omits [a:1]',
+    '| a, b, s a | | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
   ],
 );
 
 it('adds the standby of a chosen primary, but not the primary of a chosen standby', () => {
   const listed = parseClusters('s+a, t+b');
   expect(groupWithStandbys(listed.slice(1, 3), listed).map(formatNames)).toEqual(['s+a', 't']);
+});
+
+it('leaves out a busy primary together with all of its standbys', () => {
+  const standbys = parseClusters('s, t').map((cluster) => ({ ...cluster, type: 'STANDBY' }));
+  const migration = [...standbys, { ...ORDERS_CLUSTER, status: 'OPERATING', standbys }];
+  expect(partitionByEligibility(migration, [], []).ineligible).toEqual([{ migration, reason: 'status' }]);
 });

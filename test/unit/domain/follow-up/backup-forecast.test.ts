@@ -22,6 +22,7 @@ testRule(
     'to V4.2.2, tenant strategy | manual, manual, pay',
     'to sh, tenant strategy | kept, kept',
     'tenant strategy, lost earlier | manual, manual, pay',
+    'to sh, one masked key | manual, manual, pay',
     'to V4.3.5, masked key | manual, manual, pay',
     'to sh, tenant strategy, unread strategies | manual, manual, the cluster, crm',
     'to sh, unread strategies, all tenants covered | manual, manual, crm',

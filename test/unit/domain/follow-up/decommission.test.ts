@@ -39,6 +39,8 @@ testRule(
     '| odp0 | a | | no',
     'a | b, b odp0 | | | no, b:1, odp0',
     'a TAKINGOVER | a | | b, a | yes, a:1',
+    // The same key at another address is another cluster.
+    'a TAKINGOVER | | | a:1 | one-cluster-left',
     'a TAKINGOVER | | | b, a MOVINGOUT | one-cluster-left',
   ],
 );
@@ -53,7 +55,14 @@ it.each<Partial<DecommissionAssessment>>([
 });
 
 it('names the cluster that has left an idle host behind', () => {
-  const idle = { name: 'host', address: 'b', services: [{ type: 'OCP_AGENT', name: 'agent' }] };
+  const idle = {
+    name: 'host',
+    address: 'b',
+    services: [
+      { type: 'OCP_AGENT', name: 'agent' },
+      { type: 'OMS', name: '' },
+    ],
+  };
   const hosts = [idle, ...parseResources('c', '').hosts];
   expect(listRemainingResources([], { ...NO_RESOURCES, hosts }, parseClusters('a, b'))).toMatchObject({
     hidden: ['c:1'],

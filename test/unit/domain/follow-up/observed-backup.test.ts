@@ -7,7 +7,10 @@ const firstBackup = { requestedAt: atMinute(5).toISOString() };
 const tracked = {
   ...TRACKED_CLUSTER,
   leftAt: atMinute(0).toISOString(),
-  strategies: [{ scope: 'the cluster' }, { scope: 'pay', firstBackup }],
+  strategies: [
+    { scope: 'the cluster', firstBackup: { requestedAt: atMinute(0).toISOString() } },
+    { scope: 'pay', firstBackup },
+  ],
 };
 const withActivity = (activity?: Partial<BackupActivity>) => ({
   firstBackups: [{ scope: 'pay', tenantId: 1, activity: { isRunning: false, ...activity } }],

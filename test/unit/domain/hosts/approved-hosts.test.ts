@@ -1,7 +1,11 @@
 /** Only approved hosts are deleted, and only the source's inventory shows that they are gone. */
 import { expect, it } from 'vitest';
 import type { InventoryHost } from '../../../../src/domain/cluster/cluster.ts';
-import { listRemainingHosts, retainUnknownHosts } from '../../../../src/domain/hosts/approved-hosts.ts';
+import {
+  listRemainingHosts,
+  retainHostsInUse,
+  retainUnknownHosts,
+} from '../../../../src/domain/hosts/approved-hosts.ts';
 import type { RemainingHost } from '../../../../src/domain/hosts/deletion.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
 import { buildHost, withDeletion } from '../../../fixtures/migration-states.ts';
@@ -49,9 +53,20 @@ it.each<[string, InventoryHost[] | undefined, Partial<RemainingHost>[]]>([
 
 it('retains only the hosts whose use is unknown, and names the unreadable OCP', () => {
   expect(retainUnknownHosts([buildHost('online')])).toBeUndefined();
-  expect(retainUnknownHosts([buildHost('online', UNKNOWN.disposition)])).toEqual({
+  expect(retainUnknownHosts([buildHost('online'), buildHost('online', UNKNOWN.disposition)])).toEqual({
     type: 'hosts-retained',
     hosts: ['payments-a1'],
     reason: { code: 'unknown', unreadableOcps: ['hz'] },
   });
+});
+
+it('retains only the host in use, even if it is offline, and tells it from a namesake', () => {
+  const migration = {
+    ...MIGRATION,
+    clusterSpecs: [SPEC, buildClusterSpec({ retainedHosts: [{ ...OFFLINE, address: '10.9.9.9' }] })],
+  };
+  const inventory = [CHECKED, { ...OFFLINE, services: [{ type: 'OB_PROXY', name: 'odp' }] }];
+  expect(retainHostsInUse(listRemainingHosts(migration, SPEC, inventory, buildClusterFacts()))).toMatchObject(
+    { hosts: ['orders-4 10.0.0.4'] },
+  );
 });

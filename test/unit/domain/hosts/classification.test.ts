@@ -1,17 +1,16 @@
 /** Each host is classified as delete, retain or unknown. */
 import { describe, expect, it } from 'vitest';
 import { type OcpListing, UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
-import { createClusterSpec } from '../../../../src/domain/cluster/cluster-plan.ts';
-import { runPreflight } from '../../../../src/domain/cluster/preflight.ts';
 import { classifyHost, omitUnreadableThirdOcps } from '../../../../src/domain/hosts/classification.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 
 const DELETE = { kind: 'delete' };
 const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: { message: 'OCP bj returned 503.' } };
 const inUse = (ocp: string, name: string) => ({ kind: 'retain', reason: 'in-use', usedBy: [{ ocp, name }] });
-const withServer = (address: string, obClusterId: number): OcpListing => ({
+const withServer = (address: string, obClusterId: number, status = 'RUNNING'): OcpListing => ({
   ocp: 'sh',
-  clusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', obClusterId, addresses: [address] }],
+  clusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', obClusterId, status, addresses: ['10.9.9.9', address] }],
+  hosts: [],
 });
 
 describe('classifyHost', () => {
@@ -26,7 +25,7 @@ describe('classifyHost', () => {
     expect(classifyHost(buildExampleHost(1, [service]), buildClusterFacts())).toMatchObject(expected);
   });
 
-  const guest = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }]);
+  const guest = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }], 'OFFLINE');
   it.each<[string, OcpListing[], object]>([
     ['retains a host that has a server of another OCP', [withServer('10.0.0.1', 7)], inUse('sh', 'orders:7')],
     [
@@ -52,6 +51,7 @@ describe('classifyHost', () => {
       [{ ocp: 'sh', clusters: [], hosts: [buildExampleHost(1, [{ type: 'OCP_AGENT', name: 'agent' }])] }],
       DELETE,
     ],
+    ['ignores a cluster that has moved out', [withServer('10.0.0.1', 7, 'MOVED_OUT')], DELETE],
     ['ignores a cluster on another host', [withServer('10.0.0.9', 7)], DELETE],
     ['ignores a record of the same cluster in another OCP', [withServer('10.0.0.1', 1002)], DELETE],
     [
@@ -75,41 +75,4 @@ it('waits for an unreadable OCP after the move-out only if it is the target', ()
     { ocp: 'gz', clusters: [] },
   ];
   expect(omitUnreadableThirdOcps([UNREACHABLE, ...needed], 'sh')).toEqual(needed);
-});
-
-describe('the request form', () => {
-  const together = ['orders:1002'];
-
-  it.each([
-    ['waits for an unknown host with a target', 'sh', [{ level: 'blocker', isUnread: true }]],
-    ['only warns of an unknown host without a target', undefined, [{ level: 'warning' }]],
-  ])('%s', (_, target, findings) => {
-    expect(
-      runPreflight(buildClusterFacts({}, { listings: [UNREACHABLE] }), { together, target }),
-    ).toMatchObject(findings);
-  });
-
-  it('treats a cluster without hosts as unreadable', () => {
-    expect(runPreflight(buildClusterFacts({ hosts: [] }), { together })).toMatchObject([
-      { level: 'blocker', isUnread: true },
-    ]);
-  });
-
-  it.each([
-    ['with a target', 'sh', true],
-    ['without a target', undefined, undefined],
-  ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
-    const clusterSpec = createClusterSpec(
-      buildClusterFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
-      [1],
-      {
-        together,
-        target,
-      },
-    );
-    expect(clusterSpec.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
-    expect(clusterSpec.warnings.some(({ code }) => code === 'deleted-if-online')).toBe(
-      deleteIfOnline === true,
-    );
-  });
 });

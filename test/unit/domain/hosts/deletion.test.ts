@@ -14,7 +14,7 @@ const OFFLINE = buildHost('offline');
 it.each<[string, RemainingHost, requested: RemainingHost[], isRepeatDue: boolean, expected: boolean]>([
   ['is requested for each host', ONLINE, [{ ...ONLINE, name: 'a2' }], false, true],
   ['is not repeated within a minute', ONLINE, [ONLINE], false, false],
-  ['is repeated a third time', ONLINE, Array(3).fill(ONLINE), true, true],
+  ['is repeated a third time', ONLINE, [OFFLINE, ONLINE, ONLINE, ONLINE], true, true],
   ['is not repeated a fourth time', ONLINE, Array(4).fill(ONLINE), true, false],
   ['is not repeated while it runs', buildHost('deleting'), [ONLINE], true, false],
   ['is not repeated for an offline host', OFFLINE, [OFFLINE], true, false],

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { MigrationHistory } from '../../../../src/domain/migration/history.ts';
 import type { MigrationEvent } from '../../../../src/domain/request/events.ts';
 import { choose, stall } from '../../../fixtures/migration-states.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
 import {
   atMinute,
   buildRequest,
@@ -59,9 +60,9 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
     { progressAt: minute(3) },
   ],
   [
-    'keeps the delivered credential files',
-    [{ type: 'credentials-delivered', cluster: PAYMENTS, file: 'a.zip' }],
-    { credentialFiles: { [PAYMENTS]: 'a.zip' } },
+    'counts a move to a third OCP as a departure',
+    [stall('moved-externally', { locations: { [PAYMENTS]: 'other' } })],
+    { departed: [PAYMENTS] },
   ],
   [
     'does not count observations as changes',
@@ -90,8 +91,8 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
   ],
   [
     'counts the time of stalls since the start',
-    [BLOCKED, STARTED, SENT, OUTAGE, OUTAGE, choose('retry')],
-    { startedAt: minute(2), firstStallAt: minute(4), stalledMs: 120_000 },
+    [BLOCKED, STARTED, SENT, OUTAGE, OUTAGE, choose('retry'), OUTAGE, choose('resend')],
+    { startedAt: minute(2), firstStallAt: minute(4), stalledMs: 180_000, retriedAt: minute(8) },
   ],
   [
     'notes a move-out that was given up',
@@ -120,9 +121,26 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
   ],
   [
     'lists the hosts that Take Over Anyway leaves',
-    [RETAINED, stall('hosts-not-deleted', { hosts: ['a1'] }), choose('take-over-anyway')],
-    { remainingHosts: ['a2', 'a1'] },
+    [
+      RETAINED,
+      { ...RETAINED, hosts: ['a3'] },
+      stall('hosts-not-deleted', { hosts: ['a1'] }),
+      choose('take-over-anyway'),
+    ],
+    { remainingHosts: ['a2', 'a3', 'a1'] },
   ],
 ])('the history %s', (_, events, history) => {
   expect(buildRequest(inFirstMigration(...events)).migrations).toMatchObject([{ history }]);
+});
+
+it('keeps the details of each cluster of a pair', () => {
+  const { migrations } = playScript(
+    'pair: move-out, primary, cluster-returned, move-out, taking-over',
+  ).request;
+  expect(migrations[0]?.history).toMatchObject({
+    ids: { 'replica:1001': { source: 1 }, [PAYMENTS]: { source: 4, target: 5 } },
+    removedIds: { 'replica:1001': 1, [PAYMENTS]: 4 },
+    statuses: { 'replica:1001': 'STOPPED' },
+    credentialFiles: { 'replica:1001': 'a.zip', [PAYMENTS]: 'a.zip' },
+  });
 });

@@ -39,6 +39,7 @@ const rolledBackTo = (location: ClusterLocation): MigrationEvent => ({
 const FAILED = stalled(MOVING_OUT, 'task-failed');
 const LOST = stalled(MOVE_OUT_SENT, 'outcome-unknown');
 const WITHOUT_OCP = { isOcpAbandoned: true } as const;
+const STANDBY_HOST = { cluster: STANDBY, name: 'standby-a1' };
 const IN_HZ = { ocp: 'hz', cluster: PAYMENTS };
 const IN_BJ = { ocp: 'bj', cluster: PAYMENTS };
 
@@ -175,8 +176,8 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
   ['a rollback resends nothing', LOST, choose('roll-back'), rollingBack(WAITING)],
   ['a rollback withdraws a resend', RESENDING, choose('roll-back'), rollingBack(WAITING)],
   [
-    'a decision accepts the locations that are known',
-    pair('source', 'source'),
+    'a decision accepts the current order and the known locations, and ends earlier waivers',
+    { ...pair('source', 'source'), clusters: [PAYMENTS, STANDBY], waivedOcps: ['hz'] },
     choose('retry', { clusters: [STANDBY, PAYMENTS], locations: located('unknown', 'none') }),
     pair('source', 'none'),
   ],
@@ -238,14 +239,14 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
   [
     'a deletion must be confirmed',
     cleared('provisional'),
-    { type: 'host-deletion-requested', hosts: [HOST] },
-    withDeletion({ requests: [HOST] }),
+    { type: 'host-deletion-requested', hosts: [STANDBY_HOST, HOST] },
+    withDeletion({ requests: [STANDBY_HOST, HOST] }),
   ],
   [
     'an unsent deletion does not count',
+    withDeletion({ requests: [HOST, HOST, STANDBY_HOST] }),
+    { type: 'host-deletion-deferred', hosts: [HOST, STANDBY_HOST] },
     withDeletion({ requests: [HOST] }),
-    { type: 'host-deletion-deferred', hosts: [HOST] },
-    UNMANAGED,
   ],
   [
     'a rejected deletion keeps its reason',
@@ -275,7 +276,6 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
   expect(foldMigration(before, event)).toEqual(after);
 });
 
-const STANDBY_HOST = { cluster: STANDBY, name: 'standby-a1' };
 const EARLIER: HostDeletion = {
   retained: ['a2'],
   requests: [HOST, STANDBY_HOST],

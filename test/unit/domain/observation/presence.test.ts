@@ -8,10 +8,17 @@ import {
   isUnresponsive,
   mayHaveCluster,
 } from '../../../../src/domain/observation/presence.ts';
-import { createSnapshot, getQueryKey, read, readEach } from '../../../../src/domain/observation/snapshot.ts';
+import {
+  createSnapshot,
+  getPrechecks,
+  getQueryKey,
+  read,
+  readEach,
+} from '../../../../src/domain/observation/snapshot.ts';
 import {
   answer,
   buildTask,
+  CLUSTER,
   DOWN,
   EMPTY,
   HOST,
@@ -25,13 +32,18 @@ import { buildClusterSpec } from '../../../fixtures/requests.ts';
 import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 const HZ = { ocp: 'hz', id: 1 };
+const NAMESAKE = { ...CLUSTER, id: 2, addresses: ['10.99.0.1'] };
 const REPORTS: Record<string, OcpState> = {
   running: managing({ hosts: [OFFLINE_HOST, HOST] }),
   offline: managing({ hosts: [OFFLINE_HOST] }),
   'no ID': managing({ obClusterId: 0 }),
   'no addresses': managing({ addresses: [] }),
   'no hosts': managing({ hosts: [] }),
-  namesake: managing({ addresses: ['10.99.0.1'] }),
+  namesake: managing(NAMESAKE),
+  'namesake without addresses': managing({ addresses: [], hosts: [{ ...HOST, address: '10.99.0.1' }] }),
+  'after a namesake': { clusters: [NAMESAKE, CLUSTER] },
+  'no ID after a namesake': { clusters: [NAMESAKE, { ...CLUSTER, obClusterId: 0 }] },
+  'host of a namesake': { hosts: [{ ...HOST, services: [{ type: 'OB_CLUSTER', name: 'payments:10011' }] }] },
   'other without ID': managing({ name: 'other', obClusterId: 0 }),
   takeover: managing({ status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }),
   'move-out': managing({ status: 'MOVINGOUT' }),
@@ -81,6 +93,10 @@ testRule(
     'running | elsewhere | managed, isManaging, mayHaveCluster',
     'no addresses | here | managed, isManaging, mayHaveCluster',
     'no hosts | elsewhere | unconfirmed, mayHaveCluster',
+    'namesake without addresses | elsewhere | absent',
+    'after a namesake | here | managed, isManaging, mayHaveCluster',
+    'no ID after a namesake | here | unconfirmed, mayHaveCluster',
+    'host of a namesake | here | absent',
     'namesake | elsewhere | absent',
     'takeover, task failed | elsewhere | arriving, mayHaveCluster',
     'takeover, older task runs | elsewhere | arriving, mayHaveCluster',
@@ -155,4 +171,8 @@ it('asks for the missing reads of all OCPs at once', () => {
   expect(() => readEach(queries, (query) => read(createSnapshot(0), query))).toThrow(
     expect.objectContaining({ queries }),
   );
+});
+
+it('keeps no other read together with the prechecks', () => {
+  expect(getPrechecks(buildSnapshot({})).size).toBe(0);
 });

@@ -33,6 +33,7 @@ const TENANT: BackupStrategy = {
   settings: { key: 'saved' },
   isKeyMissing: false,
 };
+const CRM = { ...TENANT, scope: 'crm' };
 const WHOLE_CLUSTER = { ...TENANT, scope: CLUSTER_SCOPE };
 const FINISHES = ['update-strategies', 'backups-recreated'];
 
@@ -50,6 +51,16 @@ const SETTING_UP = accepted({ strategy: { set: { taskId: 20 } } });
 
 describe('a backup strategy', () => {
   const BOTH = arrivedWith(WHOLE_CLUSTER, TENANT);
+  const tracked = { ...TRACKED_CLUSTER, strategies: [TENANT] };
+  const IN_PAIR = [
+    {
+      savedStrategies: [TENANT],
+      trackedClusters: [{ ...tracked, id: 'CL-2', name: 'replica', addresses: ['10.0.0.12'] }, tracked],
+      spec: { migrations: [[buildClusterSpec(), REPLICA_SPEC]] },
+      sh: { clusters: [CLUSTER, REPLICA] },
+    },
+    { atSecond: 60 },
+  ];
   testPlans([
     [
       'of a tenant is recreated first',
@@ -96,7 +107,7 @@ describe('a backup strategy', () => {
     ],
     [
       'of a tenant does not wait for the setup of another',
-      [arrivedWith(TENANT, { ...TENANT, scope: 'crm' }), SETTING_UP],
+      [arrivedWith(TENANT, CRM), SETTING_UP],
       { strategy: { scope: 'crm' } },
     ],
     ['of the cluster waits for the setup of a tenant', [BOTH, SETTING_UP, { atSecond: 299 }], RETRIES],
@@ -111,19 +122,8 @@ describe('a backup strategy', () => {
       { changes: { pay: { obstacle: 'not-ready' } } },
       'backups-recreated',
     ],
-    [
-      'goes to its own cluster in a pair',
-      [
-        {
-          ...BOTH,
-          events: [],
-          spec: { migrations: [[buildClusterSpec(), REPLICA_SPEC]] },
-          sh: { clusters: [CLUSTER, REPLICA] },
-        },
-        { atSecond: 60 },
-      ],
-      { kind: 'create-strategy', clusterId: 1 },
-    ],
+    ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
+    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP], { clusterId: 2, strategy: TENANT }],
     [
       'is sent while the target is busy with the cluster',
       { ...BOTH, sh: managing({ status: 'OPERATING' }) },
@@ -148,7 +148,10 @@ describe('a first backup', () => {
   ) =>
     reporting({
       strategies: [WHOLE_CLUSTER, strategy],
-      firstBackups: [{ scope: 'pay', tenantId: 30, activity }],
+      firstBackups: [
+        { scope: 'crm', tenantId: 29, activity },
+        { scope: 'pay', tenantId: 30, activity },
+      ],
     });
   const MISSING = { ...arrivedWith(TENANT), spec };
   const DUE = { ...MISSING, sh: listing(TENANT) };
@@ -162,7 +165,7 @@ describe('a first backup', () => {
       { kind: 'start-backup', ocp: 'sh', tenantId: 30, strategy: TENANT },
     ],
     ['needs the approval', { ...DUE, spec: { ...spec, startsFirstBackups: undefined } }, ...FINISHES],
-    ['needs the approval for its tenant', { ...DUE, spec: { startsFirstBackups: true } }, ...FINISHES],
+    ['needs the approval for its tenant', { ...arrivedWith(CRM), spec, sh: listing(CRM) }, ...FINISHES],
     [
       'is not started after a rollback',
       { ...DUE, events: [chosen('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
@@ -188,7 +191,7 @@ describe('a first backup', () => {
     ],
     [
       'uses the saved key for a recreated strategy',
-      [MISSING, { ...SETTING_UP, sh: MASKED }],
+      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: [WHOLE_CLUSTER, TENANT] }],
       'update-strategies',
       { strategy: { ...TENANT, storageId: 40 } },
     ],

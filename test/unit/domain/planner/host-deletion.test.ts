@@ -1,4 +1,4 @@
-import { describe, expect } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { buildExampleHost } from '../../../fixtures/clusters.ts';
 import {
   approving,
@@ -15,12 +15,14 @@ import {
   REPLICA_SPEC,
   RETRIES,
   rejected,
+  runPlanner,
   SHARED_HOST,
   STANDBY_MOVED_OUT,
   stalls,
   testPlans,
   withEvents,
 } from '../../../fixtures/planner.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
 import { buildRequest, MOVE_OUT_EVENTS } from '../../../fixtures/requests.ts';
 
 describe('the deletion of hosts', () => {
@@ -98,16 +100,42 @@ describe('the deletion of hosts', () => {
       'delete-hosts',
     ],
     [
+      'expects the hosts of an ended migration to remain',
+      {
+        ...MOVED_OUT,
+        hz: { ...EMPTY, hosts: [IDLE_HOST, ...REPLICA.hosts] },
+        otherRequests: [{ ...playScript('pair: ended not-migrated').request, id: 'MO-OTHER1' }],
+      },
+      { hasOnlyTheseHosts: undefined },
+      'delete-hosts',
+    ],
+    [
+      'is reopened only for the cluster whose host is back',
+      { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA.hosts } },
+      { type: 'hosts-reappeared', clusters: ['replica:1001'] },
+    ],
+    [
       'notices a host that is back',
       { ...HOSTS_DELETED, hz: { ...EMPTY, hosts: [HOST] } },
       'hosts-reappeared',
     ],
     [
       'is not repeated within a minute of the request',
-      [HOST_LEFT, { atSecond: 10 }, { atSecond: 69 }],
+      [HOST_LEFT, { atSecond: 10 }, { atSecond: 69, readSeconds: 5 }],
+      RETRIES,
+    ],
+    [
+      'is awaited while it runs',
+      [HOST_LEFT, { hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
       RETRIES,
     ],
     ['is repeated after a minute', [ONE_OFFLINE, {}, { atSecond: 60 }], ...DELETES],
+    [
+      'stalls only on the online host',
+      [ONE_OFFLINE, rejected({ certainty: 'definite' }), {}],
+      { type: 'stalled', hosts: [HOST.name] },
+    ],
+    ['does not stall on a guess', [HOST_LEFT, rejected({ certainty: 'probable' }), {}], RETRIES],
     ['is withdrawn if it was not sent', [HOST_LEFT, NOT_SENT], 'host-deletion-deferred'],
     ['backs off if it was not sent', [HOST_LEFT, NOT_SENT, {}], RETRIES],
     ['records a rejection', [HOST_LEFT, rejected()], { type: 'host-deletion-answered', rejection: FAILURE }],
@@ -131,6 +159,11 @@ describe('the deletion of hosts', () => {
       RETRIES,
     ],
     [
+      'waits for an unreadable inventory even if the hosts of the standby are gone',
+      withEvents({ ...STANDBY_MOVED_OUT, hz: DOWN }, ...MOVE_OUT_EVENTS),
+      RETRIES,
+    ],
+    [
       'is not expected to empty a list that was already empty',
       { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [] } } },
       'save-backups',
@@ -139,3 +172,10 @@ describe('the deletion of hosts', () => {
     ],
   ]);
 });
+
+it.each([{ ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } }, STANDBY_MOVED_OUT])(
+  'waits only briefly for the hosts of a third OCP after a move-out (%#)',
+  (given) => {
+    expect(runPlanner(given).queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 10_000 });
+  },
+);

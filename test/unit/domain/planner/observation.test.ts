@@ -30,6 +30,7 @@ import {
   REPLICA,
   RETRIES,
   runPlanner,
+  STANDBY_MOVED_OUT,
   STAYS_STALLED,
   stalled,
   stalls,
@@ -65,6 +66,11 @@ describe('an open operation', () => {
     [
       'is closed if its task was aborted',
       [MOVING_OUT, { hz: movingOut('aborted') }],
+      { type: 'operation-rolled-back', location: 'source' },
+    ],
+    [
+      'is closed with the location of its own cluster',
+      withEvents({ ...STANDBY_MOVED_OUT, hz: movingOut('aborted') }, ...MOVE_OUT_EVENTS.slice(0, 2)),
       { type: 'operation-rolled-back', location: 'source' },
     ],
     [
@@ -261,7 +267,7 @@ describe('an unmanaged cluster', () => {
 describe('a change in a console', () => {
   const RETURNED = withEvents(APPROVED, chosen('roll-back'), { type: 'backups-recreated' });
   testPlans([
-    ['does not count within a minute', [{ hz: {} }, { atSecond: 59 }], RETRIES],
+    ['does not count within a minute', [{ hz: {}, readSeconds: 5 }, { atSecond: 64 }], RETRIES],
     ['counts after a minute', [{ ...APPROVED, sh: managing() }, { atSecond: 60 }], stalled('managed-twice')],
     [
       'needs its own minute for each cluster',
@@ -271,6 +277,7 @@ describe('a change in a console', () => {
       ],
       RETRIES,
     ],
+    ['needs a new minute for another location', [{ hz: {} }, { sh: managing(), atSecond: 60 }], RETRIES],
     [
       'needs five minutes if the list is empty',
       [{ hz: { ...EMPTY, hosts: [IDLE_HOST] } }, { atSecond: 299 }],
@@ -381,6 +388,17 @@ describe('the observation for the status', () => {
       'trusts the list for the other cluster of a pair',
       withEvents(PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
       { locations: { 'replica:1001': 'source' } },
+    ],
+    [
+      'times each run of a subtask separately',
+      [
+        SLOW,
+        {
+          atSecond: 1_800,
+          hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING', runTime: 2 }] }),
+        },
+      ],
+      { slowSubtask: undefined },
     ],
     [
       'times each subtask separately',

@@ -1,4 +1,4 @@
-import { describe } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   APPROVED,
   accepted,
@@ -18,11 +18,14 @@ import {
   NOT_SENT,
   OFFLINE_HOST,
   objecting,
+  PAIR,
+  type PlannerCase,
   PREPARED,
   REFRESHES,
   REPLICA,
   RETRIES,
   rejected,
+  runPlanner,
   SHARED_HOST,
   STANDBY_MOVED_OUT,
   STARTED,
@@ -53,11 +56,31 @@ describe('a move-out', () => {
       { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
     ],
     [
-      'uses the current ID of the cluster',
-      [{ ...PREPARED, hz: managing({ id: 4 }) }, {}],
+      'uses the current ID, status and role of the cluster',
+      [
+        {
+          ...PREPARED,
+          spec: { keepClusterInfo: true },
+          hz: managing({ id: 4, status: 'STOPPED', type: 'STANDBY' }),
+        },
+        {},
+      ],
+      { backups: { unreadable: [] } },
+      { clusterId: 4, status: 'STOPPED' },
+      { clusterId: 4, params: { keepClusterInfo: false } },
+    ],
+    [
+      'of a standby also saves the backups of its primary',
+      [PAIR, { isRefreshed: true }],
       'save-backups',
-      'operation-intended',
-      { clusterId: 4 },
+      ...MOVES_OUT,
+    ],
+    [
+      'does not count as a host deletion in an old OCP',
+      { ...PREPARED, hz: { ...managing(), overrides: { 'move-out-options': false } } },
+      'save-backups',
+      { hostsToDelete: undefined },
+      'move-out',
     ],
     [
       'skips and keeps an unchecked offline host',
@@ -74,9 +97,11 @@ describe('a move-out', () => {
       { params: { deleteHostIds: [], skipHostIds: [11] } },
     ],
     [
-      'of a primary follows its standby without another precheck',
-      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out') },
-      ...MOVES_OUT,
+      'of a primary follows its standby without another precheck or a third OCP',
+      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: DOWN },
+      'save-backups',
+      'operation-intended',
+      { params: { deleteHostIds: [11] } },
     ],
     [
       'of a primary retains a host that is now in use',
@@ -258,4 +283,13 @@ describe('a stall on an outage', () => {
       'refresh',
     ],
   ]);
+});
+
+it('backs off for at most five minutes, unless OCP asks for more', () => {
+  const throttled = [HOSTS_DELETED, { response: { ...NOT_SENT.response, retryAfterMs: 400_000 } }];
+  const getWaitMs = (...changes: PlannerCase[]) => {
+    const { memory, now } = runPlanner([...throttled, ...changes]).context;
+    return Number(memory.backoff?.until) - now;
+  };
+  expect([getWaitMs(), getWaitMs({ atSecond: 401 }, NOT_SENT)]).toEqual([400_000, 300_000]);
 });

@@ -31,7 +31,7 @@ import {
   UNANSWERED,
   withEvents,
 } from '../../../fixtures/planner.ts';
-import { atMinute, PAYMENTS } from '../../../fixtures/requests.ts';
+import { atMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
 
 describe('a migration that has not started', () => {
   const SCHEDULED: PlannerCase = {
@@ -78,9 +78,9 @@ describe('a migration that has not started', () => {
   ]);
 
   it('is due again a minute after it was observed', () => {
-    const { context } = runPlanner(PAUSED);
-    expect(getTimeUntilWatch(context, 'waiting', {})).toBe(0);
-    expect(getTimeUntilWatch(context, 'waiting', [context.memory])).toBe(60_000);
+    const { context } = runPlanner({ ...PAUSED, spec: TWO_MIGRATIONS });
+    expect(getTimeUntilWatch(context, 'waiting', [context.memory])).toBe(0);
+    expect(getTimeUntilWatch(context, 'waiting', [context.memory, context.memory])).toBe(60_000);
     expect(getTimeUntilWatch(context, 'blocked', {})).toBe(Number.POSITIVE_INFINITY);
   });
 });
@@ -118,7 +118,11 @@ describe('the preparation of a move-out', () => {
       { hz: managing({ hosts: [HOST, buildExampleHost(20)] }) },
       stalls('blocked', 'hosts-added'),
     ],
-    ['is blocked by a new OBProxy', PROXIED, stalls('blocked', 'proxy-linked')],
+    [
+      'is blocked by a new OBProxy',
+      { ...PROXIED, spec: { proxied: ['other:7'] } },
+      stalls('blocked', 'proxy-linked'),
+    ],
     ['accepts an approved OBProxy', { ...PROXIED, spec: { proxied: [PAYMENTS] } }, 'started'],
     ['ignores OBProxies without a target', { ...PROXIED, spec: { target: undefined } }, 'started'],
     ['accepts unreadable OBProxies that the approvers knew of', PROXIES_UNREAD, 'started'],
@@ -148,6 +152,11 @@ describe('the preparation of a move-out', () => {
       'records the delivery',
       [STARTED, accepted({ file: 'a.zip' })],
       { type: 'credentials-delivered', file: 'a.zip' },
+    ],
+    [
+      'delivers a file for each cluster',
+      [{ ...PAIR, spec: { ...PAIR.spec, exportedInConsole: undefined } }, {}, accepted(), {}],
+      { kind: 'deliver-credentials', record: { id: 1 } },
     ],
     ['is blocked by a rejected delivery', [STARTED, rejected()], stalled('blocked', FAILURE)],
     ['retries an unanswered delivery', [STARTED, UNANSWERED], RETRIES],
@@ -226,4 +235,12 @@ describe('a blocked migration', () => {
     ],
     ['ends after two hours', { ...blockedBy(FAILURE), atSecond: 7_200 }, { type: 'ended', reason: FAILURE }],
   ]);
+});
+
+it('prechecks each cluster of a pair in its current role', () => {
+  const { queries } = runPlanner({ ...PAIR, hz: { clusters: [{ ...REPLICA, type: 'PRIMARY' }, CLUSTER] } });
+  expect(queries.find(({ kind }) => kind === 'precheck')).toMatchObject({
+    clusterSpec: { id: 2, type: 'PRIMARY' },
+    stage: { clusterCount: 2 },
+  });
 });

@@ -50,8 +50,14 @@ describe('the report of a failed task', () => {
     ],
     [
       'marks an offline host',
-      { ...MOVING_OUT, hz: { ...movingOut('failed', { subtasks }), ...managing({ hosts: [OFFLINE_HOST] }) } },
-      { task: { subtasks: [{ isOffline: true }] } },
+      {
+        ...MOVING_OUT,
+        hz: {
+          ...movingOut('failed', { subtasks: [SUBTASK, { ...SUBTASK, host: '10.9.9.9' }] }),
+          ...managing({ hosts: [OFFLINE_HOST] }),
+        },
+      },
+      { task: { subtasks: [{ isOffline: true }, { isOffline: undefined }] } },
     ],
     [
       'finds the hosts of a takeover by the ID in the target',

@@ -12,6 +12,8 @@ testRule(
     'two approvals: | 59 | 60 | 10:15 reminded',
     'two approvals: | 60 | 60 | 11:00 expired closed',
     'two approvals: | 5 | 15 | 10:15 expired closed',
+    'three approvals: approved | 5 | 60 | 10:15 reminded',
+    'three approvals: approved, reminded | 20 | 60 | 11:00 expired closed',
     'two approvals: reminded | 20 | 60 | 11:00 expired closed',
     'two approvals: closed rejected | 5 | 60 |',
     'two approvals, batch: approved, migrate | 5 | 60 | 12-02T10:01 expired closed',
@@ -31,6 +33,7 @@ testRule(
     'stall blocked, stall-cleared, stall unreachable | 121 | true',
     'stall blocked, stall-cleared | 121 | false',
     'stall blocked, paused, stall-cleared, resumed, stall blocked | 121 | false',
+    'batch: next, stall blocked, paused, stall-cleared, resumed, stall blocked | 122 | false, false, false',
     'stall blocked, paused, resumed, stall blocked | 121 | true',
   ],
 );

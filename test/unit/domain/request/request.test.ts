@@ -1,7 +1,7 @@
 /** Folding a request from its events. test/model-check explores every path of a migration. */
 
 import { expect, it } from 'vitest';
-import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
+import { holdsAnyLock, listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import type { EventBody } from '../../../../src/domain/request/events.ts';
 import { eventSchema } from '../../../../src/domain/request/events.ts';
 import { foldRequest, InvalidHistoryError, mayNeedFollowUp } from '../../../../src/domain/request/request.ts';
@@ -50,6 +50,8 @@ testRule(
     'batch, canary: ended not-migrated, next, migrate | resume, 10:03, 10:03 U0ADA 1',
     'batch, canary, no target: move-out, ended moved-out | resume, 10:02, 10:02 U0ADA 0',
     'batch, canary: migrate, resumed, next, migrate | 2, 10:04',
+    'batch, canary: stall blocked, next, stall blocked, next, migrate | resume, 10:05, 10:05 U0ADA 2',
+    'stall blocked, stall-cleared | 0, 10:00',
     'canary: migrate | none, 10:01, ended 10:01',
     'batch: stall blocked, closed rejected, reminded | none, 10:00, ended 10:02',
     'batch: send move-out source, closed canceled | 0, 10:00',
@@ -135,4 +137,17 @@ it('stores the IDs of Enterprise Grid users and of user groups', () => {
     spec: { ...EXAMPLE_SPEC, approvers: ['W0GRACE', 'S0DBA'] },
   };
   expect(eventSchema.parse(event)).toEqual(event);
+});
+
+it('conflicts with a request that shares only one lock', () => {
+  expect(holdsAnyLock(buildRequest([]), ['payments:1001 in bj', 'payments:1001 in sh'])).toBe(true);
+});
+
+it('orders the specs by the roles at the start', () => {
+  const { request } = playScript('pair:');
+  const { migrations } = buildRequest(
+    [{ migration: 0, type: 'started', clusters: ['payments:1001', 'replica:1001'] }],
+    request.spec,
+  );
+  expect(migrations[0]?.clusterSpecs).toMatchObject([{ id: 1 }, { id: 2 }]);
 });

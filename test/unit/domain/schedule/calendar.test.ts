@@ -36,6 +36,8 @@ testRule(
     'Mon 00:00-06:00 | | Asia/Shanghai | 11-22T15:59 | 11-22T16:00 11-22T22:00',
     // 02:00 becomes 03:00 at 01:00 UTC; in the fall 03:00 becomes 02:00.
     'Sun 01:00-05:00 | | Europe/Berlin | 03-28T12:00 | 03-29T00:00 03-29T03:00',
+    'Sun 22:00-06:00 | | Europe/Berlin | 03-29T23:00 | 03-29T23:00 03-30T04:00',
+    'Sun 22:00-23:00 | | Europe/Berlin | 03-28T12:00 | 03-29T20:00 03-29T21:00',
     'Sat 22:00-06:00 | | Europe/Berlin | 10-24T12:00 | 10-24T20:00 10-25T05:00',
     // That Friday starts at 01:00.
     'Sat 22:00-06:00 | | Africa/Cairo | 04-24T12:00 | 04-25T19:00 04-26T03:00',

@@ -53,6 +53,8 @@ testRule(
   forEachProblem((...args) => `[${listProblemActions(...args)}]`),
   [
     'batch: stall blocked, next, move-out, reject, next, stall-at none | [retry,roll-back,hand-off], [], [retry-blocked]',
+    'reversed: next, next, move-out, reject, see in-both | [hand-off]',
+    'move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded, stall unreachable, see in-source | [hand-off]',
     'move-out, see slow | []',
   ],
 );

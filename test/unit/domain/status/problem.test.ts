@@ -25,6 +25,7 @@ testRule(
     'no target: move-out, stall unreachable | ocp-unreachable hz stalled',
     'move-out, see idle | no-progress isAwaitingHosts hz delayed',
     'move-out, hosts-deleted, see idle | no-progress sh delayed',
+    'pair: move-out, hosts-deleted, primary, move-out, see idle | no-progress isAwaitingHosts hz delayed',
     'move-out, see idle bj-delay | no-progress isAwaitingHosts bj delayed',
     'moving-out, see bj-delay slow | ocp-unreachable bj delayed 1 hz, slow-subtask hz delayed install 1 hz',
     'batch: stall blocked, next, stall-at other, next, stall-at none | moved-externally stalled, managed-by-other-ocp stalled, preflight-failed blocked',

@@ -37,3 +37,7 @@ testRule(
     'batch: move-out, next, stall-at none, next, stall-at none | 1 1 2',
   ],
 );
+
+testRule('reports the estimated end', (script) => createReport(script).requests[0]?.estimatedEnd, [
+  'batch: move-out, ended migrated | 10:32',
+]);

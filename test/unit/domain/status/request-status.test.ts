@@ -22,6 +22,8 @@ testRule(
     'batch: moving-out, fail-task, next, stall blocked | needs-attention, error, 10:02, retry',
     'batch: moving-out, fail-task, see in-source, next, see unconfirmed | needs-attention, error, 10:02',
     'move-out, send takeover target, reject record-exists | needs-attention, critical, 10:03, roll-back',
+    'batch: moving-out, fail-task, next, stall-at none | needs-attention, critical, 10:04, retry',
+    'move-out, reject record-exists, see sh-silent | needs-attention, critical, 10:02, retry',
     'batch, canary: migrate | paused, none, resume',
     'batch, canary: downtime, migrate | paused, none, 10:01',
     'batch: move-out, paused, ended rolled-back | paused, none, 10:03, resume',
@@ -39,11 +41,11 @@ testRule(
   (script) => {
     const { request, status } = playScript(`batch, canary: ${script}`);
     expect(isPausedAfterDowntime(request)).toBe(script.includes('downtime'));
-    return status.pauses.map(({ reason }) => reason);
+    return status.pauses.map(({ since, ...pause }) => pause);
   },
   [
-    'paused, migrate, next, move-out, ended rolled-back | after-failure, canary, operator',
-    'move-out, ended handed-off, downtime | downtime, after-failure',
+    'paused, migrate, next, move-out, ended rolled-back | 1 after-failure, 0 canary, U0GRACE operator',
+    'move-out, ended handed-off, downtime | 10:00 downtime, 0 after-failure',
     'paused, closed canceled |',
   ],
 );
@@ -54,6 +56,7 @@ testRule('lists the manual steps', (script) => playScript(script).status.manualS
   'leftovers, no target: move-out, hosts-deleted payments-a1, ended moved-out | move-obproxies odp9, odp10, delete-hosts orders-3, payments-a1',
   'batch: migrate, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | retain-hosts payments-a1 isUncertain',
   'leftovers: move-out, ended rolled-back stale | stale-record payments:1001 sh',
+  'batch: move-out, hosts-deleted payments-a1, ended migrated, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended rolled-back | retain-hosts payments-a1',
   'ended not-migrated stale |',
 ]);
 
@@ -113,4 +116,21 @@ it('lists the most urgent follow-ups first', () => {
   ];
   const listed = listFollowUpsByUrgency([{ cluster: TRACKED_CLUSTER, followUps: followUps.toReversed() }]);
   expect(listed.map(({ followUp }) => followUp)).toEqual(followUps);
+});
+
+testRule(
+  'shows the progress in clusters, and the task of any migration',
+  (script) => {
+    const { progress, isAwaitingAcceptance, hasTask, steps } = playScript(script).status;
+    return [progress, { isAwaitingAcceptance, hasTask }, steps.flat().map(({ subtask }) => subtask)];
+  },
+  [
+    'pair: ended migrated | 2 2',
+    'batch: next, send move-out source | 0 3, isAwaitingAcceptance',
+    'batch: next, moving-out, see task-2 | 0 3, hasTask, FAILED 2 3',
+  ],
+);
+
+it('counts only the approvals that are still missing', () => {
+  expect(playScript('three approvals:').status.approval?.missing).toBe(2);
 });
