@@ -6,29 +6,34 @@ import { fetchTaskReport } from '../../../src/engine/observation/task-reader.ts'
 import { getActivity } from '../../../src/engine/status-reader.ts';
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../fixtures/engine.ts';
-import { buildRequest, inFirstMigration, MOVE_OUT_EVENTS, TWO_MIGRATIONS } from '../../fixtures/requests.ts';
+import { buildTask } from '../../fixtures/planner.ts';
+import {
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  PAYMENTS,
+  TWO_MIGRATIONS,
+} from '../../fixtures/requests.ts';
 
-const started = { type: 'started' as const, clusters: [] };
-const running = inFirstMigration(started, ...MOVE_OUT_EVENTS.slice(0, 2));
+const secondStarted = { type: 'started' as const, clusters: [], migration: 1 };
+const running = inFirstMigration({ type: 'started', clusters: [PAYMENTS] }, ...MOVE_OUT_EVENTS.slice(0, 2));
 const stalled = { type: 'stalled', reason: 'task-failed', migration: 0 } as const;
 const ended = { type: 'ended', outcome: 'migrated', migration: 0 } as const;
 
 it.each<[string, EventBody[], object]>([
-  ['has not started', [], { pace: 'idle', hasStall: true, migrationIndex: 0 }],
-  ['is running', running, { pace: 'running', ocp: 'hz', error: { outcome: 'not-sent' } }],
-  [
-    'has stalled',
-    [...running, stalled, { ...started, migration: 1 }],
-    { pace: 'stalled', migrationIndex: 0 },
-  ],
+  ['has not started', [], { pace: 'idle', hasStall: true, migrationIndex: 0, requestCount: 2 }],
+  ['is running', running, { pace: 'running', ocp: 'hz', task: { subtasks: [{ host: 'payments-a1' }] } }],
+  ['has stalled', [...running, stalled, secondStarted], { pace: 'stalled', migrationIndex: 0 }],
   [
     'has ended, like the next',
-    [...running, ended, { ...started, migration: 1 }, { ...ended, migration: 1 }],
+    [...running, ended, secondStarted, { ...ended, migration: 1 }],
     { pace: 'idle', hasStall: false, migrationIndex: 1 },
   ],
 ])('reports the activity and the task of a request whose migration %s', async (_, events, expected) => {
-  const { engine, request, memories, id } = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
-  memories.set(id, { 0: { migration: getMigration(buildRequest([stalled]), 0) } });
+  const { engine, request, memories, id, hz } = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
+  hz.fetchTask = async () =>
+    buildTask(8, 'running', { subtasks: [{ id: 1, name: '', status: '', host: '10.0.1.1' }] });
+  memories.set('MO-OTHER', {}).set(id, { 0: { migration: getMigration(buildRequest([stalled]), 0) } });
   expect({ ...getActivity(engine, request), ...(await fetchTaskReport(engine, request)) }).toMatchObject(
     expected,
   );
@@ -43,9 +48,18 @@ it('preselects and counts clusters, and says why each of the others is left out'
     'suspect',
     'ocp_meta',
     'payments',
+    'primary',
     ...Array.from({ length: 51 }, (_, index) => `z${index}`),
   ];
-  hz.listClusters = async () => names.map((name, id) => ({ ...ORDERS_CLUSTER, name, id, obClusterId: 1001 }));
+  hz.listClusters = async () =>
+    names.map((name, id) => ({
+      ...ORDERS_CLUSTER,
+      name,
+      id,
+      obClusterId: 1001,
+      type: name === 'unread' ? 'STANDBY' : 'PRIMARY',
+      standbys: name === 'primary' ? [{ id: 0, name: 'unread', obClusterId: 1001 }] : [],
+    }));
   hz.fetchResources = async () => ({ hosts: [], proxies: [], arbitration: [] });
   hz.listTenantNames = vi.fn(async (id) =>
     id === 0 ? Promise.reject(NO_RESPONSE) : [id === 1 ? 'ocp_meta' : 'sys'],
@@ -53,11 +67,11 @@ it('preselects and counts clusters, and says why each of the others is left out'
   const port = createEngine(engine);
   const { omitted } = await port.fetchPreselection('hz');
   expect(omitted.map(({ migration, reason }) => `${migration[0]?.name} ${reason}`).join(', ')).toBe(
-    'ocp_meta suspected-metadata, suspect suspected-metadata, unread tenants-unread, z50 over-limit',
+    'ocp_meta suspected-metadata, unread tenants-unread, suspect suspected-metadata, z50 over-limit',
   );
-  expect(hz.listTenantNames).toHaveBeenCalledTimes(52);
+  expect(hz.listTenantNames).toHaveBeenCalledTimes(53);
   expect(Object.fromEntries(await port.countEligibleClusters(await port.fetchListings()))).toEqual({
-    hz: 53,
+    hz: 54,
     sh: 0,
   });
 });

@@ -46,3 +46,14 @@ it('logs a failed read, and reads again if the migration has changed meanwhile',
   expect(listClusters).toHaveBeenCalledTimes(2);
   expect(log.warn).toHaveBeenCalledWith('step failed', expect.anything());
 });
+
+it.each([{ inconclusiveOcps: [] }, { missingClusters: [PAYMENTS] }, { locations: {} }])(
+  'publishes without an event once %j is no longer true',
+  async (outdated) => {
+    const { engine, id, memories, scheduler } = await createIdleEngine([APPROVAL, { type: 'paused' }]);
+    await reconcileMigrations(engine, id, 'waiting');
+    memories.set(id, { 0: { ...memories.get(id)?.[0], ...outdated, dueAt: 0 } });
+    await reconcileMigrations(engine, id, 'waiting');
+    expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(2);
+  },
+);

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createVersionToken } from '../../../../src/domain/actions/decision.ts';
 import type { EventBody } from '../../../../src/domain/request/events.ts';
-import { handleAction } from '../../../../src/engine/request/action-handler.ts';
+import { reconcileMigrations } from '../../../../src/engine/migration/reconciler.ts';
+import { handleAction, prepareAction } from '../../../../src/engine/request/action-handler.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../../src/engine/request/downtime-guard.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
 import { loadOpenRequests } from '../../../../src/engine/request/request-lookup.ts';
@@ -13,6 +14,7 @@ import { APPROVAL, CANCELED, createIdleEngine, DISK_FULL, failWith } from '../..
 import {
   ADA,
   atMinute,
+  buildRequest,
   buildRequestedEvent,
   EXAMPLE_SPEC,
   GRACE,
@@ -47,16 +49,17 @@ it.each<[string, number, EventBody[], number]>([
 
 it.each<[Partial<Cursor>, number]>([
   [{}, 0],
-  [{ postedSeq: 1 }, 1],
+  [{ postedSeq: 2 }, 1],
   [{ isRedirected: true }, 1],
   [{ alerts: [] }, 1],
 ])(
   'forgets an ended request, and archives it only once its thread is complete: %j',
   async (cursor, activeCount) => {
-    const { engine, requestStore, memories, id } = await createIdleEngine([CANCELED]);
+    const { engine, requestStore, memories, id } = await createIdleEngine([APPROVAL, CANCELED]);
     memories.set(id, {});
-    await requestStore.saveCursor(id, { postedSeq: 2, ...cursor });
+    await requestStore.saveCursor(id, { postedSeq: 3, ...cursor });
     expect(await reconcileRequest(engine, id)).toEqual(activeCount ? atMinute(20.25) : undefined);
+    await reconcileMigrations(engine, id, 'active');
     expect(await requestStore.listActive()).toHaveLength(activeCount);
     expect([memories.size, await loadOpenRequests(engine)]).toEqual([0, []]);
   },
@@ -95,18 +98,37 @@ it('stores the secrets of a submission first, and keeps them only if its request
 });
 
 it.each([
-  ['by the requester', ADA, 'active', 20, 'own-request'],
-  ['at the deadline', GRACE, 'active', 60, 'action-unavailable'],
-  ['after the requester has left', GRACE, 'deactivated', 59, 'requester-deactivated'],
+  ['at the deadline', 'active', 60, 'action-unavailable'],
+  ['after the requester has left', 'deactivated', 59, 'requester-deactivated'],
 ] as const)(
-  'denies an approval %s, and stores none of its secrets',
-  async (_, user, status, minute, denial) => {
+  'denies an approval %s but not a rejection, and stores no secrets',
+  async (_, status, minute, denial) => {
     const { engine, request, id, users, clock, secretStore, scheduler } = await createIdleEngine();
     users.fetchAccountStatus = async (account) => (account === ADA ? status : 'active');
     clock.now = () => atMinute(minute);
     const action = { kind: 'approve', versionToken: createVersionToken(request, 'approve') } as const;
-    expect(await handleAction(engine, id, user, action, { key: 'new' })).toEqual({ request, denial });
+    expect(await handleAction(engine, id, GRACE, action, { key: 'new' })).toEqual({ request, denial });
     expect(await secretStore.listIds()).toEqual([]);
     expect(scheduler.enqueue).toHaveBeenCalledOnce();
+    if (minute < 60) expect(await prepareAction(engine, request, GRACE, 'approve')).toEqual({ denial });
+    expect(await prepareAction(engine, request, GRACE, 'reject')).not.toHaveProperty('denial');
   },
 );
+
+it('does not expire a request that was approved since it was read', async () => {
+  const { engine, id, requestStore, clock } = await createIdleEngine([APPROVAL]);
+  clock.now = () => atMinute(60);
+  vi.spyOn(requestStore, 'read').mockResolvedValueOnce({ request: buildRequest([]), events: [] });
+  await reconcileRequest(engine, id);
+  expect(await loadOpenRequests(engine)).toHaveLength(1);
+});
+
+it('remembers what it has observed for an action, and keeps the timers', async () => {
+  const { engine, id, memories } = await createIdleEngine([
+    APPROVAL,
+    ...inFirstMigration(...MOVE_OUT_EVENTS, { type: 'stalled', reason: 'unreachable' }),
+  ]);
+  memories.set(id, { 0: { recoverySentAt: 1 } });
+  await handleAction(engine, id, GRACE, { kind: 'roll-back', versionToken: '' });
+  expect(memories.get(id)?.[0]).toMatchObject({ recoverySentAt: 1, inconclusiveOcps: ['sh', 'hz'] });
+});

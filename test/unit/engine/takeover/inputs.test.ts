@@ -4,6 +4,7 @@ import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
 import {
   fetchRecoveryPrompts,
   fetchTargetRequirements,
+  hasSshCredential,
 } from '../../../../src/engine/takeover/required-inputs.ts';
 import { checkSecrets } from '../../../../src/engine/takeover/secret-check.ts';
 import type { SecretCheck } from '../../../../src/ports/engine.ts';
@@ -15,7 +16,12 @@ import { buildClusterSpec, EXAMPLE_SPEC, inFirstMigration, PAYMENTS } from '../.
 
 const warning = { code: 'service-name-conflict' as const, ocp: 'sh', serviceNames: ['pay'] };
 const clusterSpecs = ['payments', 'loyalty'].map((name) =>
-  buildClusterSpec({ name, warnings: [warning], hostsToDelete: [{ ...buildExampleHost(1), address: name }] }),
+  buildClusterSpec({
+    name,
+    warnings: [warning],
+    hostsToDelete: [],
+    retainedHosts: [{ ...buildExampleHost(1), address: name }],
+  }),
 );
 const root = (payments: string, loyalty = 'loyalty') => ({
   'root@sys': { [PAYMENTS]: payments, [LOYALTY]: loyalty },
@@ -67,11 +73,12 @@ it('asks in the form for what the target and the password command lack', async (
   expect(engine.readPassword).toHaveBeenCalledWith('hz', ORDERS_CLUSTER, 'proxyro@sys', true);
   engine.sh.listClusters = async () => clusters.slice(2);
   expect(await fetchRequirements()).toHaveProperty('isOcpEmpty', false);
+  expect(await hasSshCredential(engine.sh, 60_000)).toBeUndefined();
 });
 
 it.each([
-  ['that one cluster lacks', 'hz', [], undefined, [true, false]],
-  ['that an OBProxy needs', 'hz', [LOYALTY], undefined, [true, true]],
+  ['that one cluster lacks', 'hz', [LOYALTY], undefined, [true, false]],
+  ['that an OBProxy needs', 'hz', [PAYMENTS], undefined, [true, true]],
   ['that this OCP has demanded', 'sh', [], undefined, [true, true]],
   ['only without a password command', 'sh', [], readPassword, [false, false]],
 ])('requires a password for a recovery %s', async (_, ocp, proxied, readPassword, required) => {
@@ -81,10 +88,14 @@ it.each([
     reason: 'blocked',
     failure: { kind: 'wrong-proxyro-password', ocp },
   });
-  const engine = await arrange({ 'root@sys': { [PAYMENTS]: 'stored' }, hosts }, events, {
-    proxied,
-    target: ocp,
-  });
+  const engine = await arrange(
+    { 'root@sys': { [PAYMENTS]: 'stored' }, 'proxyro@sys': { [LOYALTY]: 'stored' }, hosts },
+    events,
+    {
+      proxied,
+      target: ocp,
+    },
+  );
   const prompts = await fetchRecoveryPrompts(
     { ...engine, readPassword },
     engine.request,
@@ -92,7 +103,7 @@ it.each([
     clusterSpecs,
   );
   expect(prompts.passwords.map(({ isRequired }) => isRequired)).toEqual(required);
-  expect(prompts.chosenHostSettings).toEqual(hosts.sh);
+  expect(prompts).toMatchObject({ chosenHostSettings: hosts.sh, newHosts: ['payments', 'loyalty'] });
 });
 
 const spec = { ...EXAMPLE_SPEC, proxied: [LOYALTY] };
@@ -117,12 +128,12 @@ it.each<[string, Partial<SecretCheck>, object]>([
   ],
   [
     'counts no guess for a stored password, and rejects a cluster without an input',
-    {},
+    { secrets: { 'root@sys': { [LOYALTY]: 'wrong' } } },
     { hasGuess: false, wrongPasswords, rejections: [{ cluster: LOYALTY }] },
   ],
   [
     'rejects only a proxied cluster for lack of a proxyro password',
-    { spec },
+    { spec, secrets: { 'proxyro@sys': { [PAYMENTS]: 'typed' } } },
     { secrets: root('payments'), rejections: [{ cluster: LOYALTY }] },
   ],
   [
@@ -140,4 +151,20 @@ it.each<[string, Partial<SecretCheck>, object]>([
   );
   expect(result).toMatchObject(expected);
   expect(JSON.stringify(result)).not.toContain('stored');
+});
+
+it('counts a guess next to an omission, and rejects a standby that migrates alone', async () => {
+  const { engine, request, sh } = await arrange({});
+  const input = {
+    prompts: await fetchRecoveryPrompts(engine, request, sh, clusterSpecs),
+    migrations: clusterSpecs.map((cluster) => [{ ...cluster, type: 'STANDBY' }]),
+    secrets: { 'root@sys': { [LOYALTY]: 'wrong' } },
+  };
+  expect(await checkSecrets(engine, input)).toHaveProperty('hasGuess', true);
+  sh.precheckTakeover = async () => ({
+    valid: false,
+    objections: [{ kind: 'primary-first' }],
+    unknownHosts: [],
+  });
+  expect(await checkSecrets(engine, input)).toHaveProperty('rejections.0.failure.kind', 'primary-first');
 });

@@ -8,13 +8,14 @@ import { PreconditionError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { createIdleEngine, failWith, NO_RESPONSE } from '../../../fixtures/engine.ts';
+import { createIdleEngine, failWith, LOYALTY, NO_RESPONSE } from '../../../fixtures/engine.ts';
 import { buildClusterSpec, PAYMENTS } from '../../../fixtures/requests.ts';
 
 const cluster = buildClusterSpec({ hostsToDelete: [...ORDERS_CLUSTER.hosts] });
 const object = (objection: Failure) => ({ valid: false, objections: [objection], unknownHosts: [] });
+const VALID = { ...object({}), valid: true, cluster };
 const RESPONSES: Record<string, PrecheckResult | Error> = {
-  valid: { ...object({}), valid: true, cluster },
+  valid: VALID,
   wrong: new OcpError({ kind: 'wrong-password', certainty: 'definite' }, { outcome: 'rejected' }),
   guess: object({ kind: 'wrong-password', certainty: 'probable' }),
   idc: object({ kind: 'idc-mismatch', certainty: 'probable' }),
@@ -26,6 +27,8 @@ const RESPONSES: Record<string, PrecheckResult | Error> = {
 };
 const provide: PasswordProvider = async (ocp, _, account) => `${account} of ${ocp}`;
 const sealed = failWith(new PreconditionError({ code: 'sealed' }));
+const provideRoot: PasswordProvider = async (_ocp, _cluster, account) =>
+  account === 'root@sys' ? 'typed' : sealed();
 const TYPED = { 'root@sys': { [PAYMENTS]: 'typed' } };
 const BOTH = { ...TYPED, 'proxyro@sys': { [PAYMENTS]: 'typed too' } };
 const PROVIDED = {
@@ -81,6 +84,14 @@ it.each([
     { rootSysPassword: 'root@sys of hz' },
     PROVIDED,
   ],
+  [
+    'need not know a stored password',
+    'valid',
+    WITHOUT_ROOT,
+    provideRoot,
+    { proxyroPassword: 'typed too' },
+    BOTH,
+  ],
   ['supplies all passwords', 'valid', {}, provide, {}, PROVIDED],
   ['supplies the proxyro password', 'valid', TYPED, provide, {}, PROVIDED],
   [
@@ -99,4 +110,17 @@ it.each([
   const { result, secrets } = await precheck(responses, stored, readPassword);
   expect(result).toMatchObject(expected);
   expect(secrets).toEqual(remaining);
+});
+
+it("neither needs nor sends another cluster's proxyro password, and keeps a concurrent change to it", async () => {
+  const { engine, request, secretStore, id, sh } = await createIdleEngine([], { proxied: [LOYALTY] });
+  const store = (password: string) => addSecrets(secretStore, id, { 'proxyro@sys': { [LOYALTY]: password } });
+  await store('old');
+  sh.precheckTakeover = () => store('new').then(() => VALID);
+  for (const readPassword of [provideRoot, undefined]) {
+    expect(
+      await precheckWithStoredSecrets({ engine: { ...engine, readPassword }, request }, sh, cluster),
+    ).toHaveProperty('proxyroPassword', undefined);
+    expect(await secretStore.get(id)).toContain('new');
+  }
 });
