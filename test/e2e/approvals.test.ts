@@ -13,13 +13,15 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 
+/** Shanghai is eight hours ahead of UTC all year. */
 const formatHourFromNow = (hours: number) =>
-  `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
+  `${String((new Date().getUTCHours() + 8 + hours) % 24).padStart(2, '0')}:00`;
 const OFF_PEAK_START = formatHourFromNow(6);
 const APPROVAL_ENV = {
   MOVEOUT_APPROVERS: 'S0DBA',
   MOVEOUT_REQUESTERS: 'U0ADA,U0LINUS',
   MOVEOUT_APPROVALS: '2',
+  MOVEOUT_TIMEZONE: 'Asia/Shanghai',
 };
 const app = await startAppHarness({
   env: { ...APPROVAL_ENV, MOVEOUT_OFF_PEAK: `Mon-Sun ${OFF_PEAK_START}-${formatHourFromNow(7)}` },

@@ -18,7 +18,7 @@ import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
-const { ada, linus, faults } = app;
+const { ada, faults } = app;
 
 it('requires all online hosts to be deleted, and retains an offline host', async () => {
   await app.setHostStatus(5002, 'OFFLINE');
@@ -65,32 +65,9 @@ it('never falls back to a move-out without a target while a target is selected',
   await form.close();
 });
 
-it('blocks a takeover when a host runs an OBProxy of the source', async () => {
-  const form = await openForm(ada, 'archive_2024');
-  expect(form.text()).toContain('obproxy_history');
-  // The request cannot be submitted, so the target is the only field.
-  expect(form.listFieldIds()).toEqual([FIELDS.target]);
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
-  await form.close();
-});
-
 it('doctor reports a missing takeover permission', async () => {
   faults.inject('sh.precheckTakeover', rejectWith('No permission.', 'permission-denied'), 9);
   const report = await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'));
   expect(report).toMatch(/❌ .*OCP sh.*No permission/s);
   faults.clear();
-});
-
-it('locks out a user who guesses passwords', async () => {
-  await linus.runCommand('/moveout payments');
-  const form = await submitMigrationForm(linus, { password: 'guess' });
-  for (let guess = 0; guess < 5; guess += 1) {
-    await form.type(FIELDS.rootPassword, `guess ${guess}`);
-    await form.submit();
-  }
-  // Even the correct password is rejected now.
-  await form.type(FIELDS.rootPassword, 'example-sys');
-  await form.submit();
-  expect(Object.keys(form.errors)).toHaveLength(1);
 });

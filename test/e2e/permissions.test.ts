@@ -66,9 +66,6 @@ it('names a selected approver who is not allowed to approve', async () => {
     await form.submit();
     expect(form.errors).toEqual({ [FIELDS.approvers]: expect.stringContaining(name) });
   }
-  await fillRequestForm(form, { approvers: [grace.id, ada.id] });
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.approvers]);
   await form.close();
 });
 

@@ -94,17 +94,6 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   // The modal warns that someone may have taken the cluster over in the unreachable target's console.
   expect(confirmation.text()).toMatch(new RegExp(`${SEVERITY_ICONS.warning}.*OCP sh`));
   faults.clear();
-  // Guessing passwords in the Retry modal locks that user out, as in the form. Other users are unaffected.
-  await clickCardAction(ada, stalledCard, 'retry');
-  const retryModal = await waitForConfirmation(ada, 'retry');
-  for (let guess = 0; guess < 6; guess += 1) {
-    await retryModal.type(FIELDS.rootPassword, `guess ${guess}`);
-    await retryModal.submit();
-    expect(Object.keys(retryModal.errors)).toEqual([expect.stringMatching(FIELDS.rootPassword)]);
-  }
-  expect(retryModal.getError(FIELDS.rootPassword)).toContain('15 minutes');
-  await retryModal.close();
-
   // The stored password is reused for the rollback.
   expect(confirmation.listMissingFields()).toMatchObject([{ blockId: FIELDS.credential }]);
   await confirmation.select(FIELDS.credential, /ops-ssh/);

@@ -217,6 +217,11 @@ export const FORM_SAMPLES: readonly Sample[] = [
     ).view,
     isLimitsOnly: true,
   },
+  {
+    name: '101 SSH credentials and host types',
+    content: renderForm(buildFormOffering({ credentials: buildHosts(101), types: buildHosts(101) })).view,
+    isLimitsOnly: true,
+  },
   { name: '300 hosts', content: { blocks: renderHosts(299) }, isLimitsOnly: true },
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {

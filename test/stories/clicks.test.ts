@@ -1,14 +1,15 @@
 /** Clicks on cards and alerts, and the confirmations that they open. */
 import { assert, expect, it, vi } from 'vitest';
+import { PreconditionError } from '../../src/ports/errors.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';
 import { refuse } from './story.ts';
 import { PASSWORD, runTrial, type Trial } from './trial.ts';
 
-const requests = [{ migrations: ['payments', 'billing'] }] as const;
+const requests = [{ migrations: ['payments', 'orders'] }] as const;
 
 /** Clicks a button with the current version token. `payload` overrides parts of what Slack sends. */
 function click({ slack, getStatus }: Trial, action: string, payload = {}, user = 'U0GRACE') {
@@ -62,15 +63,17 @@ it('prefills a new request with the clusters that did not move, and shows detail
     await trial.waitMinutes(4);
     await trial.attempt('cancel');
     const { reason, approvers } = trial.getRequest().spec;
-    expect((await click(trial, 'details', {}, 'U0OUTSIDE'))?.text()).not.toContain('billing');
+    expect((await click(trial, 'details', {}, 'U0OUTSIDE'))?.text()).not.toContain('orders');
+    vi.spyOn(trial.getEngine(), 'fetchSelectedFacts').mockRejectedValueOnce(new TypeError());
     const form = await click(trial, 'request-again');
     assert(form);
-    await trial.complete(form);
+    await form.click(BUTTONS.checkAgain);
+    await trial.complete(await trial.settle(form));
     expect(trial.getRequest().spec).toMatchObject({
       requester: 'U0GRACE',
       reason,
       approvers,
-      migrations: [[{ name: 'billing' }]],
+      migrations: [[{ obClusterId: 1003 }, { obClusterId: 1002 }]],
       excluded: [],
     });
   }));
@@ -87,7 +90,9 @@ it('denies an action on a replaced or outdated alert, but still shows the task',
     };
     const onNewestAlert = { message: { ...message, ts: '99' }, actions: [outdated] };
     expect((await click(trial, 'roll-back', onNewestAlert))?.view).toMatchObject({ submit: undefined });
-    expect((await click(trial, 'task', { message }))?.view.title).toContain('Task');
+    const error = new PreconditionError({ detail: 'Not today' });
+    vi.spyOn(trial.getEngine(), 'fetchTaskReport').mockResolvedValue({ migrationIndex: 0, error });
+    expect((await click(trial, 'task', { message }))?.text()).toContain('Not today');
   }));
 
 it('validates the inputs of a rollback, and stores them even if OCP cannot check them', () =>

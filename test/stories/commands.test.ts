@@ -21,11 +21,13 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
     const names = { [ended]: 'ended', [paused]: 'paused', [back]: 'back' };
 
     for (const [command, expected] of Object.entries({
-      STATUS: 'ended paused back',
+      '` STATUS `': 'ended paused back',
       'status payments': 'cancel back',
       'Stop billing': 'paused cancel',
       pause: 'paused cancel back',
       rollback: 'paused cancel back',
+      abort: 'paused cancel back',
+      continue: 'paused cancel back',
       [`\`${paused.toLowerCase()}\``]: 'paused cancel',
       'status MO-000000': 'MO-000000 moveout help',
       'status loyalty': 'ended',
@@ -56,6 +58,10 @@ it('shows the last request if none is open, and every open one that a name match
     expect(await slack.ask('status')).toContain(canceled);
     expect(await slack.ask('history billing')).toMatch(/^(?!.*payments).*billing:1010/);
     const open = await request({ startsInMinutes: 60 });
+    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([getRequest(canceled), getRequest()]);
+    expect(await slack.ask('status orders:1002')).not.toContain(canceled);
+    vi.spyOn(getEngine(), 'fetchListings').mockResolvedValue([]);
+    expect(await slack.ask('list orders')).toContain(open);
     vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([first, getRequest()]);
     expect(await slack.ask('status orders')).toMatch(new RegExp(`${canceled}.*${open}`));
   }));
@@ -110,6 +116,7 @@ it('updates App Home after the submission of a form that it opened, but not of a
     const picker = await slack.findModal(REQUESTER);
     assert(home && picker);
     await slack.openHome(REQUESTER);
+    await slack.ask('help');
     await picker.check(FIELDS.picker, /payments/);
     await picker.submit();
     await complete(await settle(picker));
@@ -117,7 +124,7 @@ it('updates App Home after the submission of a form that it opened, but not of a
     expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
   }));
 
-it("lists 20 requests in the history, and in App Home the user's last five even behind those of others", () =>
+it("lists 20 requests in the history, and in App Home 30 open ones per list and the user's last five, even behind those of others", () =>
   runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
     await request({ startsInMinutes: 60 });
     await attempt('cancel');
@@ -128,6 +135,12 @@ it("lists 20 requests in the history, and in App Home the user's last five even 
     vi.spyOn(getEngine(), 'loadEndedRequests').mockImplementation(async (limit) => ended.slice(0, limit));
     expect((await slack.ask('history')).match(/MO-/g)).toHaveLength(20);
     expect((await slack.openHome(REQUESTER))?.text().match(/MO-/g)).toHaveLength(5);
+
+    const open = Array(80)
+      .fill(own)
+      .fill({ ...own, isApproved: false, approvals: [] }, 40);
+    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue(open);
+    expect((await slack.openHome(APPROVER))?.text().match(/MO-/g)).toHaveLength(60);
   }));
 
 it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>

@@ -118,13 +118,14 @@ it('skips clusters that have left or are requested, and names them if no other c
 it('skips a cluster only while the target is one to which another request brings its namesake', () =>
   runTrial({ requests, hasThirdOcp: true, hasNamesakes: true }, async ({ request, openForm, settle }) => {
     const id = await request({ migrations: ['payments'], startsInMinutes: 60 });
-    const form = await openForm('payments billing');
+    const form = await openForm('paymens billing');
     for (const value of form.listOptionValues(FIELDS.picker))
       if (value.includes('bj')) await form.check(FIELDS.picker, value);
     await form.submit();
     expect((await settle(form)).getSelected(FIELDS.target)).toBeUndefined();
     await form.select(FIELDS.target, 'sh');
     expect((await settle(form)).text()).toContain(id);
+    expect(form.getFieldText(FIELDS.credential)).toContain('3 hosts');
     await form.select(FIELDS.target, NO_TARGET);
     expect((await settle(form)).text()).not.toContain(id);
   }));
@@ -139,7 +140,8 @@ it.each([
     { hasThirdOcp: true, ocp: { credentials, hostTypes: offerTwo } },
     async ({ openForm, settle, fill, complete }) => {
       const form = await openForm();
-      await form.select(FIELDS.target, 'sh');
+      await form.select(FIELDS.target, NO_TARGET);
+      await (await settle(form)).select(FIELDS.target, 'sh');
       await fill(await settle(form));
       await form.select(FIELDS.target, 'bj');
       expect((await settle(form)).listMissingFields()).toMatchObject([
@@ -254,4 +256,12 @@ it('gives the reason of the target if it can take no cluster, and shows the fiel
     await waitMinutes(1);
     expect(await submit(form)).toContain('odp');
     expect(form.hasField(FIELDS.rootPassword)).toBe(true);
+  }));
+
+it('skips a primary whose standby is already requested', () =>
+  runTrial({ requests }, async ({ openForm, settle, complete, getRequest }) => {
+    const form = await openForm('orders:1003');
+    await form.select(FIELDS.target, NO_TARGET);
+    await complete(await settle(form));
+    expect((await openForm('orders:1002 billing')).text()).toContain(getRequest().id);
   }));

@@ -1,8 +1,9 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
 import { assert, describe, expect, it, vi } from 'vitest';
+import { buildInventory } from '../fixtures/large-inventory.ts';
 import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import { delay, type Responder, type Variation, when } from './ocp-variation.ts';
 import { refuse } from './story.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
@@ -160,6 +161,9 @@ describe.each([
         await form.type(field, 'pw-1');
         expect(await trial.submit(form)).toContain('logistics');
         await form.type(`${account} logistics:1005`, 'pw-5');
+        await form.type(FIELDS.reason, 'pw-5');
+        expect(await trial.submit(form)).toBeDefined();
+        await form.type(FIELDS.reason, 'Planned');
         expect(await trial.submit(form)).toBeUndefined();
       },
     ),
@@ -182,9 +186,12 @@ describe.each([
 it('ignores a change and a second submission while the first is being checked', () =>
   runTrial({ ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
     const form = await openFilledForm(trial);
+    const load = vi.spyOn(trial.getEngine(), 'fetchSelectedFacts');
     await form.submit();
     await form.select(FIELDS.connectionMode, 'proxy');
+    await form.select(FIELDS.target, NO_TARGET);
     expect(await trial.submit(form)).toBeUndefined();
+    expect(load).not.toHaveBeenCalled();
     expect(trial.world.journal.list('write')).toHaveLength(1);
     expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { connectionMode: 'direct' } }]);
   }));
@@ -215,4 +222,22 @@ it('ends a lockout after 15 minutes, even if the user kept trying', () =>
     for (let attempt = 0; attempt < 5; attempt += 1) expect(await trial.submit(form)).toBeDefined();
     await trial.waitMinutes(5);
     expect(await trial.submit(form)).toBeUndefined();
+  }));
+
+it('skips the clusters whose passwords differ if there are too many to ask for', () => {
+  const names = Array.from({ length: 15 }, (_, index) => `c${index}`);
+  const ocp = { takeOverPreCheck: withOwnPasswords('rootSysPassword') };
+  return runTrial({ inventory: buildInventory(names), ocp }, async (trial) => {
+    const form = await openFilledForm(trial, names.join());
+    await form.type(FIELDS.rootPassword, 'pw-1');
+    await trial.submit(form);
+    await trial.submit(form);
+    expect(trial.getRequest().spec.excluded).toHaveLength(14);
+  });
+});
+
+it("stores the password command's passwords with the request", () =>
+  runTrial({ hasPasswordCommand: true }, async ({ complete, openForm, loadSecrets }) => {
+    await complete(await openForm());
+    expect(await loadSecrets()).toHaveProperty('root@sys');
   }));

@@ -8,7 +8,8 @@ import {
 import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 import { enter } from '../../../fixtures/forms.ts';
 
-const migrations = Array.from({ length: 400 }, (_, id) => [{ ...ORDERS_CLUSTER, name: `c${id}` }]);
+// The preselected names run from c970 to c1019, so their natural order is not alphabetical.
+const migrations = Array.from({ length: 400 }, (_, id) => [{ ...ORDERS_CLUSTER, name: `c${id + 620}` }]);
 const keys = migrations.flat().map(getClusterKey);
 const preselection = {
   ocp: 'hz',

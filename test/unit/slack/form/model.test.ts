@@ -2,6 +2,7 @@ import { assert, expect, it } from 'vitest';
 import {
   getFormTakeoverPrompts,
   hasCanary,
+  listBlockers,
   toFormValues,
   toRequestSpec,
 } from '../../../../src/slack/form/model.ts';
@@ -17,7 +18,7 @@ const orders = buildClusterFacts(
 const migrations = [[orders], [buildClusterFacts({ name: 'crm', hosts: [] })]];
 const values = {
   reason: 'Change 4812',
-  approvers: ['U0GRACE', 'S0DBA'],
+  approvers: ['W0GRACE', 'S0DBA'],
   start: { kind: 'at', at: '2026-11-03T01:00:00Z' } as const,
   target: '-',
   pauseAfterFirst: true,
@@ -30,7 +31,7 @@ it("prefills an earlier request's choices, except for a past start", () => {
   expect(toFormValues(toRequestSpec(form), form.now)).toEqual(values);
   expect(toFormValues(toRequestSpec(form), new Date('2026-11-04')).start).toBeUndefined();
   expect(JSON.stringify(renderForm(form).view)).toMatch(
-    /initial_users":\["U0GRACE"\].*"initial_date_time":1793667600\b/,
+    /initial_users":\["W0GRACE"\].*"initial_date_time":1793667600\b/,
   );
 });
 
@@ -57,9 +58,12 @@ it.each([
 ])(
   'if the source can keep addresses (%s) for the OBProxies %j, requests %s and prefills %s',
   (hasMoveOutOptions, proxyClusters, requested, prefilled) => {
-    const spec = toRequestSpec(buildForm([[buildClusterFacts({ proxyClusters }, { hasMoveOutOptions })]]));
+    const spec = toRequestSpec(
+      buildForm([[buildClusterFacts({ proxyClusters }, { hasMoveOutOptions })]], 'sh'),
+    );
     expect(spec.keepClusterInfo).toBe(requested);
-    expect(toFormValues(spec, form.now).keepClusterInfo).toBe(prefilled);
+    const { keepClusterInfo, start, startsFirstBackups } = toFormValues(spec, form.now);
+    expect({ keepClusterInfo, start, startsFirstBackups }).toEqual({ keepClusterInfo: prefilled });
   },
 );
 
@@ -80,12 +84,13 @@ it.each([
         ...takeoverRequirements,
         proxied: ['orders:1002', 'gone:1'],
         unlinked: ['crm:1002', 'gone:2'],
-        passwords: [prompt('orders:1002', 'crm:1002', 'gone:1'), prompt('gone:2')],
+        passwords: [prompt('orders:1002', 'crm:1002', 'gone:1'), prompt('gone:2'), prompt('crm:1002')],
         newHosts: ['10.0.0.2'],
       },
     };
     expect(getFormTakeoverPrompts(reduced)?.passwords).toMatchObject([
       { clusters: ['orders:1002', 'crm:1002'], isRequired: true },
+      { isRequired: connectionMode === 'proxy' },
     ]);
     const spec = toRequestSpec(reduced);
     expect(spec).toMatchObject({ proxied, connectionMode });
@@ -114,4 +119,8 @@ it('records the off-peak hours, and warns about a shared host only if its other 
   expect(spec.hours).toEqual({ timezone: 'Asia/Shanghai', offPeak: calendar.offPeak });
   expect(spec.migrations[0]).toMatchObject([{ warnings: [] }]);
   expect(toRequestSpec(buildForm([[sharing]])).migrations).toMatchObject([[{ warnings: [{}] }]]);
+});
+
+it('finds a blocker in any cluster of a migration', () => {
+  expect(listBlockers([orders, buildClusterFacts({ status: 'OPERATING' }), orders])).toHaveLength(1);
 });

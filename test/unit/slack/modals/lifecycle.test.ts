@@ -87,7 +87,7 @@ it("ignores and logs a submission of another user's modal", async () => {
   expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
 });
 
-it('stores the session before it shows a view, and shows an error if Slack rejects that view', async () => {
+it('stores the session before it shows a view, and shows an error only if Slack rejects that view', async () => {
   const { slack, shown, update } = createSubmission(0);
   update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
   const session = { userId: 'U1', selection: 'payments' };
@@ -95,6 +95,8 @@ it('stores the session before it shows a view, and shows an error if Slack rejec
   expect(slack.modalSessions.get('V1')).toBe(session);
   await updated;
   expect(JSON.stringify(shown)).toContain(VIEW_REJECTED_MESSAGE);
+  update.mockRejectedValueOnce(new Error('Timed out.'));
+  await expect(updateModal(slack, 'V1', { view: renderLoadingView() })).rejects.toThrow();
 });
 
 it('shows errors in a notice, in place of an earlier one, if one of them has no input', async () => {

@@ -38,12 +38,13 @@ function createTestDirectory(responses: SlackResponses, orgId?: string) {
     async fetch(url, init) {
       const method = String(url).split('/').at(-1) ?? '';
       const args = new URLSearchParams(String(init?.body));
+      if (args.get('usergroup') === 'S0EMPTY') return Response.json({ ok: true, users: [] });
       // An org-wide install must name the workspace of a group.
       const ok = !(orgId && args.has('usergroup')) || args.get('team_id') === 'T0TEAM';
       return Response.json({ ok, ...getResponses()[args.get('cursor') ?? method] });
     },
   });
-  const approvers = { users: [], groups: ['S0DBA'] };
+  const approvers = { users: [], groups: ['S0EMPTY', 'S0DBA'] };
   return createUserDirectory(client, {
     onError,
     channel: 'C0ONCALL',
@@ -121,8 +122,8 @@ it.each<[string, object]>([
 
 it('does not take a group that cannot be read for an empty one', async () => {
   const users = createTestDirectory(fail('usergroups.users.list', 'token_revoked'));
-  expect(await users.expandGroups(['U0ADA', 'S0DBA', 'U0ADA'])).toEqual({
-    userIds: ['U0ADA'],
+  expect(await users.expandGroups(['W0ADA', 'S0DBA', 'W0ADA'])).toEqual({
+    userIds: ['W0ADA'],
     isComplete: false,
   });
   expect(String(onError.mock.lastCall)).toContain('SLACK_BOT_TOKEN');

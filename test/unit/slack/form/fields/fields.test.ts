@@ -4,6 +4,7 @@ import {
   parseFormSecrets,
   validateFields,
 } from '../../../../../src/slack/form/fields/fields.ts';
+import { renderTakeoverFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../../fixtures/clusters.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, enter } from '../../../../fixtures/forms.ts';
@@ -104,4 +105,15 @@ it.each([
   const hosts = [...buildHosts(count), buildExampleHost(99, [{ type: 'OB_PROXY', name: 'odp' }])];
   const { values } = submit({ hosts: '10.0.0.1 10.0.0.99' }, buildForm([[buildClusterFacts({ hosts })]]));
   expect(values.retainedHosts).toHaveLength(retainedCount);
+});
+
+it.each([
+  [7, true],
+  [8, false],
+])('prefills the typed credential %i unless it was rejected', (credentialId, isPrefilled) => {
+  const { takeoverRequirements: offer } = buildFormOffering({ credentials: [], types: [] });
+  const blocks = renderTakeoverFields(
+    offer && { ...offer, rejectedCredentialIds: [8], chosenHostSettings: { credentialId } },
+  );
+  expect(JSON.stringify(blocks).includes('initial_value')).toBe(isPrefilled);
 });
