@@ -90,9 +90,9 @@ it('denies an action on a replaced or outdated alert, but still shows the task',
     };
     const onNewestAlert = { message: { ...message, ts: '99' }, actions: [outdated] };
     expect((await click(trial, 'roll-back', onNewestAlert))?.view).toMatchObject({ submit: undefined });
-    const error = new PreconditionError({ detail: 'Not today' });
+    const error = new PreconditionError({ cause: { code: 'not-listed', ocp: 'bj' } });
     vi.spyOn(trial.getEngine(), 'fetchTaskReport').mockResolvedValue({ migrationIndex: 0, error });
-    expect((await click(trial, 'task', { message }))?.text()).toContain('Not today');
+    expect((await click(trial, 'task', { message }))?.text()).toContain('OCP bj');
   }));
 
 it('validates the inputs of a rollback, and stores them even if OCP cannot check them', () =>

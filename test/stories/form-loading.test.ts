@@ -119,6 +119,7 @@ it('skips a cluster only while the target is one to which another request brings
   runTrial({ requests, hasThirdOcp: true, hasNamesakes: true }, async ({ request, openForm, settle }) => {
     const id = await request({ migrations: ['payments'], startsInMinutes: 60 });
     const form = await openForm('paymens billing');
+    expect(form.listOptionValues(FIELDS.picker)).toHaveLength(4);
     for (const value of form.listOptionValues(FIELDS.picker))
       if (value.includes('bj')) await form.check(FIELDS.picker, value);
     await form.submit();

@@ -178,7 +178,9 @@ describe.each([
       await modal.type(FIELDS.proxyroPassword, 'wrong');
       expect(await trial.submit(modal)).toContain('proxyro@sys');
       await modal.type(FIELDS.proxyroPassword, '');
+      const check = vi.spyOn(trial.getEngine(), 'checkSecrets');
       expect(await trial.submit(modal)).toBeUndefined();
+      expect(check.mock.lastCall).toMatchObject([{ migrations: [[]] }]);
       expect(trial.getStatus().clusters).toMatchObject([{ phase: 'rolling-back' }]);
     }));
 });
