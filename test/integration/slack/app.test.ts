@@ -12,13 +12,12 @@ function connect(status: number, body = {}, options = {}) {
   const fetch = vi.fn(async () => toResponse(status, body));
   const warn = vi.fn();
   const log = { debug: vi.fn(), info: warn, warn, error: warn };
-  const identity = Promise.resolve(toBotIdentity({ ok: true }));
   const { app } = createBoltApp({
     botToken: '',
     appToken: 'xapp',
     log,
     logger: createBoltLogger(log),
-    identity,
+    identity: Promise.resolve(toBotIdentity({ ok: true })),
     fetch,
     ...options,
   });
