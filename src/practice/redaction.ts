@@ -3,12 +3,13 @@
 import { stripStorageKeys } from '../ocp/api/backup-strategy.ts';
 import { tryParseJson } from '../ocp/http/response.ts';
 
-/** Copies an OCP request or response body with its passwords and keys replaced. Values that OCP masked are kept. */
+/** Copies an OCP request or response body with its passwords and keys replaced. One that may be masked stays masked. */
 export function redactSecrets(value: unknown, replacement: string): unknown {
   const text = JSON.stringify(value, (name, field: unknown) => {
     if (typeof field !== 'string') return field;
     if (name === 'storageUrl') return stripStorageKeys(field);
-    return /password|secret|key/i.test(name) && !field.includes('*') ? replacement : field;
+    if (!/password|secret|key/i.test(name)) return field;
+    return field.includes('*') ? '***' : replacement;
   });
   return tryParseJson(Buffer.from(text ?? ''));
 }
