@@ -7,7 +7,11 @@ const onCachedRead = vi.fn();
 const app = await startAppHarness({
   wrapOcp: (ocp) => ({
     ...ocp,
-    recent: { ...ocp, listClusters: () => ocp.listClusters().finally(onCachedRead) },
+    recent: {
+      listClusters: () => ocp.listClusters().finally(onCachedRead),
+      listHosts: () => ocp.listHosts().finally(onCachedRead),
+      fetchCluster: (id) => ocp.fetchCluster(id).finally(onCachedRead),
+    },
   }),
 });
 afterAll(() => app.stop());
