@@ -1,11 +1,10 @@
-import { mkdir, writeFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CheckFailedError } from '../../src/ports/errors.ts';
 import { startAppHarness } from '../support/app-harness.ts';
 
-it('is degraded by an OCP, and fails on a revoked token, a damaged record, a recent bug and a lost socket', async () => {
+it('is degraded by an OCP, and fails on a revoked token, a recent bug and a lost socket', async () => {
   const listClusters = vi.fn(async () => []);
-  const { log, controls, dataDir, stop } = await startAppHarness({
+  const { log, controls, stop } = await startAppHarness({
     env: { MOVEOUT_METRICS_PORT: '0' },
     wrapOcp: (ocp) => ({ ...ocp, recent: { ...ocp, listClusters } }),
   });
@@ -13,7 +12,7 @@ it('is degraded by an OCP, and fails on a revoked token, a damaged record, a rec
   const url = /"url":"(http:[^"]+)/.exec(log())?.[1];
   const fetchText = async (path: string) => (await fetch(url + path)).text();
   const expectHealth = (pattern: RegExp) => expect.poll(() => fetchText('/healthz')).toMatch(pattern);
-  expect(await fetchText('/metrics')).toContain('moveout_requests{phase="running"} 0');
+  expect(await fetchText('/metrics')).toMatch(/call="auth\.test".*moveout_requests\{phase="running"\} 0/s);
 
   await controls.setApp({ bot_token: 'token_revoked' });
   await expectHealth(/failing.*SLACK_BOT_TOKEN/s);
@@ -23,9 +22,6 @@ it('is degraded by an OCP, and fails on a revoked token, a damaged record, a rec
   await expectHealth(/degraded.*ocp hz.*ocp sh/s);
   listClusters.mockRejectedValueOnce(new TypeError());
   await expectHealth(/failing.*"internal errors"/s);
-  await mkdir(`${dataDir}/active`);
-  await writeFile(`${dataDir}/active/MO-AAAAAA.json`, '{');
-  await expectHealth(/"runs".*MO-AAAAAA/);
   await controls.injectFault({
     kind: 'fail',
     method: 'apps.connections.open',

@@ -4,12 +4,14 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runShutdownHooks, startMoveout } from '../../../src/app/app.ts';
 import { connectStorage } from '../../../src/app/storage.ts';
 import { loadConfig } from '../../../src/config/config.ts';
+import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { ADA, buildClusterSpec, buildRequest } from '../../fixtures/requests.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-async function startApp(env = {}) {
+async function prepareApp(env = {}) {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   onTestFinished(slack.stop);
   const storageLocation = await createTempDir();
@@ -23,14 +25,17 @@ async function startApp(env = {}) {
     shutdownHooks: [],
     connectStorage: async () => storage,
     scheduleHourly: vi.fn(() => vi.fn()),
+    onFatalError: vi.fn(),
+    storage,
   };
   onTestFinished(() => runShutdownHooks(options.shutdownHooks, options.log));
-  return { ...(await startMoveout(options)), ...options, storage };
+  return options;
 }
 
 it('calls no OCP and sends no file without the lease, but still looks up users', async () => {
-  const { context, storage } = await startApp();
-  await storage.lease.release();
+  const options = await prepareApp();
+  const { context } = await startMoveout(options);
+  await options.storage.lease.release();
   await expect(context.ocps[1]?.listClusters()).rejects.toThrow('storage');
   const file = { name: 'payments.zip', bytes: Buffer.from('zip') };
   await expect(context.delivery.deliver(buildRequest([]), buildClusterSpec(), file, '')).rejects.toThrow(
@@ -39,15 +44,39 @@ it('calls no OCP and sends no file without the lease, but still looks up users',
   expect(await context.users.checkRole(ADA, 'requester')).toBeUndefined();
 });
 
-it("checks hourly in the configured time zone, and hides Moveout's settings from the password command", async () => {
+it("checks hourly in the configured time zone, ignores clock changes in timeouts, and hides Moveout's settings from the password command", async () => {
   const program = `${await createTempDir()}/password`;
   await writeFile(program, '#!/bin/sh\necho "$1$SLACK_BOT_TOKEN"', { mode: 0o700 });
   vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const { context, scheduleHourly } = await startApp({
+  onTestFinished(() => void vi.unstubAllEnvs().useRealTimers());
+  const options = await prepareApp({
     MOVEOUT_TIMEZONE: 'Asia/Kolkata',
     MOVEOUT_PASSWORD_COMMAND: program,
   });
-  expect(scheduleHourly).toHaveBeenCalledWith(expect.anything(), 'Asia/Kolkata');
+  const { context } = await startMoveout(options);
+  expect(options.scheduleHourly).toHaveBeenCalledWith(expect.anything(), 'Asia/Kolkata');
   expect(await context.readPassword?.('hz', buildClusterSpec(), 'root@sys')).toBe('hz');
+  vi.setSystemTime(0);
+  expect(context.monotonicClock.now()).not.toEqual(new Date());
+});
+
+it('serves health as a standby, and as the leader deletes stale secrets and reports damage and a lost lease', async () => {
+  const port = await findFreePort();
+  const fetchHealth = async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).text();
+  const options = await prepareApp({ MOVEOUT_METRICS_PORT: String(port) });
+  const { lease, backend, secretStore } = options.storage;
+  const { acquire } = lease;
+  lease.acquire = async (callbacks) => {
+    expect(await fetchHealth()).toContain('waiting');
+    await acquire(callbacks);
+    await secretStore.put('MO-BBBBBB', 'stale');
+    callbacks.onLost();
+  };
+  await startMoveout({ ...options, timeouts: { ...DEFAULT_TIMEOUTS, monitorCacheMs: 0 } });
+  await backend.write('active/MO-AAAAAA.json', '{');
+  expect(await fetchHealth()).toMatch(/failing.*"runs".*MO-AAAAAA/s);
+  expect(await secretStore.listIds()).toEqual([]);
+  expect(options.onFatalError).toHaveBeenCalledOnce();
+  // Hooks run in reverse order, so the lease is released last.
+  expect(options.shutdownHooks[0]).toBe(options.storage.close);
 });

@@ -2,25 +2,28 @@ import { expect, it, vi } from 'vitest';
 import { connectStorage, createStorage } from '../../../src/app/storage.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
+import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesystem-lease.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const connect = (directory: string, botToken = 'xoxb-1') => connectStorage(directory, 'key', botToken);
 const SILENT = createLogger('error', vi.fn());
 
-it('logs a damaged file once, reports a lost lease, and keeps secrets under the key when the bot token changes', async () => {
+it("logs a damaged file once, and keeps its secrets and the lease's mark when the bot token changes", async () => {
   const connection = await connect(await createTempDir());
-  const [acquire, write, onLost] = [vi.spyOn(connection.lease, 'acquire'), vi.fn(), vi.fn()];
-  const { stores, damagedFiles } = await createStorage(connection, createLogger('warn', write), onLost);
+  const [acquire, write] = [vi.spyOn(connection.lease, 'acquire'), vi.fn()];
+  const { stores } = await createStorage(connection, createLogger('warn', write), vi.fn());
   await stores.secretStore.put('A', 'secret');
   await connection.backend.write('active/MO-AAAAAA.json', '{');
   await stores.requestStore.listActive().then(stores.requestStore.listActive);
+  const { readHolder } = createFilesystemLeaseStore(connection.backend.location, '');
+  const holder = await readHolder();
   await connection.close();
   acquire.mock.lastCall?.[0].onWaiting('Down.', true);
-  acquire.mock.lastCall?.[0].onLost();
   expect(write.mock.calls.join('')).toMatch(/^.*"error".*MO-AAAAAA.*\n.*"warn".*Down.*\n$/);
-  expect([damagedFiles.size, onLost.mock.calls.length]).toEqual([1, 1]);
-  const { secretStore } = await connect(connection.backend.location, 'xoxb-2');
+  const { secretStore, lease, close } = await connect(connection.backend.location, 'xoxb-2');
   expect(await secretStore.get('A')).toBe('secret');
+  await lease.acquire({ onWaiting: vi.fn(), onLost: vi.fn() });
+  expect(await readHolder().finally(close)).toHaveProperty('mark', holder?.mark);
 });
 
 it.each([

@@ -17,6 +17,7 @@ it('shows the observation behind each transition, without a warning or a secret'
         transition: story.listLogged('next step')[0]?.transition,
       }),
     );
+    expect(debug).toHaveBeenCalledWith('OCP call', expect.anything());
     expect(warn).not.toHaveBeenCalled();
     expect(JSON.stringify(debug.mock.calls)).not.toMatch(/example-sys|Correct-Horse/);
   }));

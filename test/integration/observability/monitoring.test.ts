@@ -11,6 +11,7 @@ import { StorageUnavailableError } from '../../../src/storage/backends/backend.t
 import { runStory, type StoryDriver, stallOnRejectedTakeover } from '../../stories/story.ts';
 import { createGate, watchTimeouts } from '../../support/timeout-control.ts';
 
+const OUTAGE = new StorageUnavailableError('Down.');
 let monitor: Awaited<ReturnType<typeof startMonitoring>>;
 let backend: StorageBackend;
 let url: string;
@@ -20,9 +21,9 @@ const isHeld = vi.fn(() => isLeader);
 /** Runs a story, and then serves the state in which it has ended. */
 async function serveAfter(
   script?: (story: StoryDriver) => Promise<unknown>,
-  { cacheMs = 0, metricsHost = '127.0.0.1' } = {},
+  { setup = {}, cacheMs = 0, metricsHost = '127.0.0.1' } = {},
 ) {
-  const { story, engine } = await runStory({}, async (story) => {
+  const { story, engine } = await runStory(setup, async (story) => {
     await script?.(story);
     const context = story.getContext();
     return {
@@ -63,6 +64,7 @@ const requestAndWait = (form?: Parameters<StoryDriver['request']>[0]) => async (
 afterEach(() => monitor.close());
 
 const fetchText = async (path: string) => (await fetch(`${url}${path}`)).text();
+const fetchCode = async (path: string) => (await fetch(url + path)).status;
 
 async function fetchHealth() {
   const response = await fetch(`${url}/healthz?probe`);
@@ -150,9 +152,15 @@ it('fails while a restored source manages a migrated cluster too', async () => {
   expect(await fetchHealth()).toHaveProperty('faults.runs', `${id}: managed-twice (payments:1001)`);
 });
 
-it('counts a request that waits for next week as scheduled, not as running', async () => {
-  await serveAfter(requestAndWait({ startsInMinutes: 7 * 24 * 60 }));
-  expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 1']);
+it('counts requests that wait for next week as scheduled, not as running', async () => {
+  const clusters = ['payments', 'billing'] as const;
+  await serveAfter(
+    async (story) => {
+      for (const name of clusters) await story.request({ migrations: [name], startsInMinutes: 7 * 24 * 60 });
+    },
+    { setup: { clusters } },
+  );
+  expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 2']);
 });
 
 it('responds to /status with 503, reports no gauges and writes nothing, unless it is the leader', async () => {
@@ -160,11 +168,15 @@ it('responds to /status with 503, reports no gauges and writes nothing, unless i
   expect(await fetchText('/metrics')).toContain('\nmoveout_status_incomplete 0');
   isLeader = false;
   expect(await fetchText('/metrics')).not.toMatch(/^moveout_/m);
-  expect((await fetch(`${url}/status`)).status).toBe(503);
-  vi.spyOn(backend, 'write').mockRejectedValue(new StorageUnavailableError('Down.'));
+  expect(await fetchCode('/status')).toBe(503);
+  vi.spyOn(backend, 'write').mockRejectedValue(OUTAGE);
   expect(await fetchHealth()).toMatchObject({ code: 200, status: 'waiting' });
   isLeader = true;
   expect(await fetchHealth()).toMatchObject({ code: 503, faults: { store: 'Down.' } });
+  isLeader = false;
+  expect(await fetchHealth()).toHaveProperty('code', 200);
+  vi.spyOn(backend, 'list').mockRejectedValue(OUTAGE);
+  expect(await fetchHealth()).toHaveProperty('faults.store');
 });
 
 it('is degraded by a minor check that hangs, and fails on a bug in one without quoting it', async () => {
@@ -176,7 +188,7 @@ it('is degraded by a minor check that hangs, and fails on a bug in one without q
   monitor.checks.pop();
   monitor.checks.push(
     { name: 'bug', isCritical, run: () => Promise.reject(new TypeError('hunter')) },
-    { name: 'later', isCritical, run: () => Promise.reject(new StorageUnavailableError('Down.')) },
+    { name: 'later', isCritical, run: () => Promise.reject(OUTAGE) },
   );
   expect(await fetchHealth()).toMatchObject({
     code: 503,
@@ -202,12 +214,15 @@ it.each(['active', 'clusters'])('says that it has skipped a record in %s/', asyn
   expect(JSON.parse(await fetchText('/status')).hasSkippedRecords).toBe(true);
 });
 
-it.each(['works', 'fails'])('does not use the storage for repeated requests while it %s', async (state) => {
+it.each([
+  ['works', '200,200,200,200,404'],
+  ['fails', '500,500,503,200,404'],
+])('does not use the storage for repeated requests while it %s', async (state, codes) => {
   await serveAfter(undefined, { cacheMs: Number.POSITIVE_INFINITY });
   const spies = (['list', 'read', 'write'] as const).map((method) => vi.spyOn(backend, method));
-  if (state === 'fails') for (const spy of spies) spy.mockRejectedValue(new StorageUnavailableError('Down.'));
+  if (state === 'fails') for (const spy of spies) spy.mockRejectedValue(OUTAGE);
   const paths = ['/metrics', '/status', '/healthz', '/livez', '/other'];
-  await Promise.all(paths.map(fetchText));
+  expect(String(await Promise.all(paths.map(fetchCode)))).toBe(codes);
   for (const spy of spies) spy.mockClear();
   await Promise.all(paths.map((path) => fetchText(`${path}?again`)));
   for (const spy of spies) expect(spy).not.toHaveBeenCalled();

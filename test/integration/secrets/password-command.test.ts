@@ -21,8 +21,10 @@ async function createCommand(script: string) {
 
 it("uses the first line of output as it is, and passes on the environment without Moveout's settings", async () => {
   vi.stubEnv('VAULT_ADDR', 'vault').stubEnv('SLACK_BOT_TOKEN', 'ours');
-  const { read } = await createCommand('printf " $* $VAULT_ADDR $SLACK_BOT_TOKEN\\r\\nmore"');
-  expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' hz $(pay) 7 root@sys vault ');
+  // The command reads its input, floods stderr, and leaves the second byte of a character to a child.
+  const { read } = await createCommand(String.raw`cat; seq 99999 >&2; printf " \303"
+    (sleep 0.05; printf "\244 $* $VAULT_ADDR $SLACK_BOT_TOKEN\r\nmore") &`);
+  expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' ä hz $(pay) 7 root@sys vault ');
 });
 
 it('kills a command and its children after ten seconds, even if they ignore signals', async () => {
@@ -81,11 +83,12 @@ it('reuses a prefetched password for the same account, until its first regular u
     await fetchPassword(true),
     await fetchPassword(true),
     await read('hz', { ...PAY, obClusterId: 8 }, 'proxyro@sys'),
+    await read('hz', { ...PAY, name: 'shop' }, 'proxyro@sys'),
     await read('sh', PAY, 'proxyro@sys'),
     await read('hz', PAY, 'root@sys'),
     await fetchPassword(),
     await fetchPassword(true),
     await expirePrefetch().then(() => fetchPassword()),
   ];
-  expect(passwords.join(' ')).toBe('failed 2 2 3 4 5 2 6 7');
+  expect(passwords.join(' ')).toBe('failed 2 2 3 4 5 6 2 7 8');
 });

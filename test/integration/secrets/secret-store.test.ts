@@ -17,6 +17,9 @@ it('encrypts a secret differently each time, and decrypts neither a copy under a
   expect(await store.listIds()).toEqual(['A', 'B']);
   await store.put('A', SECRET);
   expect(await disk.read('sealed/A')).not.toEqual(ciphertext);
+  // An outage must not look like a lost secret.
+  disk.read = () => Promise.reject(new Error());
+  await expect(store.get('A')).rejects.toThrow();
 });
 
 it("re-encrypts the bot token's secrets with a key, and leaves the others unchanged", async () => {

@@ -19,6 +19,7 @@ const [A, B, C, D] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC', 'MO-DDDDDD'] as con
 const ACTIVE = 'active/MO-AAAAAA.json';
 const ARCHIVED = 'archive/2026-11-02T10-02-00-000Z-MO-BBBBBB.json';
 const OUTAGE = new StorageUnavailableError('The disk does not answer.');
+const DENIED = new StorageError('Permission denied.');
 const UNKNOWN = new WriteOutcomeUnknownError(OUTAGE);
 const [onDamaged, onEvents] = [vi.fn(), vi.fn()];
 let disk: StorageBackend;
@@ -40,7 +41,7 @@ beforeEach(async () => {
   disk = createMemoryBackend();
   await restart();
   await open(A, 'payments');
-  await open(B, 'orders');
+  await open(B, 'orders', 1);
   await cancel(B);
   await store.archive(B);
 });
@@ -80,11 +81,13 @@ it('keeps an event and a cursor that are saved at once, and rejects a change to 
   expect(await store.read(A)).toMatchObject({ events: [{}, ...events], cursor: { postedSeq: 1 } });
 });
 
-it('updates an archived request in the archive, and archives no open one', async () => {
+it('updates an archived request in the archive, and archives an open one only after its pending end', async () => {
   await store.archive(B);
   await store.saveCursor(B, { postedSeq: 2 });
   expect(await readText(ARCHIVED)).toContain('"postedSeq":2');
   await expect(store.archive(A)).rejects.toThrow(A);
+  const { request } = (await store.read(A)) ?? assert.fail();
+  await Promise.all([store.append(request, [buildCanceledEvent()]), store.archive(A)]);
 });
 
 it('writes no event or cursor that it could not read again', async () => {
@@ -125,14 +128,17 @@ it('reports an unknown outcome until the file can be read, and takes no outage f
     throw UNKNOWN;
   };
   await expect(cancel(A)).rejects.toBe(UNKNOWN);
+  // Reading another file settles nothing.
+  read.mockResolvedValueOnce(undefined);
+  await store.read(C);
   await expect(store.listActive()).rejects.toBe(UNKNOWN);
   read.mockReset();
   expect(await store.read(A)).toHaveProperty('request.seq', 1);
   read.mockRejectedValue(OUTAGE);
   await expect(store.listActive()).rejects.toBe(OUTAGE);
-  await expect(createHeartbeatStore(disk).read()).rejects.toBe(OUTAGE);
   // Unlike an outage, a permission concerns only one file.
-  read.mockRejectedValue(new StorageError('Permission denied.'));
+  read.mockRejectedValue(DENIED);
+  await expect(createHeartbeatStore(disk).read()).rejects.toBe(DENIED);
   expect(await store.listActive()).toEqual([]);
 });
 
@@ -173,8 +179,11 @@ it.each([
 it('removes no active file that it cannot compare with the archived one', async () => {
   await disk.write(`active/${B}.json`, '');
   const { read } = disk;
-  disk.read = (path) => (path.startsWith('active') ? Promise.reject(OUTAGE) : read(path));
-  await expect(restart()).rejects.toBe(OUTAGE);
+  disk.read = (path) => (path.startsWith('active') ? Promise.reject(DENIED) : read(path));
+  await expect(restart()).rejects.toBe(DENIED);
+  disk.read = (path) => (path === ARCHIVED ? Promise.reject(DENIED) : read(path));
+  await restart();
+  expect(await disk.list('active')).toHaveLength(2);
 });
 
 it.each([
@@ -232,6 +241,7 @@ it.each([
   ['1', 'an earlier version'],
   ['2\n', 'an earlier version'],
   ['4', 'a newer version'],
+  ['', 'version'],
 ])('refuses data in format %j, and writes nothing', async (version, expected) => {
   expect(await readText('version')).toBe('3');
   await disk.write('version', version);

@@ -18,7 +18,7 @@ afterEach(() => vi.useRealTimers());
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: 'C1' };
 
 function createChecks(overrides: object) {
-  const options = { ocps: [], ...overrides };
+  const options = { config: loadConfig({}), ocps: [], ...overrides };
   return createDiagnosticChecks(options as unknown as Parameters<typeof createDiagnosticChecks>[0]);
 }
 
@@ -55,7 +55,7 @@ function createOcp(name: string, clusters: readonly object[] = []) {
 
 async function runCheck(name: string, overrides: object) {
   vi.useFakeTimers();
-  const results = runChecks(createChecks({ config: loadConfig({}), ...overrides }), String);
+  const results = runChecks(createChecks(overrides), String);
   await vi.advanceTimersByTimeAsync(8_000);
   return (await results).find((result) => result.name === name);
 }
@@ -130,7 +130,11 @@ const failWith = (failure: OcpError['failure'], outcome: 'rejected' | 'unknown')
 it.each([
   ['skipped', 'hangs', () => new Promise(() => undefined)],
   ['skipped', 'loses its response', failWith({ detail: 'Reset.' }, 'unknown')],
-  ['passed', 'gets a response', async () => ({})],
+  [
+    'passed',
+    'has the password that OCP needs to respond',
+    async ({ rootSysPassword = '' }) => rootSysPassword || undefined,
+  ],
   ['skipped', 'is rejected without a reason', failWith({ message: 'HTTP 405.' }, 'rejected')],
   ['passed', 'cannot reach the cluster', failWith({ detail: 'Connection refused.' }, 'rejected')],
   ['failed', 'cannot be decrypted', failWith({ detail: 'No.', kind: 'decryption-failed' }, 'rejected')],
@@ -138,7 +142,8 @@ it.each([
   ['skipped', 'is not found', failWith({ detail: 'No.', kind: 'not-found' }, 'rejected')],
   ['failed', 'is denied', failWith({ message: 'No.', kind: 'permission-denied' }, 'rejected')],
 ])('reports a takeover precheck as %s if it %s', async (kind, _, precheckTakeover) => {
-  const ocps = [{ ...createOcp('hz'), precheckTakeover }, createOcp('sh')];
+  // The failure of another OCP does not matter.
+  const ocps = [{ name: 'sh' }, { ...createOcp('hz'), precheckTakeover }];
   expect(await runCheck('Takeover permission in OCP hz', { ocps })).toHaveProperty('kind', kind);
 });
 
@@ -284,10 +289,7 @@ it('needs write access to the data directory and its own subdirectories, or to i
   const access = vi.fn(fs.access);
   replaceBuiltin(fs, 'access', access);
   for (const location of [directory, `${directory}/new/data`])
-    await runChecks(
-      createChecks({ config: loadConfig({}), backend: { ...createMemoryBackend(), location } }),
-      String,
-    );
+    await runChecks(createChecks({ backend: { ...createMemoryBackend(), location } }), String);
   expect(access.mock.calls).toEqual([
     [directory, 0o7],
     [`${directory}/active`, 0o7],

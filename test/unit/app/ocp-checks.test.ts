@@ -22,7 +22,12 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
   ],
   [
     'an unknown task status',
-    { '/api/v2/tasks/instances': replyWithPage([{ id: 1, name: SECRET, status: 'SUSPENDED' }]) },
+    {
+      '/api/v2/tasks/instances': replyWithPage([
+        { id: 1, name: SECRET, status: 'SUSPENDED' },
+        { id: 2, name: 'Backup', status: 'RUNNING' },
+      ]),
+    },
     /instances, status/,
   ],
   [

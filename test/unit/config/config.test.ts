@@ -53,12 +53,12 @@ it('reads the settings of a workspace, and collects every secret that must be ma
   const database = 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout?ssl={"rejectUnauthorized":true}';
   const pem = readFileSync(PEM_FILE, 'utf8').trim();
   const config = load(`MOVEOUT_DATABASE_URL=${database} MOVEOUT_DATA_DIR=/x MOVEOUT_KEY_FILE=${PEM_FILE}
-    MOVEOUT_APPROVALS=4 MOVEOUT_APPROVERS=S1 U1,S2,U1 MOVEOUT_REQUESTERS=W2 MOVEOUT_ADMINS=U3,S3
+    MOVEOUT_APPROVALS=4 MOVEOUT_APPROVERS=S1 U1,S2,U1, MOVEOUT_REQUESTERS=W2 MOVEOUT_ADMINS=U3, S3,
     MOVEOUT_APPROVAL_TTL=90m MOVEOUT_FREEZE=2026-11-11 MOVEOUT_TIMEZONE=Asia/Shanghai
     MOVEOUT_PASSWORD_COMMAND=/bin/sh MOVEOUT_METRICS_PORT=0 MOVEOUT_METRICS_HOST=:: NODE_ENV=production
     https_proxy=invalid HTTPS_PROXY=http://upper:1 no_proxy=lower NO_PROXY=upper OCP_API_URL=of another program
     OCP_HZ_CA_FILE=${PEM_FILE} OCP_HZ_PROXY=http://me:a%2Fb+c@proxy OCP_HZ_CONSOLE_URL=https://console/a|<b>*~/?#
-    OCP_HZ_CREDENTIAL_EXPORT=/x/{obClusterId}?n={clusterName}`);
+    OCP_HZ_CREDENTIAL_EXPORT=/x/{obClusterId}?n={clusterName} all_proxy=me:x:y@z@proxy`);
   expect(config).toMatchObject({
     data: database,
     key: pem,
@@ -91,6 +91,7 @@ it('reads the settings of a workspace, and collects every secret that must be ma
       'p@ss',
       'a%2Fb+c',
       'a/b+c',
+      'x:y@z',
       pem,
     ],
     warnings: [],
@@ -103,8 +104,9 @@ it('gives practice mode read-only OCPs, no consoles and no password command', ()
 });
 
 it.each([
-  ['OCP_NAMES=example MOVEOUT_DATABASE_URL=mysql://db/moveout', 'data', 'data/example'],
+  ['OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/moveout', 'data', '/x/example'],
   ['https_proxy=http://lower:1 no_proxy=lower', 'slack.proxy', { url: 'http://lower:1', except: 'lower' }],
+  ['OCP_HZ_2_URL=https://sh/ocp//', 'consoles.hz-2', 'https://sh/ocp'],
   ['LOG_LEVEL=WARN', 'logLevel', 'warn'],
   ['MOVEOUT_APPROVAL_TTL=2h', 'approvalTtlMs', 7_200_000],
 ])('reads %s', (changes, path, value) => {
@@ -115,6 +117,8 @@ it.each([
   'SLACK_API_URL=https://slack.example.com/api/',
   'SLACK_API_URL=http://localhost:9/',
   'SLACK_API_URL=http://[::1]:9/',
+  'SLACK_API_URL=http://127.0.1.1/ HTTPS_PROXY=https://proxy',
+  'SLACK_BOT_TOKEN= SLACK_APP_TOKEN= OCP_NAMES= NODE_ENV=development',
   'MOVEOUT_CHANNEL=G1',
   'MOVEOUT_APPROVALS=2 MOVEOUT_APPROVERS=U1,U2',
   'MOVEOUT_APPROVALS=20 MOVEOUT_APPROVAL_TTL=30d',
@@ -124,13 +128,14 @@ it.each([
   'OCP_NAMES=hz hz-2,',
   'OCP_HZ_CREDENTIAL_EXPORT=console',
   'OCP_HZ_2_URL=https://hz/other',
+  'OCP_HZ_2_URL=https://hz:8443/ocp',
   'OCP_HZ_2_URL=https://hz/ocp OCP_HZ_PROXY=http://tunnel:1 OCP_HZ_2_PROXY=http://tunnel:2',
   // Other programs, the OCP simulator and Kubernetes Services have similar variables.
-  'SLACK_WEBHOOK_URL=x OCP_HZX_TIMEOUT=1',
+  'SLACK_WEBHOOK_URL=x OCP_HZX_TIMEOUT=1 MY_MOVEOUT_HOME=x',
   'OCP_NAMES=data OCP_DATA_URL=http://a OCP_DATA_USERNAME=u OCP_DATA_PASSWORD=p OCP_DATA_DIR=/x',
   'OCP_HZ_SERVICE_HOST=a OCP_HZ_SERVICE_PORT=80 OCP_HZ_SERVICE_PORT_HTTP=80 OCP_HZ_PORT=udp://a:80',
   'OCP_HZ_PORT_80_TCP=tcp://a:80 OCP_HZ_PORT_80_UDP_ADDR=a MOVEOUT_METRICS_PORT=tcp://a:9464',
-  'OCP_NAMES=port-1 OCP_PORT_1_URL=http://a OCP_PORT_1_USERNAME=u OCP_PORT_1_PASSWORD=tcp:_SERVICE_HOST',
+  'OCP_NAMES=service-port1-port-1 OCP_SERVICE_PORT1_PORT_1_URL=http://a OCP_SERVICE_PORT1_PORT_1_USERNAME=u OCP_SERVICE_PORT1_PORT_1_PASSWORD=tcp:_SERVICE_HOST',
 ])('accepts %s', (changes) => {
   expect(listIssues(changes)).toEqual([]);
 });
@@ -140,12 +145,13 @@ it.each([
   'SLACK_APP_TOKEN=',
   'SLACK_BOT_TOKEN=xoxp-hidden',
   'SLACK_APP_TOKEN=xoxb-1',
+  'SLACK_BOT_TOKEN=xoxb-1 # comment',
   'SLACK_BOT_TOKEN= SLACK_APP_TOKEN= OCP_NAMES= NODE_ENV=production',
   'SLACK_API_URL=http://127.0.0.1.evil.test/',
   'SLACK_API_URL=http://notlocalhost/',
   'SLACK_API_URL=ftp://localhost/',
   'https_proxy=proxy:3128',
-  'HTTPS_PROXY=proxy:3128',
+  'HTTPS_PROXY=socks5://proxy:3128',
   'MOVEOUT_DATA_DIR=mariadb://u:hidden@db/moveout',
   'MOVEOUT_DATA_DIR=mysql://u:hidden#2@db/moveout',
   'MOVEOUT_DATA_DIR=MYSQL://u:hidden@db/moveout',
@@ -164,6 +170,7 @@ it.each([
   'MOVEOUT_CHANNEL=',
   'MOVEOUT_CHANNEL=#ops',
   'MOVEOUT_CHANNEL=D1',
+  'MOVEOUT_CHANNEL=General',
   'MOVEOUT_CHANNEL=xapp-1-hidden',
   'MOVEOUT_APPROVALS=0',
   'MOVEOUT_APPROVALS=21',
@@ -171,6 +178,7 @@ it.each([
   'MOVEOUT_APPROVALS=2 MOVEOUT_APPROVERS=U1,U1 MOVEOUT_ADMINS=U2',
   'MOVEOUT_APPROVAL_TTL=9s',
   'MOVEOUT_APPROVAL_TTL=31d',
+  'MOVEOUT_APPROVERS=Sam',
   'MOVEOUT_APPROVERS=U1,@dba',
   'MOVEOUT_ADMINS=@on-call',
   'MOVEOUT_TIMEZONE=CST',
@@ -192,15 +200,19 @@ it.each([
   `OCP_NAMES= ${NO_SLACK} MOVEOUT_PRACTICE=yes`,
   'OCP_NAMES=',
   'OCP_NAMES=,',
-  'OCP_NAMES=hz,SH',
+  'OCP_NAMES=example,SH',
   'OCP_NAMES=hz,hz',
   'OCP_NAMES=hz_2',
+  'OCP_NAMES=2hz',
+  'OCP_HZ_PORT=8080',
   'OCP_NAMES=twenty-one-characters',
   'OCP_HZ_URL=',
   'OCP_HZ_URL=ocp:8080',
   'OCP_HZ_URL=https://u@ocp',
   'OCP_HZ_URL=https://:hidden@ocp',
   'OCP_HZ_2_URL=https://hz/ocp/',
+  'OCP_HZ_2_URL=https://HZ:443/ocp OCP_HZ_PROXY=http://a@proxy OCP_HZ_2_PROXY=http://b@proxy',
+  'OCP_SH_URL=https://hz/ocp OCP_NAMES=hz,hz-2,sh OCP_SH_USERNAME=u OCP_SH_PASSWORD=p',
   'OCP_HZ_CONSOLE_URL=https://console?token=1',
   'OCP_HZ_CONSOLE_URL=https://console#token',
   'OCP_HZ_ACCESS_KEY_ID=',
@@ -208,7 +220,7 @@ it.each([
   'OCP_HZ_2_USERNAME=',
   'OCP_HZ_2_PASSWORD=',
   'OCP_HZ_CA_FILE=/nowhere',
-  'OCP_HZ_CA_FILE=package.json',
+  'OCP_HZ_CA_FILE=test/fixtures/tls/localhost-key.pem',
   'OCP_HZ_PROXY=http://u:50%@proxy:1',
   'OCP_HZ_CREDENTIAL_EXPORT=/x',
   'OCP_HZ_CREDENTIAL_EXPORT=/x#{clusterId}',
@@ -278,11 +290,11 @@ it.each([
   expect(advice).not.toContain('hunter');
 });
 
-it('rejects an access key in FIPS mode, and a key of 31 characters', async () => {
+it('rejects an access key in FIPS mode and a key of 31 characters, but no comment in a CA file', async () => {
   replaceBuiltin(crypto, 'getFips', () => 1);
   const file = `${await createTempDir()}/key`;
-  await writeFile(file, `${'k'.repeat(31)}\n`);
-  expect(listIssues(`MOVEOUT_KEY_FILE=${file}`).map(findSettingName)).toEqual([
+  await writeFile(file, '# A\n-----BEGIN CERTIFICATE-----\n');
+  expect(listIssues(`MOVEOUT_KEY_FILE=${file} OCP_HZ_CA_FILE=${file}`).map(findSettingName)).toEqual([
     'MOVEOUT_KEY_FILE',
     'OCP_HZ_USERNAME',
   ]);

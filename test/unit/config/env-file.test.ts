@@ -13,8 +13,9 @@ describe('parseEnvFile', () => {
     ['a byte order mark before a comment', '\uFEFF# Settings\nA=1', { A: '1' }],
     ['spaces and tabs', 'A= 1 \n\tB=two words', { A: '1', B: 'two words' }],
     ['empty values', 'A= \nB=""\nD=2', { A: '', B: '', D: '2' }],
-    ['comments', '  \n# A=2\nA=1\n # Y=1', { A: '1' }],
+    ['comments', '  \n# export A =2\nA=1\n # Y=1', { A: '1' }],
     ['# in quotes', `A="a#b"\nB='a #"b'`, { A: 'a#b', B: 'a #"b' }],
+    ['names that differ in case', 'exports=1\nEXPORTS=2', { exports: '1', EXPORTS: '2' }],
     ['single quotes literally', String.raw`A='a\nb$A'`, { A: 'a\\nb$A' }],
     ['escapes in double quotes', String.raw`A="'\"\\\$"`, { A: `'"\\$` }],
     ['quotes and = inside a value', 'A=mysql://h/d?ssl={"a":true}', { A: 'mysql://h/d?ssl={"a":true}' }],
@@ -23,7 +24,6 @@ describe('parseEnvFile', () => {
   });
 
   it.each([
-    ['hunter', 'NAME=value'],
     ['B: hunter', 'NAME=value'],
     ['=hunter', 'NAME=value'],
     ['B\u200B=hunter', 'NAME=value'],
@@ -56,9 +56,9 @@ describe('parseEnvFile', () => {
     ],
     ['https_proxy=http://u:hunter#2@proxy', 'write # as %23'],
   ])('rejects %j by line number, without quoting it', (line, problem) => {
-    const parseLines = () => parse(`A=1\n${line}\nC="3"`);
+    const parseLines = () => parse(`A=\n\nC="3"\n${line}\ninvalid`);
     expect(parseLines).toThrow(ConfigError);
-    expect(parseLines).toThrow(new RegExp(`^Cannot load \\.env:\\n- Line 2: .*${problem}.*$`));
+    expect(parseLines).toThrow(new RegExp(`^Cannot load \\.env:\\n- Line 4: .*${problem}.*\\n- Line 5: .*$`));
     expect(parseLines).not.toThrow('hunter');
   });
 
@@ -66,7 +66,7 @@ describe('parseEnvFile', () => {
     expect(() => parse(Buffer.from('\uFEFFA=1', 'utf16le').toString())).toThrow('Save it as UTF-8');
   });
 
-  it.each(['plain', 'a#b', `it's #1`, `"quoted"`, `'a"#`, 'a#\\n', 'a$b', 'a\\', '`a', `'$`])(
+  it.each(['plain', 'a#b', `it's #1`, `"quoted"`, `'a"#`, 'a#\\n', 'a$b$', 'a\\', '`a', `'$`])(
     'reads back %j from formatEnvLine',
     (value) => {
       expect(parse(formatEnvLine('A', value))).toEqual({ A: value });
@@ -85,6 +85,7 @@ describe('the environment', () => {
     ['NODE_OPTIONS', 'same', 'same', 'same', /^$/],
     ['NODE_OPTIONS', '', undefined, undefined, /^$/],
     ['NODE_EXTRA_CA_CERTS', 'hunter', undefined, undefined, /has no effect/],
+    ['NODE_USE_ENV_PROXY', '1', undefined, undefined, /has no effect/],
     ['NODE_USE_SYSTEM_CA', '1', undefined, undefined, /has no effect/],
   ])('with %s=%s in the file, changes from %j to %j', async (name, value, before, after, warning) => {
     vi.stubEnv(name, before);
@@ -107,7 +108,7 @@ describe('the environment', () => {
     ['ocp_hz_password', 'hunter', false],
     ['SLACK_API_URL', 'https://slack', false],
     ['MOVEOUT_KEY_FILE', '/key', false],
-    ['VAULT_TOKEN', 'theirs', true],
+    ['VAULT_OCP_TOKEN', 'theirs', true],
     ['MANPATH', '/usr/man:/opt/node@20/man', true],
   ])('passes %s=%s on to a child process: %s', (name, value, isPassed) => {
     vi.stubEnv(name, value);

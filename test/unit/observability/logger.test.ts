@@ -33,28 +33,14 @@ describe('a log line', () => {
   });
 
   it('carries the ID of its own request across asynchronous calls', async () => {
-    const lines: { message: string; request?: string }[] = [];
-    const log = createLogger('info', (line) => lines.push(JSON.parse(line)));
-    const work = async (name: string) => {
-      log.info(`${name} begins`);
-      await sleep(1);
-      log.info(`${name} ends`, { request: undefined });
-    };
-    await Promise.all([
-      withRequestId('MO-AAAAAA', () => work('a')),
-      withRequestId('MO-BBBBBB', () => work('b')),
-    ]);
-    await work('none');
-    withRequestId('MO-AAAAAA', () => log.info('of another', { request: 'MO-CCCCCC' }));
-    expect(lines.map(({ message, request }) => [message, request])).toEqual([
-      ['a begins', 'MO-AAAAAA'],
-      ['b begins', 'MO-BBBBBB'],
-      ['a ends', 'MO-AAAAAA'],
-      ['b ends', 'MO-BBBBBB'],
-      ['none begins', undefined],
-      ['none ends', undefined],
-      ['of another', 'MO-CCCCCC'],
-    ]);
+    const logLater = (request?: string) => sleep(1).then(() => logLine('done', { request }).request);
+    const ids = [
+      withRequestId('A', logLater),
+      withRequestId('B', logLater),
+      logLater(),
+      withRequestId('A', () => logLater('C')),
+    ];
+    expect(await Promise.all(ids)).toEqual(['A', 'B', undefined, 'C']);
   });
 });
 

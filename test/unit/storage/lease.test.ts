@@ -2,18 +2,24 @@ import os from 'node:os';
 import timers from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
-import { createLease, guardWithLease, type LeaseStore } from '../../../src/storage/lease.ts';
+import {
+  createLease,
+  guardWithLease,
+  type LeaseCallbacks,
+  type LeaseStore,
+} from '../../../src/storage/lease.ts';
 import { replaceBuiltin } from '../../support/builtin-mock.ts';
 
 const OUTAGE = new StorageUnavailableError('The database is down.');
-const getSeconds = () => Date.now() / 1_000;
+const getSeconds = () => Number(vi.getMockedSystemTime()) / 1_000;
 const sleep = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
 
 afterEach(() => vi.useRealTimers());
 
 /** Runs a process with a 20-second lease for a minute of virtual time, and lists what happened in which second. */
 async function traceLease(overrides: Partial<LeaseStore>): Promise<string> {
-  vi.useFakeTimers({ now: 0 });
+  // Only the uptime advances, because other clocks can be set, or stop while the machine is suspended.
+  vi.useFakeTimers({ now: 0, toFake: ['setTimeout'] });
   replaceBuiltin(os, 'uptime', getSeconds);
   replaceBuiltin(timers, 'setTimeout', sleep);
   const events: string[] = [];
@@ -28,6 +34,7 @@ async function traceLease(overrides: Partial<LeaseStore>): Promise<string> {
   const lease = createLease(store, { mark: 'ours', ttlSeconds: 20 });
   lease
     .acquire({
+      ...overrides,
       onWaiting: (_, isOutage) => record(isOutage ? 'outage' : 'standby'),
       onLost: () => record('lost'),
     })
@@ -52,7 +59,7 @@ const failFrom10To30 =
   async () =>
     getSeconds() >= 10 && getSeconds() < 30 ? Promise.reject(error) : value;
 
-it.each<[string, Partial<LeaseStore>, string]>([
+it.each<[string, Partial<LeaseStore & LeaseCallbacks>, string]>([
   [
     "counts the expiry from the leader's last renewal",
     { readHolder: renewUntil(30, 'ours') },
@@ -95,6 +102,16 @@ it.each<[string, Partial<LeaseStore>, string]>([
     { renew: () => sleep(19_000).then(() => true) },
     'held 1, not held 18',
   ],
+  [
+    'counts no slow read toward the expiry',
+    { readHolder: () => sleep(8_000).then(renewUntil(0)) },
+    'standby 8, held 42',
+  ],
+  [
+    'checks the data again before each attempt',
+    { readHolder: renewUntil(0), beforeAttempt: failFrom10To30(new Error(), undefined) },
+    'standby 0, refused 10',
+  ],
   ['reports a lost lease once', { renew: async () => false }, 'held 1, lost 5, not held 5'],
   [
     'does not report a released lease as lost',
@@ -112,6 +129,7 @@ it('reports a call without the lease as not sent', async () => {
   );
   await expect(guard('hz', 'moveOut', vi.fn())).rejects.toMatchObject({
     outcome: 'not-sent',
+    retryAfterMs: 5_000,
     failure: { origin: 'moveout' },
   });
 });

@@ -1,7 +1,6 @@
 /** The contract that every storage backend must satisfy. */
 import { spawn } from 'node:child_process';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import type { LeaseCallbacks } from '../../../../src/storage/lease.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openRecordStores } from '../../../../src/storage/record-store.ts';
 import { openRequestStore, verifyRequests } from '../../../../src/storage/request-store.ts';
 import { openStorage } from '../../../../src/storage/storage.ts';
@@ -15,6 +14,7 @@ import { watchProcess } from '../../../support/bot-process.ts';
 
 /** A short lease expires during a test, and a long one does not. */
 const [SHORT_TTL_SECONDS, LONG_TTL_SECONDS] = [2, 600];
+export const CALLBACKS = { onWaiting: vi.fn(), onLost: vi.fn() };
 
 /** Defines the contract tests. `createLocation` returns an empty directory or the URL of an empty database. */
 export function describeStorageContract(name: string, createLocation: () => Promise<string>): void {
@@ -35,10 +35,12 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       expect(await backend.list('active')).toEqual(['b']);
     });
 
-    it('applies concurrent writes to one path in call order', async () => {
+    it('applies concurrent changes to one path in call order', async () => {
       const { backend } = await openAsLeader(await createLocation());
       await Promise.all(Array.from({ length: 40 }, (_, n) => backend.write('n', `${n}`)));
       expect(String(await backend.read('n'))).toBe('39');
+      await Promise.all([backend.write('n', ''), backend.remove('n')]);
+      expect(await backend.read('n')).toBeUndefined();
     });
 
     it('stores active and archived requests', async () => {
@@ -73,15 +75,14 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       const location = await createLocation();
       const first = await openAsLeader(location);
       const second = await openTestStorage(location);
-      const leaseEvents: string[] = [];
-      const acquisition = second.lease.acquire(recordLeaseEvents(leaseEvents));
-      await expect.poll(() => leaseEvents).toHaveLength(1);
+      const onWaiting = vi.fn();
+      const acquisition = second.lease.acquire({ ...CALLBACKS, onWaiting });
+      await expect.poll(() => onWaiting).toHaveBeenCalled();
       expect([first.lease.isHeld(), second.lease.isHeld()]).toEqual([true, false]);
       await expect(second.backend.write('n', '2')).rejects.toThrow('another process has become the leader');
       await expect(second.backend.remove('n')).rejects.toThrow('leader');
       await first.close();
       await acquisition;
-      expect(leaseEvents).toEqual([expect.stringContaining('process is the leader')]);
       await expect(first.backend.write('n', '1')).rejects.toThrow();
       await second.backend.write('n', '2');
     });
@@ -90,9 +91,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       const location = await createLocation();
       const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
       const second = await openTestStorage(location, { secret: 'second' });
-      await expect(second.lease.acquire(recordLeaseEvents([]))).rejects.toThrow(
-        /SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/,
-      );
+      await expect(second.lease.acquire(CALLBACKS)).rejects.toThrow(/SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/);
       await first.close();
       await openAsLeader(location, { secret: 'second' });
     });
@@ -123,12 +122,8 @@ export async function openTestStorage(location: string, options: Parameters<type
 /** Opens the storage and acquires its lease, until the test finishes. */
 export async function openAsLeader(location: string, options: Parameters<typeof openStorage>[1] = {}) {
   const storage = await openTestStorage(location, options);
-  await storage.lease.acquire(recordLeaseEvents([]));
+  await storage.lease.acquire(CALLBACKS);
   return storage;
-}
-
-function recordLeaseEvents(leaseEvents: string[]): LeaseCallbacks {
-  return { onWaiting: (reason) => leaseEvents.push(reason), onLost: () => leaseEvents.push('lost') };
 }
 
 /** Starts a child process that holds the lease and writes continuously. */

@@ -51,7 +51,8 @@ export async function startDatabaseStub(respond: (sql: string) => QueryReply): P
         else send(respond(packet.toString('utf8', 5)), 1);
       });
   });
-  onTestFinished(() => void server.close());
+  // This times out if a connection is left open, which could hold a lock.
+  onTestFinished(() => server[Symbol.asyncDispose]());
   const port = await findFreePort();
   await once(server.listen(port, '127.0.0.1'), 'listening');
   return `mysql://moveout:hidden@127.0.0.1:${port}/moveout`;

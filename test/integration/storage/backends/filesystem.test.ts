@@ -1,7 +1,7 @@
 import childProcess from 'node:child_process';
 import fs, { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { StorageError } from '../../../../src/ports/errors.ts';
 import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
@@ -11,10 +11,15 @@ import { replaceBuiltin } from '../../../support/builtin-mock.ts';
 import { createTempDir } from '../../../support/temp-directory.ts';
 import { describeStorageContract, openAsLeader } from './backend-contract.ts';
 
-describeStorageContract('the filesystem backend', async () => join(await createTempDir(), 'deep', 'data'));
+let directory: string;
+beforeEach(async () => {
+  directory = await createTempDir();
+});
+
+describeStorageContract('the filesystem backend', async () => `${directory}/deep/data`);
 
 it('restricts access to the owner, and removes partial writes left by a crash', async () => {
-  const directory = join(await createTempDir(), 'data');
+  directory += '/data';
   const previous = await openAsLeader(directory);
   await previous.backend.write('active/a', 'whole');
   await previous.close();
@@ -25,25 +30,25 @@ it('restricts access to the owner, and removes partial writes left by a crash', 
   expect(await readdir(directory, { recursive: true })).toEqual(['active', 'lease-2', 'active/a']);
 });
 
-it('passes no secrets to flock, and does not look dead to a standby if flock is missing', async () => {
-  const directory = await createTempDir();
+it('passes no secrets to flock, and without flock holds the lease until it releases it', async () => {
   const spawn = vi.fn(childProcess.spawn).mockImplementationOnce(() => childProcess.execFile('/nowhere'));
   replaceBuiltin(childProcess, 'spawn', spawn);
-  await openAsLeader(directory);
+  const { close } = await openAsLeader(directory);
+  const { readHolder } = createFilesystemLeaseStore(directory, '');
   expect(spawn.mock.lastCall?.[2].env).toEqual({});
-  expect(await createFilesystemLeaseStore(directory, '').readHolder()).toBeDefined();
+  expect(await readHolder()).toBeDefined();
+  expect(await close().then(readHolder)).toBeUndefined();
 });
 
 it('flushes a file, and then checks the lease right before the rename', async () => {
   const write = vi.fn(writeFile);
   replaceBuiltin(fs, 'writeFile', write);
-  const backend = createFilesystemBackend(await createTempDir(), () => write.mock.calls.length === 0);
+  const backend = createFilesystemBackend(directory, () => write.mock.calls.length === 0);
   await expect(backend.write('a', '')).rejects.toHaveProperty('code', 'storage-failed');
   expect(write.mock.lastCall?.[2]).toHaveProperty('flush', true);
 });
 
 it('flushes the directory that a new folder, a write or a removal has changed', async () => {
-  const directory = await createTempDir();
   const backend = createFilesystemBackend(directory, () => true);
   await backend.write('a', '');
   const open = vi.fn(fs.open);
@@ -58,7 +63,6 @@ it('flushes the directory that a new folder, a write or a removal has changed', 
 });
 
 it('takes an unlocked lease for dead only if it is whole and from this machine', async () => {
-  const directory = await createTempDir();
   await openAsLeader(directory);
   const standby = createFilesystemLeaseStore(directory, '');
   const text = await readFile(`${directory}/lease-1`, 'utf8');
@@ -70,7 +74,6 @@ it('takes an unlocked lease for dead only if it is whole and from this machine',
 });
 
 it('denies the lease to a process that read it before others acquired it', async () => {
-  const directory = await createTempDir();
   const [late, first, second] = [
     createFilesystemLeaseStore(directory, ''),
     createFilesystemLeaseStore(directory, ''),
@@ -85,7 +88,6 @@ it('denies the lease to a process that read it before others acquired it', async
 });
 
 it('rejects writes once its lease file is deleted, and does not release the lease of its successor', async () => {
-  const directory = await createTempDir();
   const { backend, close } = await openAsLeader(directory);
   await rm(`${directory}/lease-1`);
   await expect(backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
@@ -95,22 +97,39 @@ it('rejects writes once its lease file is deleted, and does not release the leas
   await next.backend.write('a', 'ours');
 });
 
-it('names the path in a disk error, and does not know the outcome of a failed rename', async () => {
-  const directory = await createTempDir();
-  const backend = createFilesystemBackend(directory, () => true);
+it('names the path in a disk error, and reads a file back after a failed rename or flush', async () => {
+  const { backend } = await openAsLeader(directory);
   await writeFile(join(directory, 'active'), 'in the way');
-  const failedWrite = backend.write('active/a', 'target');
-  await expect(failedWrite).rejects.toBeInstanceOf(StorageError);
-  await expect(failedWrite).rejects.toThrow(/cannot be written: .+ \(active\/a, E\w+\)\.$/);
+  await expect(backend.write('active/a', '')).rejects.toThrow(/cannot be written: .+ \(active\/a, E\w+\)\.$/);
+  await expect(backend.list('active')).rejects.toThrow(StorageError);
   await mkdir(`${directory}/folder`);
   await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');
+  await using handle = await fs.open(directory);
+  // The first flush is the file's, and the second is the directory's.
+  const sync = vi
+    .spyOn(Object.getPrototypeOf(handle), 'sync')
+    .mockResolvedValueOnce(undefined)
+    .mockRejectedValueOnce(new Error());
+  await backend.write('a', 'read back');
+  expect(sync).toHaveBeenCalledTimes(2);
+});
+
+it('never stores what a former leader writes at the same time', async () => {
+  const former = createFilesystemBackend(directory, () => false);
+  const leader = createFilesystemBackend(directory, () =>
+    former.write('a', 'theirs').then(
+      () => false,
+      () => true,
+    ),
+  );
+  await leader.write('a', 'ours');
+  expect(String(await leader.read('a'))).toBe('ours');
 });
 
 it('ignores unrelated files in the data directory', async () => {
-  const directory = await createTempDir();
   for (const subdirectory of ['', 'active', 'archive', 'sealed'])
     await mkdir(join(directory, subdirectory, '@eaDir', 'MO-AAAAAA.json'), { recursive: true });
-  for (const name of ['active/notes.txt', 'archive/copy of MO-AAAAAA.json~'])
+  for (const name of ['lease-1.bak', 'active/notes.txt', 'archive/copy of MO-AAAAAA.json~'])
     await writeFile(join(directory, name), '{}');
   const { backend } = await openAsLeader(directory);
   const store = await openRequestStore(backend, (error) => expect.fail(error.message));

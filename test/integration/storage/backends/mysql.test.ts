@@ -1,11 +1,12 @@
 /** What the backend sends to a database. mysql.long.test.ts runs it against real ones. */
 
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { getErrorCode } from '../../../../src/ports/errors.ts';
 import { StorageUnavailableError } from '../../../../src/storage/backends/backend.ts';
 import { hasData } from '../../../../src/storage/format-version.ts';
 import { openStorage } from '../../../../src/storage/storage.ts';
-import { openTestStorage } from './backend-contract.ts';
+import { watchTimeouts } from '../../../support/timeout-control.ts';
+import { CALLBACKS, openTestStorage } from './backend-contract.ts';
 import {
   encodeError,
   encodeRows,
@@ -15,11 +16,11 @@ import {
   startDatabaseStub,
 } from './database-stub.ts';
 
-it('omits the password and the TLS options from the displayed database URL', async () => {
-  const options = encodeURIComponent('{"key":"-----BEGIN PRIVATE KEY-----hidden"}');
-  const url = `mysql://moveout@tenant%23c:hidden@db.example.com:2881/moveout?ssl=${options}`;
-  const { backend } = await openTestStorage(url);
-  expect(backend.location).toBe('mysql://moveout%40tenant%23c@db.example.com:2881/moveout');
+it('insists on TLS, and displays neither the password nor the TLS options', async () => {
+  const url = await startDatabaseStub(() => ONE_ROW_CHANGED);
+  const { backend } = await openTestStorage(`${url}?ssl={"key":"hidden"}`);
+  expect(backend.location).toBe(url.replace(':hidden', ''));
+  await expect(backend.read('a')).rejects.toThrow('ssl option');
 });
 
 it.each([
@@ -39,7 +40,9 @@ it.each([
 ])(
   'explains error %i (%s) with %s, and waits for its end: %s',
   async (errno, sqlState, advice, isRetried) => {
-    const url = await startDatabaseStub(() => encodeError(errno, sqlState));
+    const url = await startDatabaseStub((sql) =>
+      sql.startsWith('set') ? NO_ROW_CHANGED : encodeError(errno, sqlState),
+    );
     const { backend } = await openTestStorage(url);
     const error = await hasData(backend).catch((thrown: unknown) => thrown);
     expect(String(error)).toContain('MOVEOUT_DATABASE_URL');
@@ -112,19 +115,21 @@ it.each<[string, Script, string | undefined, string]>([
 it('creates only the missing table, recognizes its own lease after a lost response, and changes no other', async () => {
   const script = { 'file limit': [NO_TABLE], 'set holder': [HANG_UP], 'set renewal': [NO_ROW_CHANGED] };
   const { lease, close, statements, getTrace } = await openScripted(script, { ttlSeconds: 0.04 });
-  await new Promise<void>((onLost) => lease.acquire({ onWaiting: vi.fn(), onLost }));
+  await new Promise<void>((onLost) => lease.acquire({ ...CALLBACKS, onLost }));
   await close();
   expect(getTrace()).toBe('set select select create insert select update set select update update update');
   // The last statements take, renew and release the lease.
   expect(statements.slice(-3).join('\n')).toMatch(
-    /\+ 1 (where id = 1 and holder = '.+') and renewal = 7\n.*\+ 1 \1\n.*'' \1$/,
+    /mark = '\w{32}'.*\+ 1 (where id = 1 and holder = '.+') and renewal = 7\n.*\+ 1 \1\n.*'' \1$/,
   );
 });
 
-it('notices that a leader with another key renews its lease', async () => {
-  const leases = ['other,1,theirs', 'other,2,theirs'].map((row) => encodeRows('holder,renewal,mark', row));
-  const { lease } = await openScripted({ 'select *': leases });
-  await expect(lease.acquire({ onWaiting: vi.fn(), onLost: vi.fn() })).rejects.toThrow('MOVEOUT_KEY_FILE');
+it('loses the race for a free lease, and notices that the winner renews it with another key', async () => {
+  const leases = [',0,', 'other,1,theirs', 'other,2,theirs'].map((row) =>
+    encodeRows('holder,renewal,mark', row),
+  );
+  const { lease } = await openScripted({ 'select *': leases, 'set holder': [NO_ROW_CHANGED] });
+  await expect(lease.acquire(CALLBACKS)).rejects.toThrow('MOVEOUT_KEY_FILE');
 });
 
 it('takes missing tables for a new installation, and still finds a missing privilege', async () => {
@@ -135,4 +140,13 @@ it('takes missing tables for a new installation, and still finds a missing privi
   expect(await hasData(backend)).toBe(false);
   await expect(backend.assertPrivileges?.()).rejects.toThrow('grant');
   expect(getTrace()).toContain('create create insert update replace');
+});
+
+it('gives up on a stalled response after five seconds, and only then runs the next statement', async () => {
+  const { backend, getTrace } = await openScripted({ delete: [['\x01']], content: [encodeRows('content')] });
+  const expireTimeout = watchTimeouts(5_000);
+  const results = Promise.all([backend.remove('a').catch(getErrorCode), backend.read('b')]);
+  await expect.poll(getTrace).toBe('set START lock delete');
+  await expireTimeout();
+  expect(await results).toEqual(['storage-failed', undefined]);
 });

@@ -30,8 +30,10 @@ it.each([
   }
 });
 
-it('ignores a heartbeat without a signature', async () => {
+it('ignores a heartbeat without a signature or a valid time', async () => {
   const disk = createMemoryBackend();
   await createHeartbeatStore(disk).write('2026-11-02T10:00:00.000Z');
   expect(await createHeartbeatStore(withSignatures(disk, 'key')).read()).toBeUndefined();
+  await createHeartbeatStore(disk).write('soon');
+  expect(await createHeartbeatStore(disk).read()).toBeUndefined();
 });
