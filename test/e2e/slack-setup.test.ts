@@ -102,13 +102,15 @@ describe('the Slack checks', () => {
     expect(await findFailures(slack)).toEqual({ [check]: expect.stringMatching(fix) });
   });
 
-  it('report a proxy that requires a login', async () => {
+  it('report a proxy that requires a login, unless NO_PROXY bypasses it', async () => {
     const proxy = await startHttpProxy('refuse');
     onTestFinished(proxy.stop);
-    const access = { ...(await startSlack()), proxy: { url: proxy.url.href, except: undefined } };
+    const access = { ...(await startSlack()), proxy: { url: proxy.url.href, except: 'example.com' } };
     expect(await findFailures(access)).toEqual({
       'Slack bot token': expect.stringMatching(/407.*HTTPS_PROXY/),
     });
+    access.proxy.except += ',127.0.0.1';
+    expect(await findFailures(access)).toEqual({});
   });
 
   it('report a certificate that is not trusted', async () => {

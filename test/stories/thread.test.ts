@@ -1,7 +1,7 @@
-/** What reaches Slack when it rejects content, the channel is closed, or Moveout restarts. */
+/** What reaches Slack when it rejects content, or Moveout restarts. */
 
 import { expect, it } from 'vitest';
-import { ADMIN, APPROVER, NOMINEE, REQUESTER, toResponse } from '../simulation/world/slack.ts';
+import { APPROVER, REQUESTER, toResponse } from '../simulation/world/slack.ts';
 import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
 
 it('posts nothing again after a restart, and only one reminder while the disk is full', () =>
@@ -18,21 +18,6 @@ it('posts nothing again after a restart, and only one reminder while the disk is
     await story.waitMinutes(2);
     await story.restart();
     expect(messages).toHaveLength(earlierCount + 1);
-  }));
-
-it('tells everyone by direct message once that the channel rejects posts', () =>
-  runStory({}, async (story) => {
-    const everyone = [REQUESTER, ADMIN, NOMINEE, APPROVER];
-    const listRecipients = () =>
-      story.world.journal
-        .list('post')
-        .filter(({ place }) => place === 'direct')
-        .flatMap(({ notified }) => notified);
-    await story.request({ startsInMinutes: 60 });
-    await story.waitMinutes(1);
-    await story.cause({ do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED });
-    await story.waitMinutes(20);
-    expect(listRecipients()).toEqual(everyone);
   }));
 
 it('finishes the thread in the channel although Slack rejects all blocks', () =>

@@ -35,6 +35,8 @@ function observeTask(story: Story, subtasks = [SUBTASK], isSlow = false) {
 
 const STEPS: Readonly<Record<string, ThreadStep>> = {
   approve: (story) => story.approve(),
+  'Linus approves': (story) => story.add({ type: 'approved' }, 'U0LINUS'),
+  schedule: (story) => story.record({ type: 'scheduled', until: '2026-11-04T21:00:00Z' }),
   cancel: (story) => story.add({ type: 'closed', outcome: 'canceled' }),
   downtime: (story) => story.add({ type: 'paused' }, 'moveout'),
   resume: (story) => story.add({ type: 'resumed' }),
@@ -52,6 +54,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'run takeover': (story) => story.run('takeover').observe({ underControlAt: story.now }),
   finish: (story) => story.takeOver().record({ type: 'ended', outcome: 'migrated' }),
   migrate: (story) => story.migrate().next(),
+  'migrate ×19': (story) => Array.from({ length: 19 }, () => story.migrate().next()),
   'migrate the rest': (story) => story.migrateRest(),
 
   busy: block({ message: 'Busy.' }),
@@ -60,6 +63,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'wrong SSH key': block({ kind: 'wrong-ssh-credential' }),
   'metadata cluster': block({ kind: 'metadata-cluster' }),
   rejected: (story) => story.record({ type: 'operation-rejected', failure: {} }),
+  'rolled back in OCP': (story) => story.record({ type: 'operation-rolled-back', location: 'none' }),
   'task fails': (story) => story.stall({ reason: 'task-failed' }),
   'no answer': (story) => story.stall({ reason: 'outcome-unknown' }),
   'hz down': (story) => story.stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),

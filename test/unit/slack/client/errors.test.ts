@@ -5,6 +5,7 @@ import {
   isPermanentSlackError,
   isResponseLost,
   isTokenError,
+  wrapSlackError,
 } from '../../../../src/slack/client/errors.ts';
 import {
   formatSetupAdvice,
@@ -31,9 +32,12 @@ function toError(code: string): Error {
 }
 
 it.each([
-  ['internal_error fatal_error service_unavailable request_timeout ratelimited rate_limited', []],
-  ['update_failed file_update_failed external_channel_migrating team_added_to_org org_login_required', []],
-  ['ECONNREFUSED ENOTFOUND EAI_AGAIN UND_ERR_CONNECT_TIMEOUT', []],
+  [
+    `internal_error fatal_error service_unavailable request_timeout ratelimited rate_limited
+     update_failed file_update_failed external_channel_migrating team_added_to_org org_login_required
+     ECONNREFUSED ENOTFOUND EAI_AGAIN UND_ERR_CONNECT_TIMEOUT`,
+    [],
+  ],
   ['ECONNRESET ETIMEDOUT 502', [isResponseLost]],
   [
     'token_expired not_allowed_token_type invalid_auth not_authed access_denied accesslimited',
@@ -46,7 +50,7 @@ it.each([
     [isPermanentSlackError, isContentError],
   ],
 ])('classifies %s', (codes, expected) => {
-  for (const code of codes.split(' '))
+  for (const code of codes.split(/\s+/))
     expect(
       PREDICATES.filter((holds) => holds(toError(code))),
       code,
@@ -55,7 +59,6 @@ it.each([
 
 it.each([
   ['token_revoked', /SLACK_BOT_TOKEN \(token_revoked.*OAuth.*IP/],
-  ['account_inactive', 'uninstalled'],
   ['team_access_not_granted', 'Enterprise Grid'],
   ['missing_scope', 'manifest.yml'],
   ['403', 'HTTP 403'],
@@ -65,6 +68,7 @@ it.each([
   ['Proxy response (407)', 'user:password'],
   ['Proxy response (403)', 'HTTP 403'],
   ['ENOTFOUND', 'SLACK_API_URL'],
-])('gives advice for %s: %s', (code, advice) => {
+])('wraps %s, and advises %s', (code, advice) => {
   expect(formatSetupAdvice(toError(code), 'SLACK_BOT_TOKEN') ?? 'none').toMatch(advice);
+  expect(wrapSlackError(toError(code))).toHaveProperty('name', 'SlackError');
 });

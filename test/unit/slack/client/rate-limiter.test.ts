@@ -16,7 +16,7 @@ function createQueue(error?: Error) {
       sent.push(`${text} ${(now() / 1_000).toFixed(1)}`);
       return { text, blocks: [] };
     };
-    return text === 'edit'
+    return text.startsWith('edit')
       ? edit({ channel: 'C1', ts: '1.2', isUrgent }, render)
       : post('C1', render, '1.1', isUrgent);
   }
@@ -50,14 +50,20 @@ it.each([
 it('retries after Retry-After, and sends urgent messages first, including one that became urgent', () =>
   runInVirtualTime(async () => {
     const { send, sent, call } = createQueue(new WebAPIRateLimitedError(7));
+    call.mockRejectedValueOnce(new WebAPIRateLimitedError(90));
     await Promise.all([
       send('first'),
       send('second'),
-      send('stall', () => now() > 9_000),
+      send('stall', () => now() > 100_000),
       send('alert', () => true),
+      send('pause', () => true),
     ]);
-    expect(sent.join(', ')).toBe('alert 0.0, alert 7.0, first 8.1, stall 9.2, second 10.3');
+    expect(sent.join(', ')).toBe(
+      'alert 0.0, alert 7.0, alert 97.0, pause 98.1, first 99.2, stall 100.3, second 101.4',
+    );
     expect(call.mock.lastCall).toMatchObject([{ unfurl_links: false, unfurl_media: false }]);
+    await Promise.all([send('edit'), send('edit alert', () => true)]);
+    expect(sent.at(-2)).toContain('edit alert');
   }));
 
 it('rejects all queued messages on shutdown, and causes no Node.js warning however many there are', async () => {

@@ -6,6 +6,20 @@ import { createStory, describeReply, playScript, type ScriptRow } from '../../..
 it.each<ScriptRow>([
   ['treats a move-out without an answer as critical', `start, send, no answer => 🚨 @operators #channel`],
   [
+    'alerts when a task is rolled back in OCP',
+    `move out, run takeover, rolled back in OCP => 🚨 @operators #channel`,
+  ],
+  [
+    'mentions the operators in a shared all-clear whose first blockage got only a line',
+    `busy, next, upgrading => ❌ @operators, ❌
+     next, hz down => ❌ @operators
+     clear, -0.6 min, previous, clear, 1 min => ✅ ✅ @operators`,
+  ],
+  [
+    'shares no alert between a blockage and an earlier stall',
+    `move out, hz down, next, hz down => 🚨 @operators #channel, ❌ @operators`,
+  ],
+  [
     'alerts again, once, when one cluster of a stalled pair is seen gone',
     `start, run, task fails => ❌ @operators
      failed read => nothing
@@ -148,6 +162,12 @@ it.each<ScriptRow>([
      run, 1 min => ✅ @operators`,
   ],
   [
+    'clears a slow subtask when the next step begins, and alerts separately about another delay',
+    `start, run, slow subtask => ⚠️ @operators
+     disk full => ❌ @operators
+     restart, confirm, run takeover, 1 min => ✅ @operators ✅`,
+  ],
+  [
     'does not clear a blockage while the attempt after it may still fail',
     `busy => ❌ @operators
      clear, start, 2 min => nothing
@@ -177,6 +197,7 @@ it.each<ScriptRow>([
     `start, run, disk full => ❌ @operators
      59 min => nothing
      1 min => ❌ @operators @admin
+     59 min => nothing
      restart => nothing
      1 min => ✅ @operators`,
   ],

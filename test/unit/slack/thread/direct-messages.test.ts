@@ -10,8 +10,17 @@ it.each([
   ['user_disabled', PreconditionError, 'Cancel'],
   ['file_uploads_disabled', PreconditionError, 'file_uploads_disabled'],
   ['internal_error', SlackError, 'Slack'],
+  ['invalid_auth', SlackError, 'Slack'],
+  ['ratelimited', SlackError, '30 seconds'],
 ])('tells whether a credential file can be sent again after %s', async (error, type, advice) => {
-  const client = new WebClient('xoxb-test', { fetch: async () => Response.json({ ok: false, error }) });
+  const client = new WebClient('xoxb-test', {
+    rejectRateLimitedCalls: true,
+    fetch: async () =>
+      Response.json(
+        { ok: false, error },
+        { status: error === 'ratelimited' ? 429 : 200, headers: { 'retry-after': '30' } },
+      ),
+  });
   const delivery = createCredentialDelivery(client).deliver(buildRequest([]), buildClusterSpec(), file, '');
   await expect(delivery).rejects.toThrow(type);
   await expect(delivery).rejects.toThrow(advice);
@@ -29,4 +38,5 @@ it('gives the files of each request with several clusters their own thread', asy
   for (const request of [pair, { ...pair, id: 'MO-2' }, pair, buildRequest([])])
     await deliver(request, cluster, file, '');
   expect(upload.mock.calls.map(([{ thread_ts }]) => thread_ts)).toEqual([1, 2, 1, undefined]);
+  expect(upload.mock.lastCall?.[0].initial_comment).toContain('payments:');
 });

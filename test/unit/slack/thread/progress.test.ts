@@ -13,6 +13,7 @@ it.each<ScriptRow>([
   [
     'lists each cluster once, 20 to a message, even after a Slack outage',
     `migrate, start => [✓▶️]
+     migrate ×19, start => [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [▶️]
      migrate the rest => [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓], event`,
     'large',
   ],
@@ -47,6 +48,12 @@ it.each<ScriptRow>([
      backups unknown => checklist, [⚠️], backups-off, [▶️]
      fixed => resolved checklist, [✓], backups-off, [▶️]`,
   ],
+  [
+    'continues below the alert of another migration',
+    `migrate, start, next, moved by hand => [✓], alert, [▶️]`,
+  ],
+  ['starts a new message each night', `migrate, schedule, start => [✓], event, [▶️]`],
+  ['lists a pair once', `migrate => [✓✓], event`, 'pair'],
   [
     'posts one checklist after the result, and none for a credential import',
     `migrate, fixed => [✓], event

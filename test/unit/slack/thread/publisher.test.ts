@@ -18,12 +18,15 @@ function startPublisher(story: Story, driver: StoryDriver) {
   let condition = '';
   let cursor: Cursor = { postedSeq: 0 };
   let callCount = 0;
+  let isStalled = false;
   const calls: string[] = [];
 
   async function receive(call: string, isUrgent?: () => boolean) {
     const [pattern = '', error] = condition.split(': ');
     if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
+    isStalled = condition === 'stalls in the queue';
     const priority = isUrgent?.() ? 'urgent' : 'routine';
+    isStalled = false;
     if (!calls.includes(priority)) calls.push(priority);
     calls.push(call);
     return String(++callCount);
@@ -35,10 +38,11 @@ function startPublisher(story: Story, driver: StoryDriver) {
     checkLocations: async () => (condition === 'unconfirmed' ? condition : 'checked'),
     getActivity: (request) => ({
       ...driver.getEngine().getActivity(request),
+      hasStall: isStalled,
       requestCount: condition === 'ten requests' ? 10 : 0,
     }),
     getStatus(request) {
-      if (condition === 'broken') throw new TypeError('A bug.');
+      if (condition.startsWith('broken')) throw new TypeError('A bug.');
       return createSnapshotView(request, story).status;
     },
   };
@@ -47,7 +51,7 @@ function startPublisher(story: Story, driver: StoryDriver) {
     receive(`tell ${channel}${/canceled.*☐/s.test(text) ? ' the result and the checklist' : ''}`);
   const slack = createSlackContext(driver.getContext(), {
     engine,
-    clock,
+    clock: { now: () => new Date(Date.parse(story.now) - (condition === 'clock set back' ? 300_000 : 0)) },
     monotonicClock: clock,
     channel: 'C0ONCALL',
     admins: [ADMIN, 'S0ONCALL'],
@@ -104,9 +108,10 @@ it.each([
     /post card/,
   ],
   [
-    'does not ask for the approval again when it replaces a locked card',
+    'does not ask for the approval again when it replaces a locked card, even at the second attempt',
     `0 min => post card, post event GRACE
-     downtime (edit card: edit_window_closed) => post card, post event ADA`,
+     downtime (card|tell: edit_window_closed) => nothing
+     0 min (edit card: edit_window_closed) => post card, post event ADA`,
     /post/,
   ],
   [
@@ -115,13 +120,18 @@ it.each([
      0 min => edit card
      4 min => nothing
      1 min (edit: internal_error) => failure
-     0 min => edit card`,
+     0 min => edit card
+     5 min (clock set back) => edit card`,
     /edit|failure/,
   ],
   [
     'posts only the missing replies after a transient failure',
     `approve, busy (post alert: internal_error) => post card, post event GRACE, post event GRACE
-     0 min => post alert ADA GRACE`,
+     0 min => post alert ADA GRACE
+     next, migrate (post progress: internal_error) => nothing
+     0 min => post progress
+     start (edit progress: message_not_found) => post progress
+     0 min (edit: invalid_auth) => nothing`,
     /post|tell/,
   ],
   [
@@ -135,6 +145,16 @@ it.each([
     /tell|post/,
   ],
   [
+    'tells an approver who was not asked',
+    'Linus approves (post: is_archived) => tell U0GRACE, tell U0LINUS',
+    /GRACE|LINUS/,
+  ],
+  [
+    'keeps posting while a canceled request finishes its migration',
+    'approve, move out, cancel, sh down (unconfirmed) => post alert ADA GRACE',
+    /post alert/,
+  ],
+  [
     'keeps a reply that no one can receive, and is silent about an ended request',
     `approve => post card, post event GRACE, post event GRACE
      cancel (edit|tell: restricted_action) => nothing
@@ -145,14 +165,28 @@ it.each([
   [
     'alerts hourly while it cannot render a request, and gives the all-clear after a minute',
     `approve => post card, post event GRACE, post event GRACE
+     0 min (broken|post: internal_error) => nothing
      0 min (broken) => post reply ADA GRACE ADMIN ONCALL
      59 min (broken) => nothing
      1 min (broken) => post reply ADA GRACE ADMIN ONCALL
      5 min (broken) => nothing
      0.5 min => nothing
-     0.5 min => post reply ADA GRACE ADMIN ONCALL
+     0.5 min (post: internal_error) => nothing
+     0 min => post reply ADA GRACE ADMIN ONCALL
      5 min => nothing`,
     /post/,
+  ],
+  ['alerts in the channel if it cannot render the first card', '0 min (broken) => post card', /post/],
+  [
+    'stops editing an alert that is deleted or closed',
+    `approve, busy => edit alert ADA GRACE
+     5 min (edit alert: message_not_found) => nothing
+     5 min => nothing
+     downtime => edit reply ADA GRACE
+     resume (edit reply: internal_error) => nothing
+     0 min => edit reply ADA GRACE
+     5 min => nothing`,
+    /edit [ar]/,
   ],
   [
     'removes the buttons at once, but holds the closing message up to ten minutes for a location',
@@ -165,7 +199,8 @@ it.each([
   [
     'posts one reminder each morning, until nothing is left',
     `approve, migrate the rest, unmanaged => nothing
-     720 min => post daily-reminder ADA GRACE ADMIN ONCALL
+     720 min (post daily: internal_error) => nothing
+     0 min => post daily-reminder ADA GRACE ADMIN ONCALL
      60 min => nothing
      1440 min => post daily-reminder ADA GRACE ADMIN ONCALL
      fixed, 1440 min => nothing`,
@@ -193,6 +228,7 @@ it.each([
      restart, managed twice => urgent
      fixed, task fails => urgent
      hand off, resume => routine
+     5 min (stalls in the queue) => urgent
      0 min (broken) => urgent`,
     /urgent|routine/,
   ],

@@ -12,7 +12,8 @@ it('offers every available action except Pause with its version token, and only 
     title,
     view: { status },
   } of listFixtures()) {
-    const { elements } = renderCardButtons(status);
+    const { elements, block_id } = renderCardButtons(status);
+    expect(block_id).toBe('card.row');
     const green = elements.flatMap((element) =>
       element.type === 'button' && element.style === 'primary' ? parseButtonValue(element.value)?.action : [],
     );
