@@ -97,11 +97,11 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   fixed: (story) => story.track(() => []),
 };
 
-export const createStory = (size: Size = 'batch') =>
+export const startThreadStory = (size: Size = 'batch') =>
   new Story(buildFixture('awaiting-approval', size).request.spec, 0);
 
 /** Checks each line against the result of `sync`, which gets the condition in the line's parentheses, if any. */
-export async function playScript(
+export async function playThread(
   script: string,
   story: Story,
   sync: (condition: string) => Promise<string[]>,

@@ -1,7 +1,12 @@
 /** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
 import { it } from 'vitest';
 import { MemoryThread } from '../../../support/memory-thread.ts';
-import { createStory, describeReply, playScript, type ScriptRow } from '../../../support/thread-script.ts';
+import {
+  describeReply,
+  playThread,
+  type ScriptRow,
+  startThreadStory,
+} from '../../../support/thread-script.ts';
 
 it.each<ScriptRow>([
   ['treats a move-out without an answer as critical', `start, send, no answer => 🚨 @operators #channel`],
@@ -250,9 +255,9 @@ it.each<ScriptRow>([
     'single',
   ],
 ])('%s', (_, script, size) => {
-  const story = createStory(size).approve();
+  const story = startThreadStory(size).approve();
   const thread = new MemoryThread();
-  return playScript(script, story, async () => {
+  return playThread(script, story, async () => {
     await thread.sync(story);
     return thread.posts
       .splice(0)

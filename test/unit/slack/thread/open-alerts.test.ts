@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { isAlertReplaced } from '../../../../src/slack/thread/open-alerts.ts';
 import { renderReply } from '../../../../src/slack/views/reply.ts';
 import { MemoryThread } from '../../../support/memory-thread.ts';
-import { createStory, describeReply, playScript, type ScriptRow } from '../../../support/thread-script.ts';
+import {
+  describeReply,
+  playThread,
+  type ScriptRow,
+  startThreadStory,
+} from '../../../support/thread-script.ts';
 
 it.each<ScriptRow>([
   [
@@ -35,9 +40,9 @@ it.each<ScriptRow>([
      resume => ❌ @operators with buttons, closed, closed`,
   ],
 ])('%s', (_, script, size) => {
-  const story = createStory(size).approve();
+  const story = startThreadStory(size).approve();
   const thread = new MemoryThread();
-  return playScript(script, story, async () => {
+  return playThread(script, story, async () => {
     await thread.sync(story);
     return thread.replies
       .filter((_, index) => thread.posts[index]?.alert)
@@ -51,7 +56,7 @@ it.each<ScriptRow>([
 });
 
 it('counts every alert as replaced but the newest, and one that is not stored yet', async () => {
-  const story = createStory().approve().moveOut().stall({ reason: 'unreachable' });
+  const story = startThreadStory().approve().moveOut().stall({ reason: 'unreachable' });
   const thread = new MemoryThread();
   for (const minutes of [0, 15, 60]) await thread.sync(story.wait(minutes));
   expect(['3', '4', '5', '6'].filter((ts) => isAlertReplaced(ts, thread.getCursor()))).toEqual(['3', '4']);

@@ -1,7 +1,7 @@
 /** The whole thread after the approval. A progress message appears as the icons of its clusters. */
 import { it } from 'vitest';
 import { MemoryThread } from '../../../support/memory-thread.ts';
-import { createStory, playScript, type ScriptRow } from '../../../support/thread-script.ts';
+import { playThread, type ScriptRow, startThreadStory } from '../../../support/thread-script.ts';
 
 it.each<ScriptRow>([
   [
@@ -62,9 +62,9 @@ it.each<ScriptRow>([
     'single',
   ],
 ])('%s', (_, script, size) => {
-  const story = createStory(size).approve();
+  const story = startThreadStory(size).approve();
   const thread = new MemoryThread();
-  return playScript(script, story, async (condition) => {
+  return playThread(script, story, async (condition) => {
     thread.editResult = condition === 'locked' || condition === 'deleted' ? condition : 'updated';
     await thread.sync(story);
     return thread.replies.slice(2).map(({ text, topic: { kind } = { kind: 'alert' } }) => {

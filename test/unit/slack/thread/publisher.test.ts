@@ -8,7 +8,7 @@ import type { Story } from '../../../gallery/story.ts';
 import { runStory, type StoryDriver } from '../../../stories/story.ts';
 import { ADMIN, createSnapshotView } from '../../../support/memory-thread.ts';
 import { createSlackContext } from '../../../support/slack-context.ts';
-import { createStory, playScript } from '../../../support/thread-script.ts';
+import { playThread, startThreadStory } from '../../../support/thread-script.ts';
 
 /**
  * Returns a function that publishes the story under a condition, and lists what Slack has accepted.
@@ -234,9 +234,9 @@ it.each([
   ],
 ])('%s', (_, script, pattern) =>
   runStory({}, (driver) => {
-    const story = createStory();
+    const story = startThreadStory();
     const publish = startPublisher(story, driver);
-    return playScript(script, story, async (condition) =>
+    return playThread(script, story, async (condition) =>
       (await publish(condition)).filter((call) => pattern.test(call)),
     );
   }),

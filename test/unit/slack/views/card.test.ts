@@ -5,7 +5,7 @@ import { renderCardButtons } from '../../../../src/slack/views/card-buttons.ts';
 import { encodeButtonValue, parseButtonValue } from '../../../../src/slack/wire-ids.ts';
 import { listFixtures } from '../../../gallery/requests.ts';
 import { createSnapshotView } from '../../../support/memory-thread.ts';
-import { createStory } from '../../../support/thread-script.ts';
+import { startThreadStory } from '../../../support/thread-script.ts';
 
 it('offers every available action except Pause with its version token, and only the recommended one in green', () => {
   for (const {
@@ -31,7 +31,7 @@ it('has a notification text without markup', () => {
 });
 
 it('does not change every minute while the estimate drifts', () => {
-  const story = createStory().approve().migrate().next().start();
+  const story = startThreadStory().approve().migrate().next().start();
   const cards = Array.from({ length: 5 }, () =>
     JSON.stringify(renderCard(createSnapshotView(story.request, story.wait(1)))),
   );

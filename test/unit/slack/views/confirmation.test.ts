@@ -5,7 +5,7 @@ import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts'
 import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
 import { buildFixture, listFixtures } from '../../../gallery/requests.ts';
 import { createSnapshotView } from '../../../support/memory-thread.ts';
-import { createStory } from '../../../support/thread-script.ts';
+import { startThreadStory } from '../../../support/thread-script.ts';
 
 it.each([
   ['retry', 'problem-rejected', true],
@@ -21,7 +21,7 @@ it.each([
 
 it('names the backups that a rollback cannot recreate', () => {
   const strategies = [{ scope: 'points' }, { scope: 'cards', summary: 'daily' }];
-  const story = createStory('single').approve().moveOut().stall({ reason: 'unreachable' });
+  const story = startThreadStory('single').approve().moveOut().stall({ reason: 'unreachable' });
   story.observeRequest({
     trackedClusters: [
       {
