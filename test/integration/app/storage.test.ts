@@ -23,7 +23,8 @@ it("logs a damaged file once, and keeps its secrets and the lease's mark when th
   const { secretStore, lease, close } = await connect(connection.backend.location, 'xoxb-2');
   expect(await secretStore.get('A')).toBe('secret');
   await lease.acquire({ onWaiting: vi.fn(), onLost: vi.fn() });
-  expect(await readHolder().finally(close)).toHaveProperty('mark', holder?.mark);
+  expect(await readHolder()).toHaveProperty('mark', holder?.mark);
+  await close();
 });
 
 it.each([

@@ -115,7 +115,7 @@ it.each<[string, Script, string | undefined, string]>([
 it('creates only the missing table, recognizes its own lease after a lost response, and changes no other', async () => {
   const script = { 'file limit': [NO_TABLE], 'set holder': [HANG_UP], 'set renewal': [NO_ROW_CHANGED] };
   const { lease, close, statements, getTrace } = await openScripted(script, { ttlSeconds: 0.04 });
-  await new Promise<void>((onLost) => lease.acquire({ ...CALLBACKS, onLost }));
+  await new Promise<void>((onLost) => void lease.acquire({ ...CALLBACKS, onLost }));
   await close();
   expect(getTrace()).toBe('set select select create insert select update set select update update update');
   // The last statements take, renew and release the lease.
