@@ -14,7 +14,7 @@ import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import { guardWithLease } from '../storage/lease.ts';
-import { createEngineContext, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
+import { createEngineContext, refreshFollowUps, startHeartbeat } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
 import { logOcpProblems } from './ocp-checks.ts';
 import {
@@ -58,7 +58,7 @@ export interface RunningApp extends Pick<OcpClientPool, 'createPanel'> {
   readonly context: EngineContext;
 }
 
-/** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
+/** How long startup waits for Slack before it continues without it. */
 const STARTUP_WAIT_MS = 3_000;
 
 /** Releases one resource. If it returns a promise, shutdown waits for it. */
@@ -142,7 +142,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   await deleteStaleSecrets(engine);
   shutdownHooks.push(await startHeartbeat(engine));
   await slackApp.connect(STARTUP_WAIT_MS, onFatalError);
-  await pTimeout(warmCaches(engine), { milliseconds: STARTUP_WAIT_MS, message: false });
+  void refreshFollowUps(engine);
   shutdownHooks.push(
     (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone),
   );

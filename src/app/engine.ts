@@ -1,15 +1,12 @@
-import PQueue from 'p-queue';
 import type { Config } from '../config/config.ts';
 import { getChildProcessEnv } from '../config/env.ts';
 import type { Timeouts } from '../domain/planner/timeouts.ts';
 import type { EngineContext, EngineServices, EngineStorage } from '../engine/context.ts';
-import { createDurationHistory } from '../engine/duration-history.ts';
-import { createFollowUpCache } from '../engine/follow-up/follow-up-cache.ts';
-import { checkAllClusters } from '../engine/follow-up/follow-up-checker.ts';
+import { checkFollowUps } from '../engine/follow-up/follow-up-checker.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
 import { reconcileMigrations } from '../engine/migration/reconciler.ts';
 import { HEARTBEAT_INTERVAL_MS, writeHeartbeatAndPauseIfLate } from '../engine/request/downtime-guard.ts';
-import { enqueueUnfinishedThreads, reconcileRequest } from '../engine/request/request-reconciler.ts';
+import { reconcileRequest } from '../engine/request/request-reconciler.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
 import { withRequestId } from '../lib/request-context.ts';
@@ -68,9 +65,7 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
     admins: config.admins,
 
     memories: new Map(),
-    followUpCache: createFollowUpCache(),
-    followUpQueue: new PQueue({ concurrency: 1 }),
-    durationHistory: createDurationHistory(),
+    checkMemories: new Map(),
   };
   return { engine, scheduler };
 }
@@ -91,17 +86,9 @@ export async function startHeartbeat(engine: EngineContext): Promise<() => void>
   return () => clearInterval(timer);
 }
 
-/** Checks the follow-ups of all tracked clusters, and publishes them. Errors are reported, not thrown. */
+/** Checks the open follow-ups, and publishes them. Errors are reported, not thrown. */
 export function refreshFollowUps(engine: EngineContext): Promise<void> {
-  return checkAllClusters(engine)
-    .then(() => enqueueUnfinishedThreads(engine))
-    .catch((error: unknown) => engine.internalErrors.report('follow-up check', error));
-}
-
-/** Fills the caches, so that the first cards show follow-ups and estimates. Errors are reported, not thrown. */
-export async function warmCaches(engine: EngineContext): Promise<void> {
-  const history = engine.durationHistory
-    .load(engine.requestStore)
-    .catch((error: unknown) => engine.internalErrors.report('history', error));
-  await Promise.all([refreshFollowUps(engine), history]);
+  return checkFollowUps(engine).catch((error: unknown) =>
+    engine.internalErrors.report('follow-up check', error),
+  );
 }

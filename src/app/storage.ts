@@ -8,7 +8,6 @@ import { createSecretStore } from '../secrets/secret-store.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { assertReadableFormat } from '../storage/format-version.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
-import { openRecordStores } from '../storage/record-store.ts';
 import { openRequestStore } from '../storage/request-store.ts';
 import type { StorageHandle } from '../storage/storage.ts';
 import { openStorage } from '../storage/storage.ts';
@@ -99,7 +98,6 @@ async function loadStoresAsLeader(
     requestStore: await openRequestStore(backend, reportDamaged, (request, events) =>
       writeAuditLog(log, request, events),
     ),
-    ...(await openRecordStores(backend, reportDamaged)),
     secretStore,
     heartbeatStore: createHeartbeatStore(backend),
   };

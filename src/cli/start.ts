@@ -1,10 +1,12 @@
 /** `moveout start`: runs the bot in a Slack workspace if its tokens are set, and otherwise with the Slack simulator. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
+import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
 import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
@@ -78,8 +80,9 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
       `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
     );
   const { channel, ocpPanelUrl } = slack;
-  const { context, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
-  if (createPanel !== undefined) slack.showOcpPanel(createPanel(context.trackedClusters.list));
+  const { engine, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
+  const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);
+  if (createPanel !== undefined) slack.showOcpPanel(createPanel(loadFollowUps));
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );

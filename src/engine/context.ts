@@ -1,16 +1,11 @@
 /** The dependencies of the engine. */
 
-import type PQueue from 'p-queue';
-import type { TrackedCluster } from '../domain/follow-up/cluster-record.ts';
-import type { OcpRecord } from '../domain/follow-up/ocp-record.ts';
-import type { Memory, MigrationMemory } from '../domain/planner/memory.ts';
+import type { Memory, MigrationMemory, Timer } from '../domain/planner/memory.ts';
 import type { Timeouts } from '../domain/planner/timeouts.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { Logger, PasswordProvider, SchedulerPort } from '../ports/runtime.ts';
 import type { CredentialDelivery, UserDirectory } from '../ports/slack.ts';
-import type { HeartbeatStore, RecordStore, RequestStore, SecretStore } from '../ports/storage.ts';
-import type { DurationHistory } from './duration-history.ts';
-import type { FollowUpCache } from './follow-up/follow-up-cache.ts';
+import type { HeartbeatStore, RequestStore, SecretStore } from '../ports/storage.ts';
 import type { InternalErrors } from './internal-errors.ts';
 import type { OcpClients } from './ocp-lookup.ts';
 import type { Clocks } from './time.ts';
@@ -19,20 +14,24 @@ export interface EngineStorage {
   readonly requestStore: RequestStore;
   readonly secretStore: SecretStore;
   readonly heartbeatStore: HeartbeatStore;
-  /** The tracked clusters, with what is needed to derive their follow-ups. */
-  readonly trackedClusters: RecordStore<TrackedCluster>;
-  /** What earlier takeovers have revealed about each target OCP. */
-  readonly ocpRecords: RecordStore<OcpRecord>;
+}
+
+/** What is remembered about a cluster's checks. Losing it only repeats a read. */
+export interface CheckMemory {
+  /** When a read last confirmed the stored result, in ISO 8601. */
+  readonly checkedAt?: string | undefined;
+  /** When the last read ended, even if it failed, on the monotonic clock. */
+  readonly readAt: number;
+  /** A change that awaits its second read. */
+  readonly unconfirmed?: Timer | undefined;
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */
 interface EngineCaches {
   /** The planner's memory, by the ID of each approved request that has not ended. */
   readonly memories: Map<string, Memory>;
-  readonly followUpCache: FollowUpCache;
-  /** Takes the actions on follow-ups one at a time, so that a click that arrives twice is logged once. */
-  readonly followUpQueue: PQueue;
-  readonly durationHistory: DurationHistory;
+  /** By the ID of each request that is not archived, and then by cluster key. */
+  readonly checkMemories: Map<string, Map<string, CheckMemory>>;
 }
 
 /** The services that the engine calls, other than OCPs and storage. */

@@ -3,8 +3,7 @@
 import type { Engine } from '../ports/engine.ts';
 import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
 import type { EngineContext } from './context.ts';
-import { checkLocations, checkOpenFollowUps, listFollowUps } from './follow-up/follow-up-checker.ts';
-import { checkFollowUpAction, resolveFollowUp } from './follow-up/follow-up-resolver.ts';
+import { checkFollowUps } from './follow-up/follow-up-checker.ts';
 import { assessOcp } from './follow-up/ocp-assessment.ts';
 import { fetchListings, fetchSelectedFacts } from './observation/cluster-facts.ts';
 import { fetchTaskReport } from './observation/task-reader.ts';
@@ -13,12 +12,7 @@ import { handleAction, prepareAction } from './request/action-handler.ts';
 import { countEligibleClusters, fetchPreselection } from './request/preselection.ts';
 import { loadOpenRequests, requireRequest } from './request/request-lookup.ts';
 import { submitRequest } from './request/submission.ts';
-import {
-  getActivity,
-  getPastObservations,
-  getRequestStatus,
-  hasSkippedOpenRecords,
-} from './status-reader.ts';
+import { getActivity, getRequestStatus } from './status-reader.ts';
 import { fetchTargetRequirements, hasSshCredential } from './takeover/required-inputs.ts';
 import { checkSecrets } from './takeover/secret-check.ts';
 
@@ -30,9 +24,8 @@ export function createEngine(context: EngineContext): Engine {
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
     loadOpenRequests: () => loadOpenRequests(context),
+    loadActiveRequests: () => requestStore.listActive(),
     loadEndedRequests: (...args) => requestStore.listEnded(...args),
-    hasActiveRequest: async (userId) =>
-      (await requestStore.listActive()).some(({ spec }) => spec.requester === userId),
     getStatus: (request) => getRequestStatus(context, request),
     getActivity: (request) => getActivity(context, request),
     fetchTaskReport: (request) => fetchTaskReport(context, request),
@@ -41,12 +34,8 @@ export function createEngine(context: EngineContext): Engine {
     prepareAction: (...args) => prepareAction(context, ...args),
     handleAction: (...args) => handleAction(context, ...args),
 
-    hasSkippedRecords: () => hasSkippedOpenRecords(context) || requestStore.hasSkippedArchived(),
-    listFollowUps: () => listFollowUps(context),
-    checkOpenFollowUps: () => checkOpenFollowUps(context),
-    checkLocations: (request) => checkLocations(context, request),
-    checkFollowUpAction: (...args) => checkFollowUpAction(context, ...args),
-    resolveFollowUp: (...args) => resolveFollowUp(context, ...args),
+    hasSkippedRecords: () => requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
+    checkFollowUps: () => checkFollowUps(context),
     assessOcp: (ocp) => assessOcp(context, getOcpByName(context, ocp)),
 
     ocps,
@@ -57,6 +46,5 @@ export function createEngine(context: EngineContext): Engine {
     hasSshCredential: (ocp) => hasSshCredential(getOcpByName(context, ocp), COMMAND_TIMEOUT_MS),
     fetchTargetRequirements: (ocp, clusters) =>
       fetchTargetRequirements(display, getOcpByName(display, ocp), clusters),
-    getPastObservations: () => getPastObservations(context),
   };
 }

@@ -3,30 +3,18 @@
 import { isInProgress, isPending } from '../domain/migration/migration.ts';
 import { toMigrationObservation } from '../domain/planner/memory.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import { listFollowUpsByUrgency } from '../domain/status/follow-up-status.ts';
-import type { PastObservations, RequestObservations } from '../domain/status/observations.ts';
+import type { RequestObservations } from '../domain/status/observations.ts';
 import { createStatusReport, type StatusReport } from '../domain/status/report.ts';
 import { deriveRequestStatus } from '../domain/status/request-status.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { RequestActivity } from '../ports/engine.ts';
 import type { EngineContext } from './context.ts';
 import { getMemory } from './context.ts';
-import { listClusterFollowUps, listFollowUps } from './follow-up/follow-up-checker.ts';
 import type { Clocks } from './time.ts';
 
 /** The parts of the engine that a status is derived from. */
 export type StatusSources = Clocks &
-  Pick<
-    EngineContext,
-    | 'timeouts'
-    | 'memories'
-    | 'internalErrors'
-    | 'trackedClusters'
-    | 'followUpCache'
-    | 'ocpRecords'
-    | 'durationHistory'
-    | 'schedulePolicy'
-  >;
+  Pick<EngineContext, 'timeouts' | 'memories' | 'internalErrors' | 'checkMemories' | 'schedulePolicy'>;
 
 export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
   const { calendar, approvalTtlMs } = engine.schedulePolicy;
@@ -34,27 +22,14 @@ export function getRequestStatus(engine: StatusSources, request: MigrationReques
   return deriveRequestStatus(request, collectObservations(engine, request), context);
 }
 
-/** Loads the open requests, and returns what monitoring may know about them and about all follow-ups. */
+/** Returns what monitoring may know about the requests that are not archived. */
 export async function loadStatusReport(
   engine: StatusSources & Pick<EngineContext, 'requestStore'>,
 ): Promise<StatusReport> {
   const statuses = (await engine.requestStore.listActive()).map((request) =>
     getRequestStatus(engine, request),
   );
-  const { trackedClusters, credentialImports } = listFollowUps(engine);
-  return createStatusReport(
-    statuses,
-    listFollowUpsByUrgency(trackedClusters),
-    credentialImports,
-    hasSkippedOpenRecords(engine),
-  );
-}
-
-/** Whether a file that may hold an open request or a follow-up could not be read. */
-export function hasSkippedOpenRecords(
-  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
-): boolean {
-  return engine.requestStore.hasSkippedActive() || engine.trackedClusters.hasSkippedRecords();
+  return createStatusReport(statuses, engine.requestStore.hasSkippedActive());
 }
 
 /** Returns what the engine is doing for a request now. */
@@ -76,10 +51,6 @@ export function getActivity(engine: StatusSources, { id, migrations }: Migration
   };
 }
 
-export function getPastObservations({ ocpRecords, durationHistory }: StatusSources): PastObservations {
-  return { ocpRecords: ocpRecords.list(), pastMigrations: durationHistory.list() };
-}
-
 /** Returns what was last observed about a request. */
 function collectObservations(
   engine: StatusSources,
@@ -90,7 +61,6 @@ function collectObservations(
   return {
     migrations: migrations.map((_, index) => toMigrationObservation(getMemory(engine, id, index), time)),
     hasInternalError: engine.internalErrors.isBlocking(id),
-    trackedClusters: listClusterFollowUps(engine),
-    ...getPastObservations(engine),
+    checks: engine.checkMemories.get(id),
   };
 }

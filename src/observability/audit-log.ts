@@ -18,6 +18,8 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
       write(actor, 'request', allClusters, { source: spec.source, target: spec.target });
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
-  for (const { seq, by, action, clusters } of decisions)
-    if (seq > request.seq - events.length) write(by, action, clusters);
+  for (const { seq, by, action, clusters, followUps } of decisions) {
+    const closed = followUps?.map(({ kind, cluster, scope = '' }) => `${kind} ${cluster} ${scope}`.trim());
+    if (seq > request.seq - events.length) write(by, action, clusters, { followUps: closed?.join(', ') });
+  }
 }

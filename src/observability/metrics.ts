@@ -1,6 +1,7 @@
 /** Prometheus metrics: call durations, and gauges for requests, unmanaged clusters and follow-ups. */
+
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import { FOLLOW_UP_KINDS } from '../domain/status/follow-up-status.ts';
+import { FOLLOW_UP_KINDS } from '../domain/follow-up/follow-up.ts';
 import { countUnmanagedClusters, type StatusReport } from '../domain/status/report.ts';
 import { OPEN_PHASES } from '../domain/status/status.ts';
 

@@ -6,9 +6,7 @@ import type { ClusterFacts } from '../domain/cluster/preflight.ts';
 import type { Preselection } from '../domain/cluster/selection.ts';
 import type { TaskReport } from '../domain/cluster/task.ts';
 import type { BackupSupport } from '../domain/follow-up/backup-strategy.ts';
-import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
-import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/follow-up-action.ts';
 import type { ActionKind, RequestSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { RequestSecrets } from '../domain/request/secrets.ts';
@@ -18,8 +16,6 @@ import type {
   PasswordRejection,
   TakeoverPrompts,
 } from '../domain/request/takeover-prompts.ts';
-import type { ClusterFollowUps } from '../domain/status/follow-up-status.ts';
-import type { PastObservations } from '../domain/status/observations.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { OcpDescription } from './ocp-client.ts';
 import type { StoredRequest } from './storage.ts';
@@ -34,10 +30,10 @@ interface RequestUseCases {
   requireRequest(id: string): Promise<MigrationRequest>;
   /** Loads the requests that have not ended, oldest first. */
   loadOpenRequests(): Promise<readonly MigrationRequest[]>;
+  /** Loads the requests that are not archived, oldest first. Only they can have follow-ups or lock a cluster. */
+  loadActiveRequests(): Promise<readonly MigrationRequest[]>;
   /** Loads ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
   loadEndedRequests(limit: number, cluster?: string): Promise<readonly MigrationRequest[]>;
-  /** Whether the user has submitted a request that is not archived yet. */
-  hasActiveRequest(userId: string): Promise<boolean>;
   /** Derives the status from the latest observations, without calling an OCP. */
   getStatus(request: MigrationRequest): RequestStatus;
   getActivity(request: MigrationRequest): RequestActivity;
@@ -49,7 +45,7 @@ interface RequestUseCases {
    * @throws {OcpError} If the OCP is unreachable.
    */
   checkSecrets(check: SecretCheck): Promise<SecretCheckResult>;
-  /** Opens a request. If an open one includes one of its clusters, returns that one as `busy`. */
+  /** Opens a request. If another one has locked one of its clusters, returns that one as `busy`. */
   submitRequest(
     submission: RequestSubmission,
   ): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
@@ -75,18 +71,8 @@ interface RequestUseCases {
 interface FollowUpUseCases {
   /** Whether a stored file could not be read, so that lists of requests and follow-ups may be incomplete. */
   hasSkippedRecords(): boolean;
-  /** Lists all tracked clusters and open credential imports, without calling an OCP. */
-  listFollowUps(): {
-    readonly trackedClusters: readonly ClusterFollowUps[];
-    readonly credentialImports: readonly CredentialImport[];
-  };
   /** Observes the clusters that have open follow-ups again, and refreshes their cards. */
-  checkOpenFollowUps(): Promise<void>;
-  /** Observes an ended request's clusters. An unexpected location is `unconfirmed` until its second observation. */
-  checkLocations(request: MigrationRequest): Promise<'checked' | 'unconfirmed'>;
-  /** Checks whether a user may take an action now. It stores nothing. */
-  checkFollowUpAction(userId: string, action: FollowUpAction): Promise<FollowUpActionResult>;
-  resolveFollowUp(userId: string, action: FollowUpAction): Promise<FollowUpActionResult>;
+  checkFollowUps(): Promise<void>;
   /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
   assessOcp(ocp: string): Promise<DecommissionAssessment>;
 }
@@ -116,7 +102,6 @@ interface DisplayQueries {
     ocp: string,
     clusters: readonly Cluster[],
   ): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }>;
-  getPastObservations(): PastObservations;
 }
 
 /** Everything that the Slack app may ask of the engine. */

@@ -1,4 +1,4 @@
-/** The ports through which the engine persists requests, records, heartbeats and secrets. */
+/** The ports through which the engine persists requests, heartbeats and secrets. */
 
 import * as z from 'zod';
 import type { RequestEvent } from '../domain/request/events.ts';
@@ -67,9 +67,9 @@ export const cursorSchema = z.object({
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
   /** The oldest first. */
   alerts: z.array(openAlertSchema).readonly().optional(),
-  /** The IDs of the tracked clusters that the thread has reported as managed twice, until one OCP has released them. */
+  /** The keys of the clusters that the thread has reported as managed twice, until one OCP has released them. */
   managedTwice: z.array(z.string()).readonly().optional(),
-  /** The strategies that were found off, as `<tracked cluster ID> <scope>`, and when the last mention about one was posted. */
+  /** The strategies that were found off, as `<cluster key> <scope>`, and when the last mention about one was posted. */
   backupsOff: z.object({ strategies: z.array(z.string()).readonly(), mentionedAt: z.string() }).optional(),
   /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
@@ -79,10 +79,8 @@ export const cursorSchema = z.object({
   isRedirected: z.literal(true).optional(),
   /** The timestamp of the message that lists the manual steps. */
   checklistTs: z.string().optional(),
-  /** When Moveout last checked whether the daily follow-up reminder was due. */
-  reminderCheckedAt: z.iso.datetime().optional(),
-  /** Set once the daily reminder has ended. */
-  areRemindersDone: z.boolean().optional(),
+  /** The last 09:00 for which the open follow-ups were reported, or none was open. */
+  lastMorning: z.iso.datetime().optional(),
 });
 
 /** Tracks which of a request's messages were posted to Slack. If it is lost, a message may be posted twice. */
@@ -95,11 +93,11 @@ export interface CursorStore {
 
 /** The event store for requests. A write is durable once it resolves. */
 export interface RequestStore extends CursorStore {
-  /** Atomically creates a request. If an open request has locked one of its clusters, returns that one as `busy`. */
+  /** Atomically creates a request. If another request has locked one of its clusters, returns that one as `busy`. */
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
   /**
    * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
-   * An archived request stays archived.
+   * An archived request becomes active again, as when a slow check has found a follow-up.
    */
   append(
     expected: MigrationRequest,
@@ -115,20 +113,8 @@ export interface RequestStore extends CursorStore {
   hasSkippedActive(): boolean;
   /** Whether the latest `listEnded` has skipped an archived file. */
   hasSkippedArchived(): boolean;
-  /** Moves an ended request to the archive. Idempotent. */
+  /** Moves a request to the archive, if it has ended and has no follow-ups. Idempotent. */
   archive(id: string): Promise<void>;
-}
-
-/** Stores records about clusters or OCPs. They are also held in memory, so that cards can read them synchronously. */
-export interface RecordStore<T> {
-  list(): readonly T[];
-  /** Whether a file could not be read at startup, so that the list is incomplete. */
-  hasSkippedRecords(): boolean;
-  /**
-   * Saves the result of `transform`, or deletes the record if it is `undefined`. Updates are serialized and
-   * durable.
-   */
-  update(id: string, transform: (current: T | undefined) => T | undefined): Promise<void>;
 }
 
 /** Stores the time of the latest heartbeat, in ISO 8601. */
@@ -138,7 +124,7 @@ export interface HeartbeatStore {
   write(timestamp: string): Promise<void>;
 }
 
-/** Stores one encrypted string per request or tracked cluster. The stored files alone do not reveal it. */
+/** Stores one encrypted string per request. The stored files alone do not reveal it. */
 export interface SecretStore {
   put(id: string, plaintext: string): Promise<void>;
   /**

@@ -69,7 +69,7 @@ export interface OcpPanelSnapshot {
 
 /** The panel's access to the simulated OCPs. */
 export interface OcpPanelSource {
-  getSnapshot(): OcpPanelSnapshot;
+  loadSnapshot(): Promise<OcpPanelSnapshot>;
   /** Runs a console action, or injects or undoes a failure. Resolves to false if it does not apply now. */
   runAction(id: string): Promise<boolean>;
   /** Calls `listener` after every change to an OCP. */

@@ -1,4 +1,5 @@
 /** Publishes the App Home tab. */
+
 import type { App } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
 import { hasApproved, type MigrationRequest } from '../domain/request/request.ts';
@@ -7,8 +8,7 @@ import type { SlackContext } from './context.ts';
 import { reportError } from './error-reporter.ts';
 import { encodeSelection } from './form/model.ts';
 import { OPEN_FORM_ACTION_ID } from './form/view.ts';
-import { loadListedRequests } from './request-list.ts';
-import { createViewContext } from './request-view.ts';
+import { loadListedRequests, loadRequestsWithFollowUps } from './request-list.ts';
 import { checkViewAccess } from './users/view-access.ts';
 import { NEW_REQUEST_LABEL, renderHome, renderRestrictedHome } from './views/app-home.ts';
 
@@ -59,11 +59,10 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
   ]);
   return renderHome(
     {
-      ...createViewContext(slack),
       approvable,
       openRequests,
       recentRequests,
-      ...engine.listFollowUps(),
+      requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
       hasSkippedRecords: engine.hasSkippedRecords(),
     },
     button,

@@ -21,9 +21,7 @@ interface SlackAppConfig {
   /** The URL of each console's start page, by OCP name. */
   readonly consoles: Readonly<Record<string, string>>;
   /** How often the publisher updates messages; see `domain/planner/timeouts.ts`. */
-  readonly intervals: Readonly<
-    Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs' | 'debounceMs', number>
-  >;
+  readonly intervals: Readonly<Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs', number>>;
 }
 
 /** The Slack app's in-memory state, which is lost on restart. */

@@ -1,8 +1,13 @@
 /** Gathers what a list shows about requests. */
+
+import pTimeout from 'p-timeout';
 import { getClusterKey } from '../domain/cluster/cluster.ts';
 import { findClusterByName } from '../domain/cluster/cluster-plan.ts';
+import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
+import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
 import type { SlackContext } from './context.ts';
+import { reportError } from './error-reporter.ts';
 import { formatListLine, type ListedRequest } from './messages/request-list.ts';
 import { createRequestView } from './request-view.ts';
 
@@ -31,4 +36,20 @@ export async function formatRequestLine(
 ): Promise<string> {
   const match = findClusterByName(request.spec, cluster);
   return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
+}
+
+export async function loadRequestsWithFollowUps(slack: ListSources): Promise<ListedRequest[]> {
+  const requests = await slack.engine.loadActiveRequests();
+  return loadListedRequests(
+    slack,
+    requests.filter((request) => listFollowUps(request).length > 0),
+  );
+}
+
+/** Checks the open follow-ups again. If an OCP is slow, it resolves early, and the last results stand. */
+export async function recheckFollowUps(slack: SlackContext): Promise<void> {
+  const check = slack.engine
+    .checkFollowUps()
+    .catch((error: unknown) => reportError(slack, 'follow-up check', error));
+  await pTimeout(check, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
 }

@@ -1,10 +1,9 @@
 /** Encodes and parses the IDs and values that Slack sends back in clicks. Actions keep their domain names. */
 
-import type { FollowUpAction } from '../domain/follow-up/follow-up-action.ts';
-import type { ActionKind, FollowUpActionKind } from '../domain/request/events.ts';
-import { ACTION_KINDS, FOLLOW_UP_ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
+import type { ActionKind } from '../domain/request/events.ts';
+import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
 
-const MODAL_ACTIONS = ['task', 'details', 'summary', 'request-again', 'mark-taken-over'] as const;
+const MODAL_ACTIONS = ['task', 'details', 'summary', 'request-again'] as const;
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
 export type CardAction = ActionKind | (typeof MODAL_ACTIONS)[number];
@@ -28,38 +27,20 @@ export interface CardButtonValue {
   readonly id: string;
   /** Detects a click on an outdated card. Empty for an action that only opens a modal. */
   readonly versionToken: string;
+  /** The key of the only cluster whose follow-ups are to be closed. */
+  readonly cluster?: string | undefined;
 }
 
-/** Encodes a button value as `action|requestId|versionToken`. */
-export function encodeButtonValue({ action, id, versionToken }: CardButtonValue): string {
-  return `${action}|${id}|${versionToken}`;
+/** Encodes a button value as `action|requestId|versionToken`, with an optional `|cluster`. */
+export function encodeButtonValue({ action, id, versionToken, cluster }: CardButtonValue): string {
+  return `${action}|${id}|${versionToken}${cluster === undefined ? '' : `|${cluster}`}`;
 }
 
 /** Reverses {@link encodeButtonValue}. Returns `undefined` for a value that no card carries. */
 export function parseButtonValue(value = ''): CardButtonValue | undefined {
-  const [name = '', id = '', versionToken = ''] = value.split('|');
+  const [name = '', id = '', versionToken = '', cluster] = value.split('|');
   const action = parseCardAction(name);
-  return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
-}
-
-export const FOLLOW_UP_ACTION_PATTERN = /^follow-up\./;
-
-/** The callback ID of their confirmations. It matches {@link CARD_ACTION_PATTERN}. */
-export const FOLLOW_UP_CALLBACK_ID = 'card.follow-up';
-
-export function toFollowUpActionId(kind: FollowUpActionKind): string {
-  return `follow-up.${kind}`;
-}
-
-/** Encodes a button value as `kind|requestId|clusterIds|detail`. With 50 clusters, it has about 900 of Slack's 2,000 characters. */
-export function encodeFollowUpValue({ kind, requestId, clusterIds, detail }: FollowUpAction): string {
-  return [kind, requestId, clusterIds.join(), detail].join('|');
-}
-
-/** Reverses {@link encodeFollowUpValue}. Returns `undefined` for a value that no button carries. */
-export function parseFollowUpValue(value = ''): FollowUpAction | undefined {
-  const [name, requestId = '', ids = '', ...detail] = value.split('|');
-  const kind = FOLLOW_UP_ACTION_KINDS.find((candidate) => candidate === name);
-  if (kind === undefined || !REQUEST_ID_PATTERN.test(requestId)) return undefined;
-  return { kind, requestId, clusterIds: ids.split(','), detail: detail.join('|') };
+  return action !== undefined && REQUEST_ID_PATTERN.test(id)
+    ? { action, id, versionToken, cluster }
+    : undefined;
 }

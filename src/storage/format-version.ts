@@ -10,9 +10,9 @@ import { getErrorCode, SetupError, StorageError } from '../ports/errors.ts';
 import { type StorageBackend, VERSION_FILE } from '../ports/storage.ts';
 
 /** The format of the data. Raise it when the previous release could not read new records, or would misread them. */
-export const FORMAT_VERSION = 3;
+export const FORMAT_VERSION = 4;
 
-const EARLIER_VERSIONS = ['1', '2'];
+const EARLIER_VERSIONS = ['1', '2', '3'];
 
 /**
  * Whether Moveout has stored data here. Never writes, and needs no lease.

@@ -1,4 +1,5 @@
 /** Stores each request and its events in one file. Every read goes to the storage, and parses the file if it has changed. */
+
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
@@ -6,20 +7,23 @@ import * as z from 'zod';
 import { findClusterByName } from '../domain/cluster/cluster-plan.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
 import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
-import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
+import {
+  applyEvent,
+  foldRequest,
+  hasEnded,
+  isSettled,
+  type MigrationRequest,
+} from '../domain/request/request.ts';
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
-import { assertReadableFormat, ensureVersionFile, withFormatCheck } from './format-version.ts';
 import {
-  type DamagedRecordHandler,
-  type ParsedFile,
-  readRecord,
-  readRecords,
-  storedClusterSchema,
-  storedOcpSchema,
-  writeRecord,
-} from './record-store.ts';
+  assertReadableFormat,
+  ensureVersionFile,
+  FORMAT_VERSION,
+  withFormatCheck,
+} from './format-version.ts';
+import { createRecordStore, type DamagedRecordHandler } from './record-store.ts';
 
 type AppendListener = (request: MigrationRequest, events: readonly RequestEvent[]) => void;
 
@@ -35,26 +39,30 @@ export async function openRequestStore(
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
   await ensureVersionFile(backend);
+  const cache = new Map();
+  const activeFiles = createRecordStore(backend, { ...REQUEST_FORMAT, cache });
+  const archivedFiles = createRecordStore(backend, REQUEST_FORMAT);
+  async function readArchived(id: string): Promise<RequestFile | undefined> {
+    const name = (await backend.list('archive')).find((fileName) => fileName.endsWith(`${id}.json`));
+    return name === undefined ? undefined : archivedFiles.read(`archive/${name}`);
+  }
   for (const name of await backend.list('active')) {
     // A crash or a restored backup may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
-    const archived = await readArchived(backend, basename(name, '.json')).catch(ignoreOperationalError);
+    const archived = await readArchived(basename(name, '.json')).catch(ignoreOperationalError);
     if (archived === undefined) continue;
-    const active = await readRecord(backend, `active/${name}`, storedRequestSchema).catch(
-      ignoreDamagedRecord,
-    );
+    const active = await activeFiles.read(`active/${name}`).catch(ignoreDamagedRecord);
     // An active file with newer events is archived again later.
     if ((active?.request.seq ?? 0) <= archived.request.seq) await backend.remove(`active/${name}`);
   }
   /** Writes are serialized, so that two requests cannot lock the same cluster. */
   const writeQueue = new PQueue({ concurrency: 1 });
   const getActivePath = (id: string) => `active/${id}.json`;
-  const activeFiles = new Map<string, ParsedFile<RequestFile>>();
-  const readActive = (id: string) => readRecord(backend, getActivePath(id), storedRequestSchema, activeFiles);
+  const readActive = (id: string) => activeFiles.read(getActivePath(id));
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
-    return (await readActive(id)) ?? readArchived(backend, id);
+    return (await readActive(id)) ?? readArchived(id);
   }
   async function readOrThrow(id: string): Promise<RequestFile> {
     const file = await read(id);
@@ -71,24 +79,15 @@ export async function openRequestStore(
       isIncomplete = true;
       handleDamaged?.(error);
     };
-    for await (const file of readRecords(backend, 'active', storedRequestSchema, skip, activeFiles))
-      requests.push(file.request);
+    for await (const file of activeFiles.list('active', skip)) requests.push(file.request);
     hasSkipped = isIncomplete;
     return requests.sort((a, b) => a.requestedAt.localeCompare(b.requestedAt));
   }
-  /** Reads a request that must exist, with the path of its file. */
-  async function locate(id: string): Promise<{ file: RequestFile; path: string }> {
-    const active = await readActive(id);
-    const file = active ?? (await readOrThrow(id));
-    return { file, path: active === undefined ? getArchivePath(file) : getActivePath(id) };
-  }
 
-  async function write(path: string, file: RequestFile, newEvents: readonly RequestEvent[] = []) {
-    const { request, ...content } = file;
+  async function write(file: RequestFile, newEvents: readonly RequestEvent[] = []) {
     // The audit log comes first: someone with database access could intercept the signed text and store it later.
-    onEvents?.(request, newEvents);
-    const text = await writeRecord(backend, path, content);
-    if (path === getActivePath(file.id)) activeFiles.set(path, { text, record: file });
+    onEvents?.(file.request, newEvents);
+    await activeFiles.write(getActivePath(file.id), file);
     return file;
   }
 
@@ -105,16 +104,16 @@ export async function openRequestStore(
         const busy = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
         const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
-        return { opened: await write(getActivePath(id), file, [event]) };
+        return { opened: await write(file, [event]) };
       }),
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
-        const { file: current, path } = await locate(expected.id);
+        const current = await readOrThrow(expected.id);
         if (!isDeepStrictEqual(current.request, expected)) return { conflict: current };
         const added = newEvents.map((event) => validate(eventSchema, event));
         const request = added.reduce(applyEvent, current.request);
         const events = [...current.events, ...added];
-        return { appended: await write(path, { ...current, events, request }, newEvents) };
+        return { appended: await write({ ...current, events, request }, newEvents) };
       }),
     async listEnded(limit, cluster) {
       const isWanted = (request: MigrationRequest) =>
@@ -123,7 +122,7 @@ export async function openRequestStore(
       const maxCandidates = requests.length + limit;
       const skipped: Error[] = [];
       const skip = (error: Error) => skipped.push(error);
-      for await (const { request } of readRecords(backend, 'archive', storedRequestSchema, skip)) {
+      for await (const { request } of archivedFiles.list('archive', skip)) {
         // A request with an outdated copy in the archive is already listed.
         if (isWanted(request) && !requests.some(({ id }) => id === request.id)) requests.push(request);
         if (requests.length === maxCandidates) break;
@@ -134,17 +133,17 @@ export async function openRequestStore(
     loadCursor: async (id) => (await readOrThrow(id)).cursor,
     saveCursor: (id, cursor) =>
       writeQueue.add(async () => {
-        const { file, path } = await locate(id);
-        await write(path, { ...file, cursor: validate(cursorSchema, cursor) });
+        const active = await readActive(id);
+        const file = { ...(active ?? (await readOrThrow(id))), cursor: validate(cursorSchema, cursor) };
+        await (active ? write(file) : archivedFiles.write(getArchivePath(file), file));
       }),
     archive: (id) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
-        if (file === undefined) return;
-        if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
-        await write(getArchivePath(file), file);
+        if (file === undefined || !isSettled(file.request)) return;
+        await archivedFiles.write(getArchivePath(file), file);
         await backend.remove(getActivePath(id));
-        activeFiles.delete(getActivePath(id));
+        cache.delete(getActivePath(id));
       }),
   };
 }
@@ -165,7 +164,7 @@ function throwUnreadableRequest(): never {
 }
 
 /**
- * Validates all request, cluster and OCP records. It never writes, and needs no lease.
+ * Validates all requests. It never writes, and needs no lease.
  *
  * @returns The number of valid requests, and a message for each damaged record.
  * @throws {SetupError} If the data is in another format.
@@ -177,15 +176,9 @@ export async function verifyRequests(backend: StorageBackend) {
   const onDamaged = ({ message }: Error) => problems.push(message);
   // Active requests are read first, so that one that the leader archives meanwhile is not missed.
   for (const folder of ['active', 'archive'])
-    for await (const { id } of readRecords(backend, folder, storedRequestSchema, onDamaged)) validIds.add(id);
-  for await (const _ of readRecords(backend, 'clusters', storedClusterSchema, onDamaged));
-  for await (const _ of readRecords(backend, 'ocps', storedOcpSchema, onDamaged));
+    for await (const { id } of createRecordStore(backend, REQUEST_FORMAT).list(folder, onDamaged))
+      validIds.add(id);
   return { requests: validIds.size, problems };
-}
-
-async function readArchived(backend: StorageBackend, id: string): Promise<RequestFile | undefined> {
-  const name = (await backend.list('archive')).find((fileName) => fileName.endsWith(`${id}.json`));
-  return name === undefined ? undefined : readRecord(backend, `archive/${name}`, storedRequestSchema);
 }
 
 function getEndTime(request: MigrationRequest): string {
@@ -200,5 +193,8 @@ const requestSchema = z
   })
   // Folding throws if the sequence of events is invalid.
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
-const storedRequestSchema = withFormatCheck(requestSchema);
+const REQUEST_FORMAT = {
+  schema: withFormatCheck<RequestFile>(requestSchema),
+  toJson: ({ id, events, cursor }: RequestFile) => ({ format: FORMAT_VERSION, id, events, cursor }),
+};
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;

@@ -57,7 +57,7 @@ it('Only channel members approve, never their own request, and never twice', asy
   for (const user of [grace, grace]) await clickCardAction(user, card, 'approve');
   expect(app.getOcpState().tasks).toEqual([]);
   await clickCardAction(linus, card, 'approve');
-  const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
+  const finishedCard = await waitForCardAction(ada, 'close-follow-ups', card);
   expect((await app.getStatus(card)).approvedBy).toEqual([grace.id, linus.id]);
   const details = await openCardModal(ada, finishedCard, 'details');
   expect(details.text()).toMatch(/U0GRACE.*U0LINUS/s);
@@ -76,6 +76,6 @@ it('Only channel members approve, never their own request, and never twice', asy
   const secondCard = await waitForCardAction(secondApp.ada, 'approve', 'payments');
   for (const user of [secondApp.grace, secondApp.linus, secondApp.grace, secondApp.olga])
     await clickCardAction(user, secondCard, 'approve');
-  await waitForCardAction(secondApp.ada, 'mark-taken-over', secondCard);
+  await waitForCardAction(secondApp.ada, 'close-follow-ups', secondCard);
   expect((await secondApp.getStatus(secondCard)).approvedBy).toEqual(approvers);
 });

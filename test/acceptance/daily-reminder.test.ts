@@ -17,7 +17,7 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   const { ada, grace } = app;
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
   await ada.waitForReply(card, (_reply, text) => text.includes('@U0ADA') && text.includes('payments'));
   const fetchReplies = () => ada.fetchReplies(card.channel, card.ts);
 

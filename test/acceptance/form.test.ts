@@ -122,7 +122,7 @@ it('A standby moves out before its primary, even if another OCP manages the stan
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'orders');
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
   const moveOutArgs = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
   const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
   // OBProxies link only to the primary, so OCP keeps the connection info of the primary only.

@@ -61,7 +61,7 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   await form.uncheck(FIELDS.hosts, /^billing-b1 /);
   await fillRequestForm(form);
   await form.submit();
-  const card = await waitForCardAction(ada, 'mark-taken-over', await approveRequest('billing'));
+  const card = await waitForCardAction(ada, 'close-follow-ups', await approveRequest('billing'));
   expect(app.listHostNames('billing')).toEqual(['billing-b1']);
   const progress = await ada.waitForReply(card, /^\s*✓ .*billing-a1.*billing-c1/m);
   expect(getMessageText(progress)).not.toMatch(/billing-a1.*billing-b1/);
@@ -71,7 +71,7 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   await legacyForm.uncheck(FIELDS.hosts, /^orders-dr-b1 /);
   await fillRequestForm(legacyForm);
   await legacyForm.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('orders'));
+  await waitForCardAction(ada, 'close-follow-ups', await approveRequest('orders'));
   isLegacyOcp = false;
   expect(app.listHostNames('orders-dr')).toEqual(['orders-dr-b1']);
 
@@ -86,7 +86,7 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   const retainedHosts = app.listHostNames('analytics').filter((host) => !checkedHosts.includes(host));
   await fillRequestForm(tenHostForm);
   await tenHostForm.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('analytics'));
+  await waitForCardAction(ada, 'close-follow-ups', await approveRequest('analytics'));
   expect(app.listHostNames('analytics')).toEqual(retainedHosts);
 });
 
@@ -96,7 +96,7 @@ it('A host that runs another service has no box and stays', async () => {
   expect(form.listChecked(FIELDS.hosts)).toEqual([expect.stringMatching(/^archive-2024-b1 /)]);
   await fillRequestForm(form);
   await form.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('archive_2024'));
+  await waitForCardAction(ada, 'close-follow-ups', await approveRequest('archive_2024'));
   expect(app.listHostNames('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
 });
 
@@ -129,8 +129,8 @@ it('The requester receives the credential file before the cluster moves out, and
   const stalledCard = await waitForCardAction(ada, 'retry-blocked', card);
   await app.controls.setApp({ uploads: true });
   await clickCardAction(ada, stalledCard, 'retry-blocked');
-  await waitForCardAction(ada, 'mark-taken-over', card);
-  const file = files.find(({ name }) => name.startsWith('coupons'));
+  await waitForCardAction(ada, 'close-follow-ups', card);
+  const file = files.find(({ name }) => name.startsWith(`${getRequestId(card)}-coupons`));
   const fileMessage = (await ada.fetchDirectMessages()).find((message) =>
     message.files?.some(({ id }) => id === file?.id),
   );
@@ -233,7 +233,7 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   await expect.poll(fetchNewestProgress).toMatch(/^\s*[▶❌🚨]/mu);
   const doneBefore = countDoneSteps(await fetchNewestProgress());
   isListed = false;
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
   await expect.poll(() => fetchNewestProgress().then(countDoneSteps)).toBeGreaterThan(doneBefore);
   await expect.poll(fetchNewestProgress).not.toMatch(/^\s*[▶◦❌🚨]/mu);
 });

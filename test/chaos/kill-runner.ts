@@ -198,7 +198,7 @@ async function checkInvariants(
   return [
     ...(moveOutCount === 1 ? [] : [`${name} was moved out ${moveOutCount} times.`]),
     ...(takeoverCount === (hasTarget ? 1 : 0) ? [] : [`${name} was taken over ${takeoverCount} times.`]),
-    ...(files.some((file) => file.name.startsWith(`${name}-`))
+    ...(files.some((file) => file.name.includes(`-${name}-`))
       ? []
       : [`The credentials of ${name} were never delivered.`]),
     ...((await isOnDisk(harness.dataDir, ENCRYPTION_KEY)) ? ['The encryption key is on disk.'] : []),

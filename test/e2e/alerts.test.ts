@@ -40,7 +40,7 @@ it('reposts open cards after the channel changes, and denies access to users out
   const history = await ada.waitForMessage('G0DBA', /coupons/);
   expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
 });
 
 it('shows on the card and in the thread that an unreachable OCP delays the start', async () => {
@@ -59,7 +59,7 @@ it('shows on the card and in the thread that an unreachable OCP delays the start
     new RegExp(`^${SEVERITY_ICONS.warning}`),
   );
   faults.clear();
-  const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
+  const finishedCard = await waitForCardAction(ada, 'close-follow-ups', card);
   // The modal warns that it shows the last known state of the task.
   faults.inject('hz.fetchTask', NO_RESPONSE, 99);
   await clickCardAction(ada, finishedCard, 'task');

@@ -34,5 +34,5 @@ it('pauses a due request from a restored backup until an operator resumes it', a
   expect(app.getOcpState().tasks).toEqual([]);
   expect(app.log()).toMatch(/"user":"moveout","action":"pause"/);
   await clickCardAction(grace, pausedCard, 'resume');
-  await waitForCardAction(grace, 'mark-taken-over', card);
+  await waitForCardAction(grace, 'close-follow-ups', card);
 });

@@ -11,7 +11,7 @@ afterAll(() => app.stop());
 const { ada, grace, controls } = app;
 const finishedCard = await submitMoveOutForm(ada, 'loyalty');
 await clickCardAction(grace, finishedCard, 'approve');
-await waitForCardAction(ada, 'mark-taken-over', finishedCard);
+await waitForCardAction(ada, 'close-follow-ups', finishedCard);
 await submitMoveOutForm(ada, 'payments');
 
 const runSubcommand = (text: string) =>

@@ -6,9 +6,9 @@ import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
 import { captureEphemeralReply, openForm, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, confirmCredentialImport, waitForCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { selectAllClusters } from '../support/slack/picker-driver.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
@@ -38,7 +38,7 @@ async function startRehearsal(clusterCount: number) {
     if (form.hasField(FIELDS.canary) && form.listChecked(FIELDS.canary).length > 0)
       await clickCardAction(ada, await waitForCardAction(ada, 'resume', card, PATIENT), 'resume');
     const finished = await waitForCardAction(ada, 'summary', card, PATIENT);
-    await captureEphemeralReply(ada, () => ada.clickButton(finished, BUTTONS.markImportDone));
+    await confirmCredentialImport(ada, finished);
     const kept = /(\d+)? clusters? keep/.exec(forecast);
     return kept === null ? 0 : Number(kept[1] ?? 1);
   }

@@ -1,119 +1,191 @@
-/**
- * Open follow-ups appear in the closing message, the daily reminder and every listing until they are
- * resolved.
- */
+/** Close Follow-Ups, from every place that offers it. */
 
-import { afterAll, expect, it } from 'vitest';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
+import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/follow-up-confirmation.ts';
 import {
+  type AppHarness,
+  type AppHarnessOptions,
   CHANNEL,
   captureEphemeralReply,
+  openForm,
   startAppHarness,
   submitMigrationForm,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
-import type { Button } from '../support/slack/button-finder.ts';
-import { clickCardAction, waitForCardAction, waitForCardIcon } from '../support/slack/card-driver.ts';
-import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
+import { listActionIds } from '../support/slack/button-finder.ts';
+import {
+  clickAndReadDenial,
+  clickCardAction,
+  confirmCredentialImport,
+  getRequestId,
+  openCardModal,
+  waitForCardAction,
+  waitForCardIcon,
+  waitForConfirmation,
+} from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
-const app = await startAppHarness();
-afterAll(() => app.stop());
-const { ada, grace, guest } = app;
+const CLOSE = 'close-follow-ups';
 
-const runSubcommand = (text: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
-
-async function migrateCluster(name: string): Promise<MessageSnapshot> {
-  await ada.runCommand(`/moveout ${name}`);
-  const form = await submitMigrationForm(ada);
-  expect(form.errors).toEqual({});
-  const card = await waitForCardAction(ada, 'approve', name);
-  await clickCardAction(grace, card, 'approve');
-  return waitForCardAction(ada, 'summary', card);
+async function startApp(options?: AppHarnessOptions) {
+  const app = await startAppHarness(options);
+  onTestFinished(app.stop);
+  return app;
 }
 
-async function fetchStatusMessage(): Promise<MessageSnapshot> {
-  await runSubcommand('status');
+/** Migrates clusters to OCP sh, which rejects the backup strategy of the tenant `points` of `loyalty`. */
+async function migrate(app: AppHarness, clusters: string) {
+  await openForm(app.ada, clusters);
+  await submitMigrationForm(app.ada);
+  return approveAndFinish(app, await waitForCardAction(app.ada, 'approve', 'OCP sh'));
+}
+
+async function approveAndFinish({ ada, grace, reconcile }: AppHarness, card: MessageSnapshot) {
+  await clickCardAction(grace, card, 'approve');
+  await waitForCardAction(ada, 'summary', card);
+  await reconcile(card);
+  return waitForCardAction(ada, CLOSE, card);
+}
+
+async function runSubcommand({ ada }: AppHarness, text: string) {
+  await captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
   return ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
 }
 
-it('reports a disabled backup after a migration and its reversal, until the backup is enabled', async () => {
-  const backupOffPattern = /^(?=.*loyalty).*points.*Backup & Recovery/m;
-  await ada.waitForReply(await migrateCluster('loyalty'), backupOffPattern);
-  const card = await migrateCluster('loyalty');
-  await ada.waitForReply(card, backupOffPattern);
-  for (const command of ['status', 'list', 'status loyalty'])
-    expect(await runSubcommand(command)).toMatch(backupOffPattern);
-  expect((await ada.openHome()).text()).toMatch(backupOffPattern);
+async function submitKinds(modal: ModalDriver, ...kinds: string[]) {
+  for (const kind of kinds) await modal.check(FIELDS.followUpKinds, kind);
+  await modal.submit();
+}
 
-  await waitForClosingMessage(ada, card);
-  const checklist = await ada.waitForReply(card, /^☐ .*points/m);
-  const initialReplyCount = (await ada.fetchReplies(CHANNEL, card.ts)).length;
-  // The review request, the approval, a single progress message, the final message, the mention and the checklist.
-  expect(initialReplyCount).toBe(6);
-  await app.advanceToNextMorning();
-  const reminder = await ada.waitForReply(
-    card,
-    ({ ts }, text) => ts > checklist.ts && text.includes('@U0ADA @U0GRACE') && backupOffPattern.test(text),
-  );
-  expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
-  await app.controls.runConsoleActions('set-up-backups/hz/loyalty:1007');
-  await app.advanceToNextMorning();
-  const resolvedMessage = await ada.waitForReply(
-    card,
-    new RegExp(`^${PHASE_ICONS.completed} .*loyalty:1007`),
-  );
-  await app.advanceToNextMorning();
-  expect((await ada.fetchReplies(CHANNEL, card.ts)).slice(initialReplyCount).map(({ ts }) => ts)).toEqual([
-    reminder.ts,
-    resolvedMessage.ts,
+const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
+const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
+  listActionIds(blocks).includes(BUTTONS.closeFollowUps);
+
+it('needs a reason for an override, and reports who closed what in the thread and the audit log', async () => {
+  const app = await startApp();
+  const card = await migrate(app, 'loyalty');
+  const modal = await openCardModal(app.linus, card, CLOSE);
+  expect(modal.listFieldIds()).toEqual([FIELDS.followUpKinds, FIELDS.reason]);
+  expect(modal.listChecked(FIELDS.followUpKinds)).toEqual([]);
+  await modal.type(FIELDS.reason, '  ');
+  await submitKinds(modal, 'backups-off', 'credential-import');
+  expect(Object.keys(modal.errors)).toEqual([FIELDS.reason]);
+
+  await modal.type(FIELDS.reason, 'The tenant is retired');
+  await modal.submit();
+  await app.ada.waitForReply(card, /@U0LINUS(?=.*points)(?=.*The tenant is retired)/s);
+  const auditLines = app
+    .log()
+    .split('\n')
+    .filter((line) => line.includes('"decision"') && line.includes(CLOSE));
+  expect(auditLines.map((line) => JSON.parse(line))).toMatchObject([
+    {
+      request: getRequestId(card),
+      user: 'U0LINUS',
+      clusters: 'loyalty:1007',
+      followUps: 'backups-off loyalty:1007 points, credential-import loyalty:1007',
+    },
   ]);
-  expect(await runSubcommand('status')).not.toContain('points');
 });
 
-it('lets a user record an external takeover, undo it, and dismiss a backup follow-up', async () => {
-  const takenOverPattern = /^(?=.*payments:1001)(?=.*ocp-bj)(?=.*@U0ADA)/m;
-  const card = await submitMoveOutForm(ada, 'payments');
-  await clickCardAction(grace, card, 'approve');
-  const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
-  await clickCardAction(ada, finishedCard, 'mark-taken-over');
-  const confirmation = await ada.waitForView((modal) => modal.hasField(FIELDS.otherOcp));
-  await confirmation.type(FIELDS.otherOcp, '  ');
-  await confirmation.submit();
-  expect(confirmation.errors).not.toEqual({});
-  await confirmation.type(FIELDS.otherOcp, 'ocp-bj');
-  await confirmation.submit();
-  await ada.waitForView(/You marked .*payments:1001.*ocp-bj/);
-  await ada.waitForReply(card, takenOverPattern);
-  await waitForCardIcon(ada, PHASE_ICONS.completed, card);
+it('closes only the checked kinds of the selected clusters', async () => {
+  const app = await startApp();
+  const card = await migrate(app, 'loyalty payments');
+  const modal = await openCardModal(app.ada, card, CLOSE);
+  expect(modal.listChecked(FIELDS.followUpClusters).sort()).toEqual(['loyalty', 'payments']);
+  await modal.uncheck(FIELDS.followUpClusters, 'loyalty:1007');
+  await submitKinds(modal, 'backups-off');
+  expect(Object.keys(modal.errors)).toEqual([FIELDS.followUpKinds]);
 
-  const statusMessage = await fetchStatusMessage();
-  expect(getMessageText(statusMessage)).toMatch(takenOverPattern);
-  await captureEphemeralReply(ada, () => ada.clickButton(statusMessage, BUTTONS.undoTakenOver));
-  await waitForCardAction(ada, 'mark-taken-over', card);
-  expect((await app.getStatus(card)).followUps).toMatchObject([{ followUp: { kind: 'unmanaged' } }]);
-  const reopenedStatus = getMessageText(await fetchStatusMessage());
-  expect(reopenedStatus).toContain('payments:1001');
-  expect(reopenedStatus).not.toContain('ocp-bj');
+  await submitKinds(modal, 'credential-import');
+  await waitUntilClosed(modal);
+  expect((await app.getStatus(card)).followUps).toMatchObject([
+    { kind: 'backups-off', cluster: 'loyalty:1007' },
+    { kind: 'credential-import', cluster: 'loyalty:1007' },
+  ]);
+});
 
-  const billingCard = await migrateCluster('billing');
-  // Guests can see follow-ups but cannot dismiss them.
-  const dismissLedger = ({ actionId, value }: Button) =>
-    actionId === BUTTONS.dismissBackups && value.endsWith('|ledger');
-  await (await guest.openHome()).click(dismissLedger);
-  await guest.waitForView(/full member/);
-  expect(app.log()).toMatch(/denied.*U0GUEST.*dismiss-backups/);
-  expect((await app.getStatus(billingCard)).followUps.map(({ followUp }) => followUp.kind)).toContain(
-    'backups-off',
-  );
-  const backupOffStatus = await fetchStatusMessage();
-  expect(getMessageText(backupOffStatus)).toContain('ledger');
-  await ada.clickButton(backupOffStatus, dismissLedger);
-  const dismissConfirmation = await ada.waitForView(/billing/);
-  await dismissConfirmation.submit();
-  await ada.waitForView(/You dismissed .*ledger/);
-  expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');
+it('offers closing in every list after a restart, and archives the request once nothing is open', async () => {
+  const app = await startApp();
+  const card = await migrate(app, 'loyalty');
+  await app.restart();
+  for (const command of ['list', 'status loyalty', 'status hz', 'status sh', `status ${getRequestId(card)}`])
+    expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
+  const status = await runSubcommand(app, 'status');
+
+  // Only the check that the click starts can notice this fix.
+  await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007');
+  const modal = await openCardModal(app.ada, status, CLOSE);
+  expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import']);
+  await submitKinds(modal, 'credential-import');
+  await (await waitUntilClosed(modal)).close();
+  await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
+  expect(offersClosing(await runSubcommand(app, 'status'))).toBe(false);
+  await clickAndReadDenial(app.ada, status, CLOSE);
+});
+
+it('updates App Home after a member has closed the follow-ups there, and denies a guest', async () => {
+  const app = await startApp();
+  const { ada, guest } = app;
+  await migrate(app, 'payments');
+  await (await guest.openHome()).click(BUTTONS.closeFollowUps);
+  await expect.poll(app.log).toMatch(/denied.*U0GUEST.*close-follow-ups/);
+
+  await (await ada.openHome()).click(BUTTONS.closeFollowUps);
+  await submitKinds(await waitForConfirmation(ada, CLOSE), 'credential-import');
+  await ada.waitForHome(({ view }) => !offersClosing(view));
+});
+
+it("blocks the form until the cluster's follow-ups are closed, and closes only those from there", async () => {
+  const app = await startApp();
+  const card = await migrate(app, 'loyalty payments');
+  const notice = await openForm(app.ada, 'payments');
+  expect(notice.listFieldIds()).toEqual([]);
+  await notice.click(BUTTONS.closeFollowUps);
+  const modal = await waitForConfirmation(app.ada, CLOSE);
+  expect(modal.view.id).toBe(notice.view.id);
+  expect(modal.listFieldIds()).toEqual([FIELDS.followUpKinds]);
+  await submitKinds(modal, 'credential-import');
+  await (await waitUntilClosed(modal)).close();
+
+  expect((await app.getStatus(card)).decisions.at(-1)?.clusters).toEqual(['payments:1001']);
+  expect((await openForm(app.ada, 'payments')).hasField(FIELDS.phrase)).toBe(true);
   expect(await app.controls.listRejectedCalls()).toEqual([]);
+});
+
+it('posts a closure after a restart, if Slack did not accept it before', async () => {
+  const app = await startApp();
+  const card = await migrate(app, 'payments');
+  await app.controls.injectFault({
+    method: 'chat.postMessage',
+    kind: 'fail',
+    error: 'internal_error',
+    times: 1_000,
+  });
+  await confirmCredentialImport(app.linus, card);
+  await app.restart(CHANNEL, () => app.controls.clearFaults());
+  await app.ada.waitForReply(card, /@U0LINUS/);
+});
+
+it('confirms the takeover without an override if only one OCP is configured', async () => {
+  const ocps = await openInProcessOcps();
+  onTestFinished(ocps.stop);
+  const server = await serveOcp(ocps.simulators.hz, { username: 'admin', password: 'pass-of-the-admin' });
+  onTestFinished(server.stop);
+  const app = await startApp({
+    env: { MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', OCP_NAMES: 'hz', ...server.settings },
+  });
+  const card = await approveAndFinish(app, await submitMoveOutForm(app.ada, 'payments'));
+
+  const modal = await openCardModal(app.ada, card, CLOSE);
+  expect(modal.text()).not.toMatch(/override/i);
+  await submitKinds(modal, 'unmanaged', 'credential-import');
+  await waitForCardIcon(app.ada, PHASE_ICONS.completed, card);
+  expect((await app.getStatus(card)).followUps).toEqual([]);
 });

@@ -42,7 +42,7 @@ it('allows no target while a third OCP is unreachable, tells approvers why the h
   expect.soft(getMessageText(card)).toMatch(/payments-a1.*OCP bj/);
   await clickCardAction(grace, card, 'approve');
   await waitForClosingMessage(ada, card);
-  await ada.waitForReply(card, /^☐ (?=.*OCP hz).*payments-a1/m);
+  await ada.waitForReply(card, /^• (?=.*OCP hz).*payments-a1/m);
 });
 
 it('records Take Over Anyway as an override in the thread, the summary and the audit log', async () => {
@@ -63,7 +63,7 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
 
   await waitForClosingMessage(ada, card);
   // Moveout has not read the inventory since the override.
-  await ada.waitForReply(card, /^☐ .*\bmay\b.*payments-a1/m);
+  await ada.waitForReply(card, /^• .*\bmay\b.*payments-a1/m);
   const status = await app.getStatus(card);
   const override = status.decisions.find(({ action }) => action === 'take-over-anyway');
   if (override === undefined) throw new Error('The override was not recorded.');

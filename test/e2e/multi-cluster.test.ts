@@ -52,9 +52,12 @@ it('migrates five clusters in sequence', async () => {
   await ada.waitForReply(card, /unmounted.points.*obproxy_orders/s);
   await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007');
   await ada.runCommand('/moveout status');
-  // Only coupons is left, which shares a host with loyalty.
-  await ada.waitForReply(card, (_, text) => /^☐ .*coupons/m.test(text) && !/points|Back Up Now/.test(text));
-  expect((await app.getStatus(card)).followUps).toMatchObject([{ followUp: { kind: 'shared-host' } }]);
+  // The host that coupons shares with loyalty is only advice.
+  await ada.waitForReply(
+    card,
+    (_, text) => /^• Migrate .*coupons/m.test(text) && !/points|Back Up Now/.test(text),
+  );
+  expect((await app.getStatus(card)).followUps).toMatchObject(Array(5).fill({ kind: 'credential-import' }));
   const [parentMessage, ...fileMessages] = await ada.fetchDirectMessages();
   expect(fileMessages.map(({ thread_ts }) => thread_ts)).toEqual(Array(5).fill(parentMessage?.ts));
 
@@ -67,8 +70,7 @@ it('migrates five clusters in sequence', async () => {
 
 it('rejects the form when another user has requested one of its clusters, and Check Again excludes that cluster', async () => {
   await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
-  // The estimate is based on the five migrations of the previous test.
-  const form = await selectNoTarget(await ada.waitForView(/\b\d+ minutes\b.*\d\d:\d\d UTC/));
+  const form = await selectNoTarget(await ada.waitForView((modal) => modal.hasField(FIELDS.target)));
   await submitMoveOutForm(linus, 'coupons');
   await fillRequestForm(form);
   await form.submit();

@@ -1,15 +1,13 @@
 /** The stored format is frozen. See "Changing the stored format" in docs/CONTRIBUTING.md. */
 
+import { readFileSync } from 'node:fs';
 import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import * as z from 'zod';
 import moveout from '../../package.json' with { type: 'json' };
-import { trackedClusterSchema } from '../../src/domain/follow-up/cluster-record.ts';
-import { ocpRecordSchema } from '../../src/domain/follow-up/ocp-record.ts';
 import { eventSchema } from '../../src/domain/request/events.ts';
-import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
@@ -17,25 +15,20 @@ import { startAppHarness } from '../support/app-harness.ts';
 import { openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const versions = await readdir(RELEASE_DATA.directory);
+const readableVersions = versions.filter(
+  (version) =>
+    Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) === FORMAT_VERSION,
+);
 
-/** Version 3.0.0 stored no proxyro password for these clusters, so theirs is the OCP's default. */
-function withDefaultProxyro(ocp: OcpClient): OcpClient {
-  const proxyroPassword = 'example-sys';
-  return {
-    ...ocp,
-    precheckTakeover: (params) => ocp.precheckTakeover({ ...params, proxyroPassword }),
-    takeOver: (params) => ocp.takeOver({ ...params, proxyroPassword }),
-  };
-}
-
-it('has a fixture of this version', () => {
+it('has a fixture of this version, and one in this format', () => {
   expect(versions).toContain(moveout.version);
+  expect(readableVersions).not.toEqual([]);
 });
 
-it.each(versions)('finishes the requests that version %s has left open', async (version) => {
+it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
   const fixture = join(RELEASE_DATA.directory, version);
   const startTime = new Date(RELEASE_DATA.writtenAt.getTime() + 60_000);
-  const app = await startAppHarness({ env: RELEASE_DATA.env, startTime, wrapOcp: withDefaultProxyro });
+  const app = await startAppHarness({ env: RELEASE_DATA.env, startTime });
   onTestFinished(app.stop);
   await app.restart(undefined, async () => {
     await rm(app.dataDir, { recursive: true });
@@ -60,7 +53,7 @@ it.each(versions)('finishes the requests that version %s has left open', async (
 });
 
 it('has the schemas of the frozen format', async () => {
-  const records = z.object({ eventSchema, cursorSchema, trackedClusterSchema, ocpRecordSchema });
+  const records = z.object({ eventSchema, cursorSchema });
   const schema = z.toJSONSchema(records, { io: 'input', reused: 'ref' });
   await expect(stringify(schema)).toMatchFileSnapshot(`../fixtures/format-${FORMAT_VERSION}.yaml`);
 });

@@ -7,29 +7,26 @@ import { clickCardAction, openCardModal, waitForCardAction } from '../support/sl
 
 const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
 
-it.each(['active', 'clusters', 'archive'])(
-  'warns in every list if a record in %s/ was skipped',
-  async (folder) => {
-    const { ada, dataDir, restart, stop } = await startAppHarness();
-    onTestFinished(stop);
-    const run = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${command}`));
-    expect(await run('status')).not.toContain(HEADLINE);
-    await restart(undefined, async () => {
-      await mkdir(join(dataDir, folder), { recursive: true });
-      await writeFile(join(dataDir, folder, 'MO-AAAAAA.json'), '{');
-    });
-    for (const command of ['status', 'status payments', 'list', 'history', 'pause'])
-      expect(await run(command), command).toContain(HEADLINE);
-    expect((await ada.openHome()).text()).toContain(HEADLINE);
-  },
-);
+it.each(['active', 'archive'])('warns in every list if a record in %s/ was skipped', async (folder) => {
+  const { ada, dataDir, restart, stop } = await startAppHarness();
+  onTestFinished(stop);
+  const run = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${command}`));
+  expect(await run('status')).not.toContain(HEADLINE);
+  await restart(undefined, async () => {
+    await mkdir(join(dataDir, folder), { recursive: true });
+    await writeFile(join(dataDir, folder, 'MO-AAAAAA.json'), '{');
+  });
+  for (const command of ['status', 'status payments', 'list', 'history', 'pause'])
+    expect(await run(command), command).toContain(HEADLINE);
+  expect((await ada.openHome()).text()).toContain(HEADLINE);
+});
 
-it('warns in the summary of a request if the record of a cluster was skipped', async () => {
+it('warns in the summary of a request if another record was skipped', async () => {
   const { ada, grace, dataDir, restart, stop } = await startAppHarness();
   onTestFinished(stop);
   await clickCardAction(grace, await submitMoveOutForm(ada, 'payments'), 'approve');
   const card = await waitForCardAction(ada, 'summary', 'payments');
   expect((await openCardModal(grace, card, 'summary')).text()).not.toContain(HEADLINE);
-  await restart(undefined, () => writeFile(join(dataDir, 'clusters', 'CL-000000000001.json'), '{'));
+  await restart(undefined, () => writeFile(join(dataDir, 'active', 'MO-AAAAAA.json'), '{'));
   expect((await openCardModal(ada, card, 'summary')).text()).toContain(HEADLINE);
 });

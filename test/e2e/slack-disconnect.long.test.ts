@@ -28,7 +28,7 @@ it('restarts and continues a migration while Slack is unreachable, then posts th
     .poll(app.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
   proxy.setMode('allow');
-  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
+  await waitForCardAction(ada, 'close-follow-ups', card, { timeoutMs: 30_000 });
   await waitForClosingMessage(ada, card);
   expect(await ada.fetchDirectMessages()).toHaveLength(1);
 });

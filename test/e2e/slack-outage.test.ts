@@ -15,7 +15,7 @@ it('blocks the migration when Slack rejects the credential file, and Retry uploa
   const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
   await controls.setApp({ uploads: true });
   await clickCardAction(ada, blockedCard, 'retry-blocked');
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
 });
 
 it('posts at most three cards for a migration when Slack rejects all edits', async () => {
@@ -26,7 +26,7 @@ it('posts at most three cards for a migration when Slack rejects all edits', asy
   // The first attempt to post a replacement card fails too.
   await controls.injectFault({ method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1 });
   await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', 'payments');
+  await waitForCardAction(ada, 'close-follow-ups', 'payments');
   // Each refresh is a chance to replace the card once more.
   for (let refresh = 0; refresh < 3; refresh += 1) await app.reconcile(card);
   const cards = (await ada.fetchMessages()).filter(

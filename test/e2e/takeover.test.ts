@@ -15,7 +15,7 @@ import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
-  listCardActions,
+  confirmCredentialImport,
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
@@ -48,8 +48,9 @@ it('migrates a cluster whose password changed after the form was submitted', asy
   faults.clear();
   await confirmation.type(FIELDS.rootPassword, 'example-sys');
   await confirmation.submit();
-  const finishedCard = await waitForCardAction(ada, 'summary', card);
-  expect(listCardActions(finishedCard)).not.toContain('mark-taken-over');
+  await waitForCardAction(ada, 'summary', card);
+  await confirmCredentialImport(ada, card);
+  expect((await app.getStatus(card)).followUps).toEqual([]);
   const list = await captureEphemeralReply(ada, () => ada.runCommand('/moveout list payments'));
   expect(list).toMatch(/OCP sh.*payments:1001/s);
   expect(list.match(/payments:1001/g)).toHaveLength(1);
@@ -98,6 +99,7 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   expect(confirmation.listMissingFields()).toMatchObject([{ blockId: FIELDS.credential }]);
   await confirmation.select(FIELDS.credential, /ops-ssh/);
   await confirmation.submit();
+  await confirmCredentialImport(ada, stalledCard);
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', stalledCard), 'request-again');
   const reopenedForm = await waitForForm(ada);
   expect(reopenedForm.text()).toContain('analytics:1009');

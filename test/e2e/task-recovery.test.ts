@@ -36,7 +36,7 @@ it('names a host that remains in the source after Skip in the checklist', async 
   const card = await startStalledMigration('logistics', 4402);
   await clickCardAction(linus, await skipSubtask(card), 'skip');
   await waitForClosingMessage(ada, card);
-  await ada.waitForReply(card, /^☐ (?=.*OCP hz).*logistics-c1/m);
+  await ada.waitForReply(card, /^• (?=.*OCP hz).*logistics-c1/m);
 });
 
 it('lets an administrator outside the channel hand off a migration', async () => {

@@ -64,10 +64,16 @@ it('names the backup strategies that it cannot reproduce, and leaves them as fol
   ]);
 
   await clickCardAction(app.grace, card, 'approve');
-  const { followUps } = await app.waitForStatus(card, (status) =>
-    status.followUps.some(({ followUp }) => followUp.kind === 'backups-off'),
+  const { followUps, clusters } = await app.waitForStatus(card, (status) =>
+    status.followUps.some(({ kind }) => kind === 'backups-off'),
   );
-  expect(followUps.flatMap(({ followUp }) => ('strategy' in followUp ? followUp.strategy : []))).toEqual(
+  expect(followUps).toMatchObject([
+    { kind: 'backups-off', scope: 'invoices' },
+    { kind: 'backups-off', scope: 'ledger' },
+    { kind: 'backups-unknown', scope: 'the second copy of the cluster' },
+    { kind: 'credential-import' },
+  ]);
+  expect(clusters[0]?.strategies).toEqual(
     expect.arrayContaining([
       expect.objectContaining({
         scope: 'invoices',
@@ -75,7 +81,6 @@ it('names the backup strategies that it cannot reproduce, and leaves them as fol
         summary: expect.stringMatching(/S3 invoice-logs$/),
       }),
       expect.objectContaining({ scope: 'ledger', obstacle: 'storage-key-missing' }),
-      expect.objectContaining({ scope: 'the second copy of the cluster' }),
     ]),
   );
   expect(ocps.simulators.sh.state().backups.map(({ tenantName }) => tenantName)).toEqual([undefined]);

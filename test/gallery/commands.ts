@@ -1,22 +1,12 @@
 /** Samples of follow-ups, command responses and App Home. */
 
-import type { CredentialImport } from '../../src/domain/follow-up/credential-import.ts';
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
-import type { FollowUpAction } from '../../src/domain/follow-up/follow-up-action.ts';
-import type { FollowUpActionKind } from '../../src/domain/request/events.ts';
-import { FOLLOW_UP_ACTION_KINDS } from '../../src/domain/request/events.ts';
-import { buildButton, buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
+import { buildButton, buildSections } from '../../src/slack/blocks/builders.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/messages/commands.ts';
-import { formatDecision } from '../../src/slack/messages/decisions.ts';
 import {
-  FOLLOW_UP_ACTION_TEXTS,
-  formatFollowUpDenial,
-  formatFollowUpReply,
-} from '../../src/slack/messages/follow-up-actions.ts';
-import {
+  formatAdviceLines,
   formatChecklistLines,
-  formatFollowUpLines,
-  formatImportReminder,
+  formatDailyReminder,
 } from '../../src/slack/messages/follow-ups.ts';
 import {
   formatListEntry,
@@ -36,10 +26,10 @@ import {
   renderStatusOverview,
 } from '../../src/slack/views/commands.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
-import { FOLLOW_UP_CONFIRMATIONS } from '../../src/slack/views/follow-up-confirmation.ts';
 import { renderFollowUps } from '../../src/slack/views/follow-ups.ts';
+import { renderReply } from '../../src/slack/views/reply.ts';
 import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { ADA, PAYMENTS, TRACKED_CLUSTER } from '../fixtures/requests.ts';
+import { ADA, PAYMENTS } from '../fixtures/requests.ts';
 import {
   buildFixture,
   type FixtureName,
@@ -55,8 +45,6 @@ const toListed = ({ view }: RequestFixture): ListedRequest => ({
   cardLink: 'https://slack.test/card',
 });
 const listed = (name: FixtureName, size?: Size) => toListed(buildFixture(name, size));
-const tracked = (name: FixtureName, size?: Size) =>
-  buildFixture(name, size).observations.trackedClusters ?? [];
 
 const { now, timezone, consoles = {} } = buildFixture('completed').view;
 const CONTEXT = { now, timezone, consoles };
@@ -68,116 +56,38 @@ const OPEN_REQUESTS = [
   listed('problem-ocp-unreachable'),
 ];
 const LARGE_REQUESTS = listFixtures(['large']).map(toListed);
-const LARGE_TRACKED = [
-  ...tracked('follow-up-backups-off', 'large'),
-  ...tracked('follow-up-first-backup', 'large'),
-];
-const EXPORT = { requestId: 'MO-3QF0T1', requester: ADA, source: 'hz', isExportedInConsole: false };
-const IMPORT: CredentialImport = {
-  ...EXPORT,
-  ocp: 'sh',
-  clusters: [TRACKED_CLUSTER],
-  files: ['payments-1001.zip'],
-};
-const LARGE_IMPORTS = LARGE_REQUESTS.flatMap(({ status }) => status.credentialImports);
-const STRATEGY = { scope: 'points', summary: 'daily at 04:00 to /backup/points' };
+const LARGE_FOLLOW_UPS = LARGE_REQUESTS.filter(({ status }) => status.followUps.length > 0);
 
-const DETAILS: Readonly<Record<FollowUpActionKind, string>> = {
-  'complete-import': 'sh',
-  'dismiss-import': 'sh',
-  'dismiss-backups': STRATEGY.scope,
-  'mark-taken-over': 'OCP bj',
-  'undo-taken-over': '',
-};
-
-function toAction(kind: FollowUpActionKind): FollowUpAction {
-  return { kind, requestId: IMPORT.requestId, clusterIds: [TRACKED_CLUSTER.id], detail: DETAILS[kind] };
-}
-
-function renderPrompt(kind: FollowUpActionKind) {
-  const { title = '', render } = FOLLOW_UP_CONFIRMATIONS[kind] ?? {};
-  const imports = [{ ...EXPORT, ocp: 'sh', openedAt: now.toISOString() }];
-  return buildModal({
-    title,
-    submit: FOLLOW_UP_ACTION_TEXTS[kind].label,
-    callbackId: 'sample',
-    close: 'Go Back',
-    blocks: render?.([{ ...TRACKED_CLUSTER, strategies: [STRATEGY], imports }], toAction(kind)) ?? [],
-  });
-}
-
-const formatReply = (kind: FollowUpActionKind) => formatFollowUpReply(toAction(kind), [PAYMENTS]);
+const renderChecklist = (request: ListedRequest) => ({
+  blocks: buildSections(formatChecklistLines(request), { maxBlocks: 20 }),
+});
+const renderReminder = (request: ListedRequest) => renderReply(formatDailyReminder(request, `<@${ADA}>`));
 
 const FOLLOW_UP_SAMPLES: readonly Sample[] = [
-  ...(Object.keys(FOLLOW_UP_SCENARIOS) as FixtureName[]).flatMap((name) => [
-    { name, content: { blocks: renderFollowUps(tracked(name), CONTEXT) } },
-    {
-      name: `checklist: ${name} (batch)`,
-      content: { blocks: buildSections(formatChecklistLines(listed(name, 'batch')), { maxBlocks: 20 }) },
-    },
-    {
-      name: `${name} (large)`,
-      content: { blocks: renderFollowUps(tracked(name, 'large'), CONTEXT) },
-      isLimitsOnly: true,
-    },
-  ]),
+  ...(Object.keys(FOLLOW_UP_SCENARIOS) as FixtureName[]).flatMap((name) =>
+    nameSamples({
+      [name]: { blocks: renderFollowUps([listed(name)]) },
+      [`${name} (large)`]: { blocks: renderFollowUps([listed(name, 'large')]) },
+      [`checklist: ${name} (batch)`]: renderChecklist(listed(name, 'batch')),
+      [`reminder: ${name}`]: renderReminder(listed(name)),
+      [`reminder: ${name} (large)`]: renderReminder(listed(name, 'large')),
+    }),
+  ),
   ...nameSamples({
-    'one line for 50 clusters': formatFollowUpLines(
-      listed('follow-up-first-backup', 'large').status.followUps,
-      CONTEXT,
-    ).join('\n'),
-    'checklist: 50 clusters': {
-      blocks: buildSections(formatChecklistLines(listed('follow-up-first-backup', 'large')), {
-        maxBlocks: 20,
-      }),
-    },
+    'checklist: 50 clusters': renderChecklist(listed('follow-up-first-backup', 'large')),
     'checklist: manual steps': formatManualSteps(),
-    'marked as taken over': {
-      blocks: renderFollowUps(
-        [{ cluster: { ...TRACKED_CLUSTER, externalOcp: { ocp: 'OCP bj', by: ADA } }, followUps: [] }],
-        CONTEXT,
-      ),
-    },
-    'Mark as Taken Over': renderPrompt('mark-taken-over'),
-    Dismiss: renderPrompt('dismiss-backups'),
-    'reply to Dismiss': formatReply('dismiss-backups'),
-    'credential imports, exported by Moveout and in the console': {
-      blocks: renderFollowUps([], CONTEXT, [
-        IMPORT,
-        { ...IMPORT, requestId: 'MO-7K3F2A', files: [], isExportedInConsole: true },
-      ]),
-    },
-    'credential import: reminder': formatImportReminder(listed('completed')),
-    'credential import: Dismiss': { blocks: renderPrompt('dismiss-import').blocks },
-    'credential import: done': formatReply('complete-import'),
-    'credential import: dismissed': formatReply('dismiss-import'),
   }),
-  ...(['already-resolved', 'more-clusters-arrived'] as const).map((denial) => ({
-    name: `credential import: ${denial}`,
-    content: formatFollowUpDenial(denial, 'complete-import', '#oncall'),
-  })),
-  ...nameSamples({
-    'reply to Mark as Taken Over': formatReply('mark-taken-over'),
-    'reply to Undo': formatReply('undo-taken-over'),
-  }),
-  ...FOLLOW_UP_ACTION_KINDS.map((action) => ({
-    name: `decision: ${action}`,
-    content: formatDecision(
-      { action, seq: 1, by: ADA, at: now.toISOString(), clusters: [PAYMENTS], detail: DETAILS[action] },
-      listed('completed').status,
-    ),
-  })),
 ];
 
 function formatManualSteps(): string {
   const view = listed('completed');
   const manualSteps = [
-    { kind: 'verify-backup-storage', strategies: [{ cluster: TRACKED_CLUSTER, strategy: STRATEGY }] },
+    { kind: 'migrate-neighbors', neighbors: ['coupons:1091'] },
     { kind: 'move-obproxies', proxies: ['odp-pay'] },
     { kind: 'delete-hosts', hosts: ['payments-a1', 'payments-b1'] },
     { kind: 'retain-hosts', hosts: ['payments-c1'], isUncertain: false },
   ] as const;
-  return formatChecklistLines({ ...view, status: { ...view.status, manualSteps } }).join('\n');
+  return formatAdviceLines({ ...view, status: { ...view.status, manualSteps } }).join('\n');
 }
 
 const EMPTY_OCP: DecommissionReport = {
@@ -187,9 +97,8 @@ const EMPTY_OCP: DecommissionReport = {
   remaining: listRemainingResources([], { proxies: [], arbitration: [], hosts: [] }),
   proxyGroups: [],
   isArbitrationUnknown: false,
-  openRequests: [],
-  clustersWithFollowUps: [],
-  credentialImports: [],
+  unsettledRequests: [],
+  strayClusters: [],
   hasSkippedRecords: false,
   eligibleCount: 0,
 };
@@ -198,6 +107,7 @@ const ONE_CLUSTER_LEFT: DecommissionReport = {
   verdict: 'one-cluster-left',
   remaining: { ...EMPTY_OCP.remaining, clusters: [ORDERS_CLUSTER] },
 };
+const LOST_CLUSTER = { key: PAYMENTS, ocps: [] };
 const ORDERS_PROXY = { name: 'odp-orders', serves: ['orders:1002'] };
 const BUSY_OCP: DecommissionReport = {
   ...EMPTY_OCP,
@@ -215,31 +125,39 @@ const BUSY_OCP: DecommissionReport = {
     hidden: ['audit:7'],
     idleHosts: [
       { name: 'spare-1', of: undefined },
-      { name: 'payments-c1', of: TRACKED_CLUSTER },
+      { name: 'payments-c1', of: { name: 'payments', obClusterId: 1001, addresses: [] } },
     ],
   },
-  openRequests: [listed('running', 'batch')],
-  clustersWithFollowUps: tracked('follow-up-unmanaged'),
+  unsettledRequests: [listed('running', 'batch'), listed('follow-up-unmanaged')],
 };
 
 const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionReport>({
   empty: EMPTY_OCP,
   'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
   'one cluster left': ONE_CLUSTER_LEFT,
-  'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
+  'a cluster in no OCP': { ...EMPTY_OCP, verdict: 'check-clusters', strayClusters: [LOST_CLUSTER] },
+  'the last cluster in two OCPs': {
+    ...ONE_CLUSTER_LEFT,
+    verdict: 'check-clusters',
+    strayClusters: [{ key: 'orders:1002', ocps: ['hz', 'sh'] }],
+  },
+  'steps left, and a cluster in no OCP': {
+    ...ONE_CLUSTER_LEFT,
+    verdict: 'no',
+    strayClusters: [LOST_CLUSTER],
+  },
   'backups off': {
     ...EMPTY_OCP,
     verdict: 'no',
-    clustersWithFollowUps: tracked('follow-up-backups-off'),
+    unsettledRequests: [listed('follow-up-backups-off')],
   },
   'first backup running': {
     ...EMPTY_OCP,
     verdict: 'no',
-    clustersWithFollowUps: tracked('follow-up-backup-pending'),
+    unsettledRequests: [listed('follow-up-backup-pending')],
   },
   'damaged file': { ...EMPTY_OCP, verdict: 'no', hasSkippedRecords: true },
   'steps left': BUSY_OCP,
-  'steps left, with a known metadata cluster': { ...BUSY_OCP, metadataCluster: 'search:1006' },
   'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' },
   'unusual OBProxies': {
     ...EMPTY_OCP,
@@ -254,7 +172,6 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
       { proxies: [{ name: 'odp-old', serves: [], areLinksUnknown: true }], migrations: [], omitted: [] },
     ],
   },
-  'credential import left': { ...EMPTY_OCP, verdict: 'no', credentialImports: [IMPORT] },
   large: {
     ...BUSY_OCP,
     proxyGroups: [
@@ -264,9 +181,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
         omitted: [],
       },
     ],
-    openRequests: LARGE_REQUESTS,
-    clustersWithFollowUps: tracked('follow-up-unmanaged', 'large'),
-    credentialImports: LARGE_IMPORTS,
+    unsettledRequests: LARGE_REQUESTS,
   },
 }).map(([name, report]) => ({
   name: `status hz: ${name}`,
@@ -281,7 +196,7 @@ const FINISHED = (
     'rolled-back',
     'canceled',
     'handed-off',
-    'migrated-again-later',
+    'closed-without-target',
   ] as const
 ).map((name) => listed(name));
 const LISTINGS = [
@@ -303,23 +218,17 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
   ...FOLLOW_UP_SAMPLES,
   ...nameSamples({
     status: renderStatusOverview({
-      ...CONTEXT,
       openRequests: OPEN_REQUESTS,
-      trackedClusters: tracked('follow-up-backups-off'),
-      credentialImports: [IMPORT],
+      requestsWithFollowUps: [listed('follow-up-credential-import'), listed('follow-up-backups-off')],
     }),
     'status: nothing open': renderStatusOverview({
-      ...CONTEXT,
       openRequests: [],
-      trackedClusters: [],
-      credentialImports: [],
+      requestsWithFollowUps: [],
       lastFinished: listed('completed'),
     }),
     'status (large)': renderStatusOverview({
-      ...CONTEXT,
       openRequests: LARGE_REQUESTS,
-      trackedClusters: LARGE_TRACKED,
-      credentialImports: LARGE_IMPORTS,
+      requestsWithFollowUps: LARGE_FOLLOW_UPS,
     }),
   }),
   ...listFixtures().map((fixture) => ({
@@ -367,24 +276,20 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
     ),
     'App Home': renderHome(
       {
-        ...CONTEXT,
         hasSkippedRecords: true,
         approvable: [listed('awaiting-approval')],
         openRequests: [listed('running', 'batch')],
         recentRequests: [listed('completed')],
-        trackedClusters: [],
-        credentialImports: [IMPORT],
+        requestsWithFollowUps: [listed('follow-up-credential-import')],
       },
       BUTTON,
     ),
     'App Home (large)': renderHome(
       {
-        ...CONTEXT,
         approvable: LARGE_REQUESTS.slice(0, 30),
         openRequests: LARGE_REQUESTS.slice(0, 30),
         recentRequests: LARGE_REQUESTS.slice(0, 5),
-        trackedClusters: LARGE_TRACKED,
-        credentialImports: LARGE_IMPORTS,
+        requestsWithFollowUps: LARGE_FOLLOW_UPS,
       },
       BUTTON,
     ),

@@ -78,7 +78,6 @@ const WARNINGS: ParametersByCode<ClusterWarning> = {
   'shared-storage': { ocp },
   'service-name-conflict': { ocp: 'sh', serviceNames: ['pay'] },
   'rollback-needs-credential': { ocp: 'hz' },
-  'ssh-credential-failed': { ocp: 'sh', failure: { detail: 'SSH login failed.' } },
 };
 
 function toSamples<Union extends { readonly code: string }>(

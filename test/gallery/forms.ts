@@ -16,8 +16,13 @@ import {
 } from '../../src/slack/form/view.ts';
 import { formatTargetRejection } from '../../src/slack/messages/failures.ts';
 import { withNotice } from '../../src/slack/modals/lifecycle.ts';
+import { renderCloseButton } from '../../src/slack/views/follow-ups.ts';
 import { formatSubmissionError } from '../../src/slack/views/form/intro.ts';
-import { formatBlockedCluster, formatExistingRequest } from '../../src/slack/views/form/notices.ts';
+import {
+  formatBlockedCluster,
+  formatExistingRequest,
+  formatLockedClusters,
+} from '../../src/slack/views/form/notices.ts';
 import { createTestCalendar } from '../fixtures/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../fixtures/forms.ts';
@@ -81,6 +86,8 @@ const backupForm = buildForm(backedUp, 'sh', {
   backupSupport: { hasTenantStrategyApi: true, needsFirstBackups: true },
 });
 
+const locking = { ...buildFixture('rolled-back').view, cardLink: 'https://slack.test/card' };
+
 const MODALS = {
   'one cluster': renderForm(buildForm(single, 'sh')),
   'no target, a retained host, two approvals, a start outside off-peak hours': renderForm(
@@ -117,7 +124,7 @@ const MODALS = {
     batch: [buildNamedMigration('payments'), [standby, ORDERS_CLUSTER]],
     omitted: [
       { migration: [metadata], reason: 'suspected-metadata' },
-      { migration: buildNamedMigration('obmeta'), reason: 'metadata' },
+      { migration: buildNamedMigration('ledger'), reason: 'locked' },
       { migration: buildNamedMigration('crm'), reason: 'tenants-unread' },
       { migration: [{ ...ORDERS_CLUSTER, name: 'search', status: 'OPERATING' }], reason: 'status' },
       { migration: buildNamedMigration('returns'), reason: 'over-limit' },
@@ -139,6 +146,9 @@ const MODALS = {
     '…',
     renderStandbyButtons(selection, [remoteStandby]),
   ),
+  'locked by follow-ups': renderNoticeModal(formatLockedClusters(locking), [
+    renderCloseButton(locking.status),
+  ]),
   'already requested': renderExistingRequest('awaiting-approval'),
   'already migrated': renderExistingRequest('completed'),
   'already moved out': renderExistingRequest('follow-up-unmanaged'),
@@ -167,11 +177,6 @@ const renderHosts = (onlineCount: number, target?: string) =>
   );
 const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp-b', 'odp-a', 'odp-b'] })]]);
 const { takeoverRequirements: offer } = buildFormOffering({ credentials: CHOICES, types: CHOICES });
-const renderRecovery = (credentialId: number) =>
-  renderTakeoverFields(
-    offer && { ...offer, rejectedCredentialIds: [2], chosenHostSettings: { credentialId, hostTypeId: 2 } },
-    true,
-  );
 
 const FIELD_VARIANTS = {
   'only an offline host': renderHosts(0, 'sh'),
@@ -201,8 +206,10 @@ const FIELD_VARIANTS = {
   'unknown OBProxies before V4.3.5': OBPROXY_FIELD.render(
     buildForm([[buildClusterFacts({ proxyClusters: undefined }, { hasMoveOutOptions: false })]]),
   ),
-  'recovery inputs with earlier choices': renderRecovery(1),
-  'recovery inputs after the chosen credential was rejected': renderRecovery(2),
+  'recovery inputs with earlier choices': renderTakeoverFields(
+    offer && { ...offer, chosenHostSettings: { credentialId: 1, hostTypeId: 2 } },
+    true,
+  ),
 };
 
 /** The samples of the form. */

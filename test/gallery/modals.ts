@@ -16,6 +16,7 @@ import {
 } from '../../src/slack/messages/errors.ts';
 import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/confirmation.ts';
 import { formatDetails } from '../../src/slack/views/details.ts';
+import { renderClosingInputs } from '../../src/slack/views/follow-up-confirmation.ts';
 import { formatSummary } from '../../src/slack/views/summary.ts';
 import { formatTask } from '../../src/slack/views/task.ts';
 import { buildFixture, type FixtureName, listFixtures, type RequestFixture } from './requests.ts';
@@ -28,6 +29,7 @@ function toConfirmation(
 ): Sample {
   const label = formatSubmitLabel(kind, view.status);
   const blocks = renderConfirmation(kind, view, unreachableOcps);
+  if (kind === 'close-follow-ups') blocks.push(...renderClosingInputs(view));
   return {
     name: `${kind}: ${title}${unreachableOcps.length > 0 ? ', with unreachable OCPs' : ''}`,
     content: buildModal({
@@ -64,6 +66,9 @@ const SHOWN = [
   'canary (batch)',
   'Summary: completed-with-follow-ups',
   'Summary: handed-off (single)',
+  'Summary: closed-with-backups-off (single)',
+  'close-follow-ups: follow-up-unmanaged (single)',
+  'close-follow-ups: completed-with-follow-ups (batch)',
 ];
 
 const APPROVAL_DENIALS = [
@@ -88,6 +93,7 @@ const DENIALS: readonly (readonly [Denial, ActionKind, FixtureName])[] = [
   ['action-unavailable', 'approve', 'canceled-after-approval'],
   ['action-unavailable', 'approve', 'expired'],
   ['action-unavailable', 'cancel', 'completed'],
+  ['action-unavailable', 'close-follow-ups', 'completed'],
 ];
 
 function listTaskSamples(): Sample[] {

@@ -9,11 +9,11 @@ import {
   PROBLEM_SCENARIOS,
 } from './requests.ts';
 
-const listStates = ({ phase, pause, problems, followUps, pendingBackups }: RequestStatus) => [
+const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
   phase,
   `pause-${pause?.reason}`,
   ...problems.map(({ code }) => `problem-${code}`),
-  ...[...followUps, ...pendingBackups].map(({ followUp }) => `follow-up-${followUp.kind}`),
+  ...followUps.map(({ kind }) => `follow-up-${kind}`),
 ];
 
 it('reaches the state that a fixture is named after, in every size', () => {

@@ -1,6 +1,7 @@
 /** Requests in every state and size. Each is folded from real events, and gets its status as in production. */
 
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
+import type { ClusterCheck } from '../../src/domain/follow-up/cluster-check.ts';
 import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
 import type { Failure } from '../../src/domain/migration/failure.ts';
 import type { RequestEvent, RequestSpec } from '../../src/domain/request/events.ts';
@@ -67,6 +68,8 @@ const NO_TARGET = { target: undefined };
 const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
 const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
 const STRATEGY = { scope: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
+const STILL_IN_SOURCE = { ocps: ['hz'], hasLeft: false };
+const BACKUPS_OFF = { backups: { points: 'backups-off' } } as const;
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
 const SUBTASK = { id: 7, name: 'Install agent' };
 
@@ -89,16 +92,21 @@ const rejectTakeover = (story: Story, failure: Failure) =>
 const returning = (story: Story) =>
   failedTakeover(story).choose('roll-back').record({ type: 'operation-rolled-back', location: 'none' });
 const rolledBack = (story: Story) =>
-  returning(story).takeOver('source').record({ type: 'ended', outcome: 'rolled-back' });
+  returning(story)
+    .takeOver('source')
+    .check({ ocps: ['hz'] })
+    .record({ type: 'ended', outcome: 'rolled-back' });
 const abortMoveOut = (story: Story) =>
   failedMoveOut(story)
     .record({ type: 'operation-rolled-back', location: 'source' })
+    .check(STILL_IN_SOURCE)
     .record({
       type: 'ended',
       outcome: 'rolled-back',
       reason: { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: story.keys[0] ?? '' } },
     });
-const handOff = (story: Story) => story.record({ type: 'ended', outcome: 'handed-off' }, GRACE);
+const handOff = (story: Story, finding: Partial<ClusterCheck> = { ocps: [] }) =>
+  story.check(finding).record({ type: 'ended', outcome: 'handed-off' }, GRACE);
 const cancel = (story: Story) =>
   story.request.endedAt === undefined ? story.add({ type: 'closed', outcome: 'canceled' }, ADA) : story;
 const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}) =>
@@ -106,9 +114,10 @@ const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}
     .begin()
     .moveOut({ deletesHosts: false })
     .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
-const withFollowUp = (followUp: FollowUp): CardScenario => ({
-  tell: (story) => migrated(story).track(() => [followUp]),
-});
+const withFinding =
+  (finding: Partial<ClusterCheck>): Tell =>
+  (story) =>
+    migrated(story.willFind(finding));
 
 /** One scenario per phase. */
 export const PHASE_SCENARIOS = {
@@ -126,9 +135,10 @@ export const PHASE_SCENARIOS = {
         .add({ type: 'paused' })
         .confirm()
         .takeOver()
+        .check()
         .record({ type: 'ended', outcome: 'migrated' }),
   },
-  completed: (story) => migrated(story).track(() => []),
+  completed: (story) => migrated(story).closeFollowUps(),
   incomplete: {
     needsQueue: true,
     tell: (story) =>
@@ -150,6 +160,7 @@ function failedTakeoverFirst(story: Story): Story {
     .choose('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' })
     .takeOver('source')
+    .check({ ocps: ['hz'] })
     .record({ type: 'ended', outcome: 'rolled-back' });
 }
 
@@ -257,18 +268,15 @@ export const PROBLEM_SCENARIOS = {
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
-  'follow-up-unmanaged': { ...withFollowUp({ kind: 'unmanaged' }), spec: NO_TARGET },
-  'follow-up-managed-twice': withFollowUp({ kind: 'managed-twice', ocps: ['hz', 'sh'] }),
-  'follow-up-shared-host': withFollowUp({ kind: 'shared-host', neighbor: 'coupons:1091' }),
-  'follow-up-backups-off': withFollowUp({ kind: 'backups-off', strategy: STRATEGY }),
-  'follow-up-first-backup': withFollowUp({ kind: 'first-backup', strategy: STRATEGY }),
-  'follow-up-backup-pending': withFollowUp({ kind: 'backup-pending', strategy: STRATEGY }),
-  'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { scope: 'points' } }),
-  'follow-up-location-unknown': { ...withFollowUp({ kind: 'location-unknown' }), spec: NO_TARGET },
-  'follow-up-handoff-task-failed': (story) =>
-    cancel(handOff(failedMoveOut(story))).track(({ handoff }) =>
-      handoff ? [{ kind: 'handoff-task-failed' }] : [],
-    ),
+  'follow-up-unmanaged': { tell: migrated, spec: NO_TARGET },
+  'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
+  'follow-up-backups-off': withFinding(BACKUPS_OFF),
+  'follow-up-first-backup': withFinding({ backups: { points: 'first-backup' } }),
+  'follow-up-backup-pending': withFinding({ backups: { points: 'backup-pending' } }),
+  'follow-up-backups-unknown': withFinding({ backups: { points: 'backups-unknown' } }),
+  'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },
+  'follow-up-hand-off': (story) => cancel(handOff(failedMoveOut(story), STILL_IN_SOURCE)),
+  'follow-up-credential-import': migrated,
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario | Tell>;
 
 const sourceEmptied = (story: Story) =>
@@ -285,7 +293,7 @@ const UNUSUAL_CLUSTER = buildClusterSpec({
   retainedHosts: buildCluster('payments', 1).hostsToDelete.map((host, index) =>
     index === 0 ? { ...host, isOffline: true, deleteIfOnline: true } : host,
   ),
-  backups: { recreated: ['app', 'web'], manual: ['crm'], firstBackups: ['app'] },
+  backups: { strategies: [], recreated: ['app', 'web'], manual: ['crm'], firstBackups: ['app'] },
 });
 const UNUSUAL_SPEC: Partial<RequestSpec> = {
   migrations: [[UNUSUAL_CLUSTER]],
@@ -345,7 +353,7 @@ const OTHER_SCENARIOS = {
       story
         .begin()
         .migrate()
-        .track(() => [{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]),
+        .recheck({ ocps: ['hz', 'sh'] }),
   },
   'paused-before-canary': {
     needsQueue: true,
@@ -401,8 +409,7 @@ const OTHER_SCENARIOS = {
     movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
-    tell: (story) =>
-      handOff(failedTakeover(story)).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
+    tell: (story) => handOff(failedTakeover(story)),
   },
   'all-failed-with-long-errors': (story) => {
     story.approve();
@@ -415,17 +422,11 @@ const OTHER_SCENARIOS = {
   'target-down-after-failed-takeover': (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
   'target-down-with-old-record': (story) =>
     rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
-  'handed-off-while-moving-out': (story) =>
-    cancel(handOff(movingOut(story))).track(({ handoff }) =>
-      handoff ? [{ kind: 'handoff-task-failed' }] : [],
-    ),
+  'handed-off-while-moving-out': (story) => cancel(handOff(movingOut(story), STILL_IN_SOURCE)),
   'stalled-after-hand-off': {
     needsQueue: true,
     tell: (story) =>
-      failTask(
-        handOff(failedTakeover(story)).add({ type: 'resumed' }).next().start().run('move-out'),
-        {},
-      ).track(({ locations }) => (locations.sh ? [] : [{ kind: 'unmanaged' }])),
+      failTask(handOff(failedTakeover(story)).add({ type: 'resumed' }).next().start().run('move-out'), {}),
   },
   'failed-again': (story) =>
     failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
@@ -458,10 +459,10 @@ const OTHER_SCENARIOS = {
     needsQueue: true,
     tell: (story) =>
       failTask(
-        story.begin().migrate().next().start().run('move-out'),
+        story.willFind(BACKUPS_OFF).begin().migrate().next().start().run('move-out'),
         { detail: 'Connection refused.' },
         { isOffline: true },
-      ).track(() => [{ kind: 'backups-off', strategy: STRATEGY }]),
+      ),
   },
   // The second stall is more urgent, but the buttons act on the migration that Moveout has started.
   'two-stalled': {
@@ -472,32 +473,36 @@ const OTHER_SCENARIOS = {
         .stall({ reason: 'moved-externally', locations: story.locate('none') }),
   },
   'awaiting-approval-with-first-backups': { spec: { startsFirstBackups: true }, tell: (story) => story },
-  'first-backup-rejected': withFollowUp({
-    kind: 'first-backup',
-    strategy: {
-      ...STRATEGY,
-      firstBackup: {
-        requestedAt: '2026-11-02T21:10:00.000Z',
-        rejection: { detail: 'Log backup has not started.' },
-      },
-    },
-  }),
+  'first-backup-rejected': (story) => {
+    const firstBackup = { requestedAt: story.now, rejection: { detail: 'Log backup has not started.' } };
+    return story
+      .begin()
+      .moveOut()
+      .takeOver()
+      .record({
+        type: 'strategy-updated',
+        cluster: `${story.keys[0]}`,
+        strategy: { ...STRATEGY, firstBackup },
+      })
+      .check({ backups: { points: 'first-backup' } })
+      .record({ type: 'ended', outcome: 'migrated' });
+  },
   'move-out-aborted': abortMoveOut,
-  'handed-off': (story) =>
-    cancel(handOff(failedTakeover(story))).track(({ locations }) =>
-      locations.sh ? [] : [{ kind: 'unmanaged' }],
-    ),
+  'handed-off': (story) => cancel(handOff(failedTakeover(story))),
+  'handed-off-and-taken-over': (story) =>
+    cancel(handOff(failedTakeover(story)))
+      .wait(30)
+      .recheck(BACKUPS_OFF),
   'completed-with-follow-ups': {
     spec: { excluded: [SEARCH] },
     tell: (story) =>
-      migrated(story).track((_, index) =>
-        index > 0
-          ? [{ kind: 'first-backup', strategy: STRATEGY }]
-          : [
-              { kind: 'backups-off', strategy: STRATEGY },
-              { kind: 'shared-host', neighbor: 'coupons:1091' },
-            ],
-      ),
+      story
+        .approve()
+        .willFind(BACKUPS_OFF)
+        .migrate()
+        .next()
+        .willFind({ backups: { points: 'first-backup' } })
+        .migrateRest(),
   },
   'old-record-identified': (story) =>
     rejectTakeover(story, {
@@ -516,17 +521,22 @@ const OTHER_SCENARIOS = {
       .stall({ reason: 'moved-externally', locations: { [story.keys[0] ?? '']: 'none' } })
       .choose('retry')
       .stall({ reason: 'blocked', failure: otherTask(story.keys.at(-1)) }),
-  'migrated-again-later': (story) => {
-    const { trackedClusters = [] } = migrated(story).track(() => []).observations;
-    const later = { request: 'MO-8ZZ2B4', source: 'sh', locations: { sh: false, bj: true } };
-    return story.observeRequest({
-      trackedClusters: trackedClusters.map((entry) => ({
-        ...entry,
-        ocp: 'bj',
-        cluster: { ...entry.cluster, ...later },
-      })),
-    });
-  },
+  'strategies-not-recreated': (story) =>
+    story
+      .begin()
+      .moveOut()
+      .takeOver()
+      .record({
+        type: 'strategies-read',
+        cluster: `${story.keys[0]}`,
+        strategies: [{ scope: 'crm' }, { ...STRATEGY, obstacle: 'storage-key-missing' }],
+      })
+      .check({ backups: { crm: 'backups-unknown', points: 'backups-off' } })
+      .record({ type: 'ended', outcome: 'migrated' }),
+  'unmanaged-later': (story) => migrated(story).wait(60).recheck({ ocps: [] }),
+  'closed-with-backups-off': (story) =>
+    migrated(story.willFind(BACKUPS_OFF)).closeFollowUps('Test data <only>.'),
+  'closed-without-target': { spec: NO_TARGET, tell: (story) => migrated(story).wait(30).closeFollowUps() },
 } as const satisfies Record<string, CardScenario | Tell>;
 
 const SCENARIOS = {
@@ -568,7 +578,7 @@ export function buildFixture(
       ? { recreated: [], manual: ['points'], firstBackups: [] }
       : { recreated: ['points'], manual: [], firstBackups: startsFirstBackups ? ['points'] : [] };
   const migrations = [...layout.migrations, ...queue].map((clusters) =>
-    clusters.map((cluster) => ({ ...cluster, backups })),
+    clusters.map((cluster) => ({ ...cluster, backups: { ...backups, strategies: [STRATEGY] } })),
   );
   const spec = {
     ...EXAMPLE_SPEC,
@@ -578,8 +588,6 @@ export function buildFixture(
     ...overrides,
   };
   const story = scenario.tell(new Story(spec, layout.leadCount));
-  // As in the engine, the clusters of ended migrations are always tracked.
-  if (!story.observations.trackedClusters) story.track(() => []);
   const { events, request, observations } = story;
   const view = createSnapshotView(request, story);
   return { name, size, title: `${name} (${size})`, events, request, observations, view };

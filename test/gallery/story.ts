@@ -1,8 +1,8 @@
 /** Writes the event log and the observations of a gallery request, step by step. */
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
-import type { TrackedCluster } from '../../src/domain/follow-up/cluster-record.ts';
-import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
+import type { ClusterCheck } from '../../src/domain/follow-up/cluster-check.ts';
+import { listFollowUps } from '../../src/domain/follow-up/open-follow-ups.ts';
 import type {
   ClusterLocation,
   EventBody,
@@ -13,15 +13,9 @@ import type {
   RequestEvent,
   RequestSpec,
 } from '../../src/domain/request/events.ts';
-import {
-  applyEvent,
-  foldRequest,
-  type MigrationRequest,
-  mayNeedFollowUp,
-} from '../../src/domain/request/request.ts';
-import type { ClusterFollowUps } from '../../src/domain/status/follow-up-status.ts';
+import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
-import { ADA, buildEvent, buildTrackedClusters, GRACE } from '../fixtures/requests.ts';
+import { ADA, buildEvent, GRACE } from '../fixtures/requests.ts';
 
 const REQUEST_ID = 'MO-3QF0T1';
 const START_TIME_MS = Date.parse('2026-11-02T21:00:00Z');
@@ -33,6 +27,7 @@ export class Story {
   readonly events: RequestEvent[] = [];
   observations: RequestObservations = {};
   #folded: MigrationRequest | undefined;
+  #finding: Partial<ClusterCheck> = {};
   #index = 0;
   #timeMs = START_TIME_MS;
   readonly #leadCount: number;
@@ -148,8 +143,9 @@ export class Story {
   /** Runs the current migration from start to end. */
   migrate(): this {
     this.moveOut();
-    if (this.spec.target === undefined) return this.record({ type: 'ended', outcome: 'moved-out' });
-    return this.takeOver().record({ type: 'ended', outcome: 'migrated' });
+    if (this.spec.target === undefined)
+      return this.check({ ocps: [] }).record({ type: 'ended', outcome: 'moved-out' });
+    return this.takeOver().check().record({ type: 'ended', outcome: 'migrated' });
   }
 
   /** Runs the current migration and all that follow it. */
@@ -183,17 +179,33 @@ export class Story {
     return this;
   }
 
-  /** Tracks the clusters of the ended migrations, each with the follow-ups that `list` returns for it. */
-  track(list: (cluster: TrackedCluster, index: number) => readonly FollowUp[]): this {
-    const { request } = this;
-    const records = buildTrackedClusters(request, request.migrations.filter(mayNeedFollowUp));
-    const trackedClusters = records.map((record, index): ClusterFollowUps => {
-      const followUps = list(record, index);
-      const strategies = followUps.flatMap((followUp) => ('strategy' in followUp ? [followUp.strategy] : []));
-      const isLost = followUps.some(({ kind }) => ['unmanaged', 'location-unknown'].includes(kind));
-      const ocp = isLost ? undefined : Object.keys(record.locations).find((name) => record.locations[name]);
-      return { cluster: { ...record, strategies }, followUps, ocp, observedAt: new Date(this.now) };
-    });
-    return this.observeRequest({ trackedClusters });
+  /** Makes all later checks find this. */
+  willFind(finding: Partial<ClusterCheck>): this {
+    this.#finding = finding;
+    return this;
+  }
+
+  /** Stores a check, which takes no time. By default, it finds the current clusters in the target. */
+  check(finding: Partial<ClusterCheck> = {}, keys: readonly string[] = this.keys): this {
+    const check = { ocps: ['sh'], hasLeft: true, backups: {}, ...finding, ...this.#finding };
+    for (const cluster of keys)
+      this.events.push(buildEvent({ type: 'cluster-checked', cluster, check }, 'moveout', this.now));
+    return this;
+  }
+
+  /** Checks every cluster that was checked before. */
+  recheck(finding?: Partial<ClusterCheck>): this {
+    return this.check(finding, Object.keys(this.request.checks));
+  }
+
+  /** Has Grace close all open follow-ups. */
+  closeFollowUps(reason = ''): this {
+    const event = {
+      type: 'follow-ups-closed',
+      action: 'close-follow-ups',
+      followUps: listFollowUps(this.request),
+      reason,
+    } as const;
+    return this.add(event);
   }
 }

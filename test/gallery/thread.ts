@@ -34,7 +34,9 @@ const SHOWN = [
   'pause-downtime (single)',
   'follow-up-unmanaged (pair)',
   'follow-up-managed-twice (single)',
-  'follow-up-handoff-task-failed (single)',
+  'follow-up-hand-off (single)',
+  'closed-with-backups-off (single)',
+  'closed-without-target (single)',
   'first-backup-rejected (single)',
   'stalled-with-follow-ups (single)',
 ];
@@ -76,6 +78,7 @@ const threads = await Promise.all(
     ...listFixtures(['single', 'batch']),
     buildFixture('follow-up-unmanaged', 'pair'),
     buildFixture('follow-up-backups-off', 'large'),
+    buildFixture('closed-with-backups-off', 'large'),
     buildFixture('all-failed-with-long-errors', 'large'),
   ]
     .filter(({ name }) => !name.startsWith('problem-'))

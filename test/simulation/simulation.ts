@@ -97,18 +97,20 @@ async function sleepUntilNextStart(world: World): Promise<void> {
   bot.settings.tickMs = SECOND;
 }
 
-/** Brings on the hourly checks at 09:00 and an hour later. */
+/** Brings on the hourly checks at 08:00, 09:00 and 10:00. */
 async function awaitMorning(world: World): Promise<void> {
   const { bot, journal } = world;
   const morning = getLastMorning(new Date(bot.clock.now().getTime() + 24 * HOUR), 'UTC');
-  bot.settings.clockOffsetMs += morning.getTime() - bot.clock.now().getTime();
-  journal.add('phase', { name: 'morning' });
+  bot.settings.clockOffsetMs += morning.getTime() - HOUR - bot.clock.now().getTime();
   bot.runHourlyCheck();
   // An OCP that lists no clusters is believed after five minutes.
   await sleep(7 * MINUTE);
-  bot.settings.clockOffsetMs += HOUR;
-  bot.runHourlyCheck();
-  await sleep(SAMPLE_INTERVAL_MS);
+  journal.add('phase', { name: 'morning' });
+  for (let hour = 9; hour <= 10; hour += 1) {
+    bot.settings.clockOffsetMs += HOUR;
+    bot.runHourlyCheck();
+    await sleep(SAMPLE_INTERVAL_MS);
+  }
   await askForVerdict(world);
 }
 

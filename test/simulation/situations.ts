@@ -274,6 +274,10 @@ export const SITUATIONS = {
       { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'backups', seconds: 400 },
     ],
   },
+  'keeps reporting the follow-ups that a user has not closed': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [{ on: 'ended', after: 30, do: 'click', button: 'close-follow-ups' }],
+  },
   'recreates the backup strategies after a takeover in the console': {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [

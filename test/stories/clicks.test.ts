@@ -171,3 +171,32 @@ it('adds an input to a confirmation for a cluster whose password differs, and li
     for (let guess = 0; guess < 6; guess += 1) expect(await trial.submit(modal)).toBeDefined();
     expect(trial.listLogged('denied')).toMatchObject([{ user: 'U0GRACE' }]);
   }));
+
+it('closes only the checked follow-ups of the selected clusters, and asks for a reason only for an override', () =>
+  runTrial({ requests: [{ migrations: ['loyalty', 'billing'] }] }, async (trial) => {
+    await trial.request();
+    await trial.waitMinutes(8);
+    const check = vi.spyOn(trial.getEngine(), 'checkFollowUps');
+    const forAll = await trial.click('close-follow-ups');
+    assert(forAll);
+    expect(check).toHaveBeenCalledOnce();
+    await forAll.check('kinds', 'credential-import');
+    await forAll.uncheck('clusters', 'billing:1010');
+    expect(await trial.submit(forAll)).toBeUndefined();
+    await forAll.close();
+
+    // The form of a locked cluster offers the same modal, for that cluster alone.
+    const form = await trial.openForm('loyalty');
+    await form.click('card.close-follow-ups');
+    await trial.settle(form);
+    await form.check('kinds', 'backups-off');
+    await form.type('reason', ' ');
+    await trial.submit(form);
+    expect(form.errors).toHaveProperty('reason');
+    await form.type('reason', 'Test data');
+    await trial.submit(form);
+    expect(trial.getStatus().followUps).toMatchObject([
+      { kind: 'backups-off', cluster: 'billing:1010' },
+      { kind: 'credential-import', cluster: 'billing:1010' },
+    ]);
+  }));

@@ -12,11 +12,13 @@ import { runTrial } from './trial.ts';
 const requests = [{ migrations: ['payments', 'orders', 'billing', 'loyalty'] }] as const;
 
 it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
-  runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack }) => {
+  runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack, closeFollowUps }) => {
     const ended = await request({ migrations: ['loyalty'], hasNoTarget: true });
     const paused = await request({ migrations: ['payments', 'billing'], hasCanary: true });
     await waitMinutes(5);
     expect(await slack.ask('status payments')).toContain(`cancel|${paused}`);
+    expect(await slack.ask('list')).toContain(paused);
+    await closeFollowUps('credential-import');
     const back = await request({ migrations: ['payments'], isWayBack: true, startsInMinutes: 60 });
     const names = { [ended]: 'ended', [paused]: 'paused', [back]: 'back' };
 
@@ -39,7 +41,7 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
       'history LOYALTY': 'ended',
       'history billing': 'paused cancel',
       [`history ${paused}`]: 'paused',
-      list: 'ended paused orders:1002 orders:1003',
+      list: 'ended orders:1002 orders:1003',
       'list ord': 'orders:1002 orders:1003',
       'list loyalty': 'ended',
     })) {
@@ -146,7 +148,7 @@ it("lists 20 requests in the history, and in App Home 30 open ones per list and 
 it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>
   runTrial({ ocp: { 'hz .*clusters': refuse } }, async ({ slack, getEngine }) => {
     const check = vi
-      .spyOn(getEngine(), 'checkOpenFollowUps')
+      .spyOn(getEngine(), 'checkFollowUps')
       .mockRejectedValueOnce(new TypeError())
       .mockReturnValue(new Promise(() => undefined));
     await slack.ask('status');

@@ -2,12 +2,103 @@
 
 import { expect, it, vi } from 'vitest';
 import { PAYMENTS } from '../fixtures/requests.ts';
-import { HOUR } from '../simulation/virtual-time.ts';
+import { HOUR, MINUTE } from '../simulation/virtual-time.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
-import { ADMIN, APPROVER, USER_IDS } from '../simulation/world/slack.ts';
-import { expectState, runStory, stallOnRejectedTakeover } from './story.ts';
+import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
+import {
+  expectState,
+  runAfterMigration,
+  runStory,
+  type StoryDriver,
+  stallOnRejectedTakeover,
+} from './story.ts';
 
 const BILLING = 'billing:1010';
+
+async function rollBack(story: StoryDriver): Promise<void> {
+  await stallOnRejectedTakeover(story);
+  await story.click('roll-back');
+  await expectState(story, 'rolled-back');
+}
+
+it('reports a rolled-back cluster that is moved out by hand the next night, while its import is open', () =>
+  runStory({}, async (story) => {
+    await rollBack(story);
+    await story.waitHours(22);
+    await story.useConsole('hz', 'move-out');
+    await story.waitHours(24);
+    expect(story.listFollowUps()).toEqual(['unmanaged', 'credential-import']);
+    expect(story.listMentions('daily-reminder')).toMatchObject([
+      { notified: [REQUESTER] },
+      { notified: expect.arrayContaining([APPROVER, ADMIN]) },
+    ]);
+    expect(await story.fetchVerdict()).toBe('no');
+  }));
+
+it('names a cluster of an archived request in the verdict if no OCP lists it', () =>
+  runStory({}, async (story) => {
+    await rollBack(story);
+    await story.closeFollowUps('credential-import');
+    await story.waitHours(22);
+    await story.useConsole('hz', 'move-out');
+    expect(story.isArchived()).toBe(true);
+    expect(await story.getEngine().assessOcp('hz')).toMatchObject({
+      verdict: 'check-clusters',
+      strayClusters: [{ key: PAYMENTS, ocps: [] }],
+    });
+  }));
+
+it('reports an unmanaged canary every morning while its request is paused', () =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    await story.request({ hasNoTarget: true, hasCanary: true });
+    await expectState(story, 'moved-out, open');
+    await story.waitHours(48);
+    expect(story.listMentions('daily-reminder')).toHaveLength(2);
+  }));
+
+it('reports missing backups as closed by their user, and says nothing the next morning', () =>
+  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+    const { journal, slack } = story.world;
+    await story.closeFollowUps('credential-import');
+    await story.closeFollowUps('backups-off', ADMIN);
+    await story.waitMinutes(1);
+    const posts = journal.list('post');
+    expect(slack.messages.at(-1)?.text).toMatch(/closed/i);
+    expect(story.getStatus().decisions.at(-1)).toMatchObject({
+      by: ADMIN,
+      followUps: [{ kind: 'backups-off' }],
+    });
+    expect(story.listLogged('decision').at(-1)).toMatchObject({
+      user: ADMIN,
+      followUps: 'backups-off loyalty:1007 points',
+    });
+    await story.waitHours(24);
+    expect(journal.list('post')).toEqual(posts);
+  }));
+
+it('blocks the way back until the import, and does not bring back a strategy that was replaced in sh', () =>
+  runAfterMigration({}, async (story) => {
+    await story.sh.updateState((state) => ({ ...state, backups: [] }));
+    await story.sh.setUpBackups();
+    const replaced = listStrategies(story.sh.state(), PAYMENTS);
+    await expect(story.submit({ isWayBack: true })).rejects.toThrow('not opened');
+    await story.closeFollowUps('credential-import');
+    await story.request({ isWayBack: true });
+    await expectState(story, 'migrated');
+    expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(replaced);
+  }));
+
+it('raises no follow-up after a restart across 09:00 with slow OCPs', () =>
+  runStory({ durations: { callMs: 2000 } }, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated', { afterMinutes: 10 });
+    const eventCount = story.countEvents();
+    const mentionCount = story.listMentions().length;
+    await story.restart(12 * HOUR);
+    await story.waitMinutes(5);
+    expect(story.countEvents()).toBe(eventCount);
+    expect(story.listMentions().slice(mentionCount)).toMatchObject([{ notified: [REQUESTER] }]);
+  }));
 
 it('keeps the backups on the way to sh, back to hz, and to sh again', () =>
   runStory({ clusters: ['billing'] }, async (story) => {
@@ -16,7 +107,7 @@ it('keeps the backups on the way to sh, back to hz, and to sh again', () =>
       await expectState(story, 'migrated');
       // The third strategy has a storage key that OCP does not reveal.
       expect(listStrategies(target.state(), BILLING)).toHaveLength(2);
-      await story.closeFollowUps('import');
+      await story.closeFollowUps('credential-import');
       await story.closeFollowUps('backups-off');
       await story.restart();
       await story.waitHours(24);
@@ -24,29 +115,38 @@ it('keeps the backups on the way to sh, back to hz, and to sh again', () =>
     expect(await story.fetchVerdict()).toBe('one-cluster-left');
   }));
 
-it('keeps the backups through a rollback and a second request on the next day', () =>
+it('blocks a second request after a rollback until the import, names its file differently, and keeps the backups', () =>
   runStory({}, async (story) => {
     const strategies = listStrategies(story.hz.state(), PAYMENTS);
-    await stallOnRejectedTakeover(story);
-    await story.click('roll-back');
-    await expectState(story, 'rolled-back');
+    await rollBack(story);
+    const firstId = story.getRequest().id;
     expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(strategies);
-    await story.closeFollowUps('import');
     await story.waitHours(23);
-    await story.request({ startsInMinutes: 60 });
+    await expect(story.submit()).rejects.toThrow('not opened');
+    await story.closeFollowUps('credential-import');
+    const secondId = await story.request({ startsInMinutes: 60 });
     await story.restart();
     await expectState(story, 'open', { afterMinutes: 55 });
     await expectState(story, 'migrated', { afterMinutes: 10 });
     expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
+    expect(story.world.journal.list('file')).toMatchObject(
+      [firstId, secondId].map((id) => ({ name: expect.stringContaining(id) })),
+    );
   }));
 
-it('recreates a strategy as it was right before the move-out', () =>
-  runStory({}, async (story) => {
-    await story.request({ startsInMinutes: 5 });
+it('recreates a strategy as it was right before the move-out, and keeps its settings only until that migration ends', () =>
+  runStory({ clusters: ['payments', 'billing'], durations: { takeoverMs: 5 * MINUTE } }, async (story) => {
+    const listSaved = async () => Object.keys((await story.loadSecrets()).strategies ?? {});
+    await story.request({ startsInMinutes: 5, hasCanary: true });
     await story.waitMinutes(2);
+    expect(await listSaved()).toEqual([]);
     await story.cause({ do: 'change', change: 'backup-edited' });
     const edited = listStrategies(story.hz.state(), PAYMENTS);
-    await story.waitMinutes(8);
+    await story.waitMinutes(5);
+    expect(await listSaved()).toEqual([PAYMENTS]);
+    await story.restart();
+    await expectState(story, 'migrated, open', { afterMinutes: 6 });
+    expect(await listSaved()).toEqual([]);
     expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(edited);
   }));
 
@@ -54,24 +154,22 @@ it('follows a move-out without a target until its takeover, backups and import a
   runStory({}, async (story) => {
     await story.request({ hasNoTarget: true });
     await expectState(story, 'moved-out');
-    expect(story.listFollowUps()).toEqual(['unmanaged']);
+    expect(story.listFollowUps()).toEqual(['unmanaged', 'credential-import']);
     await story.waitHours(12);
     await story.restart();
     await story.useConsole('sh', 'takeover');
     await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['backups-off', 'import']);
+    expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
     await story.sh.setUpBackups();
-    await story.getEngine().checkOpenFollowUps();
-    expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([['import'], 'no']);
-    await story.closeFollowUps('import');
+    await story.checkFollowUps();
+    expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([['credential-import'], 'no']);
+    await story.closeFollowUps('credential-import');
     expect(await story.fetchVerdict()).toBe('one-cluster-left');
   }));
 
 it('reports missing backups every morning, and archives the request once they are set up', () =>
-  runStory({ clusters: ['loyalty'] }, async (story) => {
-    await story.request();
-    await expectState(story, 'migrated');
-    await story.closeFollowUps('import');
+  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+    await story.closeFollowUps('credential-import');
     await story.waitHours(48);
     expect(story.listMentions('daily-reminder')).toHaveLength(2);
     expect([story.isArchived(), await story.fetchVerdict()]).toEqual([false, 'no']);
@@ -89,17 +187,16 @@ it.each([
 ])(
   'follows a six-hour first backup across a restart (fails: $hasFailingBackups)',
   ({ hasFailingBackups, mentions, verdict }) =>
-    runStory(
+    runAfterMigration(
       { clusters: ['orders'], durations: { backupMs: 6 * HOUR }, hasFailingBackups },
       async (story) => {
-        await story.request();
-        await expectState(story, 'migrated');
-        await story.closeFollowUps('import');
+        await story.closeFollowUps('credential-import');
         await story.waitHours(2);
         await story.restart();
         expect(await story.fetchVerdict()).toBe('no');
         const earlierCount = story.listMentions().length;
-        await story.waitHours(4);
+        // The first hourly check after the backup shows its result.
+        await story.waitHours(5);
         expect(story.listMentions()).toHaveLength(earlierCount + mentions);
         expect(await story.fetchVerdict()).toBe(verdict);
       },
@@ -112,11 +209,11 @@ it('follows a handed-off cluster while an operator finishes in the console', () 
     await story.request();
     await expectState(story, 'task-failed');
     await story.click('hand-off');
-    expect(story.listFollowUps()).toEqual(['handoff-task-failed']);
+    expect(story.listFollowUps()).toEqual(['hand-off']);
     await story.repair();
     await story.useConsole('hz', 'retry');
     await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['unmanaged']);
+    expect(story.listFollowUps()).toEqual(['unmanaged', 'hand-off', 'credential-import']);
     expect(story.listOperations()).toEqual(['hz moveOut']);
   }));
 
@@ -126,7 +223,7 @@ it('reports a cluster as managed twice after a second read of a restored source'
     await story.request();
     await expectState(story, 'migrated');
     await story.hz.updateState(() => backup);
-    await story.getEngine().checkOpenFollowUps();
+    await story.checkFollowUps();
     expect(story.listFollowUps()).not.toContain('managed-twice');
     await story.waitMinutes(3);
     expect(story.listFollowUps()).toContain('managed-twice');
@@ -134,12 +231,13 @@ it('reports a cluster as managed twice after a second read of a restored source'
   }));
 
 it('lets only an operator close a follow-up, and records a double click once', () =>
-  runStory({}, async (story) => {
-    await story.request();
-    await expectState(story, 'migrated');
-    await story.closeFollowUps('import', USER_IDS.stranger);
-    expect(story.listFollowUps()).toEqual(['import']);
-    await Promise.all([story.closeFollowUps('import', ADMIN), story.closeFollowUps('import', ADMIN)]);
+  runAfterMigration({}, async (story) => {
+    await story.closeFollowUps('credential-import', USER_IDS.stranger);
+    expect(story.listFollowUps()).toEqual(['credential-import']);
+    await Promise.all([
+      story.closeFollowUps('credential-import', ADMIN),
+      story.closeFollowUps('credential-import', ADMIN),
+    ]);
     await story.restart();
     expect(story.listFollowUps()).toEqual([]);
     expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
@@ -149,7 +247,7 @@ it('keeps an OCP that an open request is about to move a cluster into, and any O
   runStory({ hasThirdOcp: true }, async (story) => {
     const id = await story.submit();
     const { assessOcp } = story.getEngine();
-    expect(await assessOcp('sh')).toMatchObject({ verdict: 'no', openRequests: [{ id }] });
+    expect(await assessOcp('sh')).toMatchObject({ verdict: 'no', unsettledRequests: [{ id }] });
     vi.spyOn(story.getContext().requestStore, 'hasSkippedActive').mockReturnValue(true);
-    expect(await assessOcp('bj')).toMatchObject({ hasSkippedRecords: true, openRequests: [] });
+    expect(await assessOcp('bj')).toMatchObject({ hasSkippedRecords: true, unsettledRequests: [] });
   }));

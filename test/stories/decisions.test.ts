@@ -8,13 +8,12 @@ import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './stor
 
 it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
   runStory({}, async (story) => {
-    const { submitRequest, hasActiveRequest } = story.getEngine();
+    const { submitRequest } = story.getEngine();
     const form = await fillForm(story.world, { migrations: ['payments'] });
     const results = await Promise.all([form, form, { ...form, viewId: 'other' }].map(submitRequest));
     const request = story.getRequest();
     expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
     expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
-    expect(await Promise.all([REQUESTER, APPROVER].map(hasActiveRequest))).toEqual([true, false]);
   }));
 
 it('counts a repeated approval once, reminds the other approver, and then expires', () =>

@@ -194,7 +194,7 @@ it.each<[string, Conditions]>([
   runTrial(conditions, async (trial) => {
     const { followUps } = await trial.migrate();
     expectMigrated(trial, 1);
-    expect(followUps.map(({ followUp }) => followUp.kind)).toContainEqual(expect.stringMatching(/^backups-/));
+    expect(followUps.map(({ kind }) => kind)).toContainEqual(expect.stringMatching(/^backups-/));
   }),
 );
 
@@ -325,11 +325,13 @@ describe.each([true, false])(
       }));
 
     it('returns the cluster, and migrates it with a second request', () =>
-      runAfterFailure(async ({ decide, migrate }) => {
+      runAfterFailure(async ({ decide, migrate, closeFollowUps }) => {
         expect(await decide('roll-back')).toMatchObject({
           phase: 'rolled-back',
           clusters: [{ management: { kind: 'managed', ocps: ['hz'] } }],
         });
+        await closeFollowUps('first-backup');
+        await closeFollowUps('credential-import');
         await migrate();
       }));
   },

@@ -1,8 +1,6 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
 import { expect, it } from 'vitest';
-import { PAYMENTS } from '../fixtures/requests.ts';
-import { listStrategies } from '../simulation/world/presence.ts';
 import { object, patchRows, type Variation, when } from './ocp-variation.ts';
 import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, stallOnRejectedTakeover } from './story.ts';
 
@@ -83,7 +81,6 @@ it.each([
 
 it('alerts about a move-out in the console before the start, and deletes the hosts before the takeover', () =>
   runStory({}, async (story) => {
-    const strategies = listStrategies(story.hz.state(), PAYMENTS);
     await story.request({ startsInMinutes: 600 });
     await story.waitMinutes(2);
     await story.useConsole('hz', 'move-out');
@@ -92,7 +89,7 @@ it('alerts about a move-out in the console before the start, and deletes the hos
     await story.click('retry');
     await expectState(story, 'migrated');
     expect(story.listOperations()).toEqual(['hz batchDelete', 'sh takeOver']);
-    expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
+    expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
   }));
 
 it.each<[string, Variation, string[]]>([

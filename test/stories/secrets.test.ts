@@ -6,8 +6,8 @@ import { reject, respondWith } from './ocp-variation.ts';
 import { expectState, runStory, stallOnRejectedTakeover } from './story.ts';
 
 it.each([
-  ['nothing after an uncertain rejection', 500, 'OBE11101', 'hosts,proxyro@sys,root@sys'],
-  ['a password that the takeover rejects', 400, 'OBE11406', 'hosts,root@sys'],
+  ['nothing after an uncertain rejection', 500, 'OBE11101', 'hosts,proxyro@sys,root@sys,strategies'],
+  ['a password that the takeover rejects', 400, 'OBE11406', 'hosts,root@sys,strategies'],
 ])('deletes %s, orphans at startup, and the rest at the end', (_, status, code, remaining) =>
   runStory({}, async (story) => {
     await stallOnRejectedTakeover(story, reject(status, code, 'Check the password.'));
@@ -21,7 +21,7 @@ it.each([
     ).toBe(remaining);
     await story.click('retry');
     await expectState(story, 'migrated');
-    expect((await listIds()).join()).not.toContain('MO-');
+    expect(await listIds()).toEqual([]);
   }),
 );
 

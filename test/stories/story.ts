@@ -1,6 +1,8 @@
 /** Runs a script of ordinary use in the simulated world. Its hours and days pass in virtual time. */
+
 import { assert, expect } from 'vitest';
 import { type ActionInput, createVersionToken } from '../../src/domain/actions/decision.ts';
+import type { FollowUpKind } from '../../src/domain/follow-up/follow-up.ts';
 import type { ActionKind } from '../../src/domain/request/events.ts';
 import type { RequestSecrets } from '../../src/domain/request/secrets.ts';
 import { loadRequestSecrets } from '../../src/engine/secrets/request-secrets.ts';
@@ -102,11 +104,10 @@ function createQueries({ bot, journal, ocps, storage }: World) {
     isArchived: () => !storage.files.has(`active/${getRequest().id}.json`),
     loadSecrets: () => loadRequestSecrets(getContext().secretStore, getRequest().id),
     fetchVerdict: async () => (await getEngine().assessOcp('hz')).verdict,
-    /** Lists the kinds of the open follow-ups that need someone. */
-    listFollowUps(): string[] {
-      const { followUps, credentialImports } = getStatus();
-      return [...followUps.map(({ followUp }) => followUp.kind), ...credentialImports.map(() => 'import')];
-    },
+    /** Lists the kinds of the open follow-ups. */
+    listFollowUps: (id?: string) => getStatus(id).followUps.map(({ kind }) => kind),
+    countEvents: () => journal.list('event').length,
+    checkFollowUps: () => getEngine().checkFollowUps(),
     /** Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. */
     listOperations: () =>
       journal
@@ -163,21 +164,11 @@ function createUsers(world: World, { getEngine, getRequest, getStatus }: ReturnT
       const action = { kind, versionToken: createVersionToken(getRequest(), kind), ...input };
       return (await getEngine().handleAction(getRequest().id, user, action, secrets)).denial;
     },
-    /** Confirms the credential import, or accepts that the backups stay off. */
-    async closeFollowUps(kind: 'import' | 'backups-off', user = APPROVER): Promise<void> {
-      const { id: requestId, credentialImports, followUps } = getStatus();
-      const imports = credentialImports.map(({ clusters, ocp }) => ({
-        kind: 'complete-import' as const,
-        clusterIds: clusters.map(({ id }) => id),
-        detail: ocp,
-      }));
-      const backups = followUps.flatMap(({ cluster, followUp }) =>
-        'strategy' in followUp
-          ? { kind: 'dismiss-backups' as const, clusterIds: [cluster.id], detail: followUp.strategy.scope }
-          : [],
-      );
-      for (const action of kind === 'import' ? imports : backups)
-        await getEngine().resolveFollowUp(user, { ...action, requestId });
+    /** Closes the follow-ups of one kind, and returns the denial. */
+    async closeFollowUps(kind: FollowUpKind, user = APPROVER) {
+      const followUps = getStatus().followUps.filter((followUp) => followUp.kind === kind);
+      const action = { kind: 'close-follow-ups', versionToken: '', followUps, reason: 'Agreed' } as const;
+      return (await getEngine().handleAction(getRequest().id, user, action)).denial;
     },
     /** Acts on the first cluster that allows it, and waits a minute for OCP's task. */
     async useConsole(ocp: OcpName, action: ConsoleUse['action']): Promise<void> {
@@ -224,6 +215,15 @@ export async function stallOnRejectedTakeover(story: StoryDriver, rejection = re
   await story.waitMinutes(4);
   expect(story.getRequest().migrations[0]?.stallReason).toBe('rejected');
   await story.repair();
+}
+
+/** Runs a script once the only cluster has migrated. Its credentials are not imported yet. */
+export function runAfterMigration(setup: StorySetup, script: (story: StoryDriver) => Promise<void>) {
+  return runStory(setup, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated');
+    await script(story);
+  });
 }
 
 /** Waits some minutes, after which the migrations must be in this state; see {@link StoryDriver.getState}. */

@@ -1,9 +1,11 @@
 /** Runs the whole bot in the test process: a real Bolt app against the Slack and OCP simulators. */
+
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../src/app/app.ts';
 import { openOcps } from '../../src/app/ocp-factory.ts';
 import { loadConfig } from '../../src/config/config.ts';
+import { listFollowUps } from '../../src/domain/follow-up/open-follow-ups.ts';
 import type { Timeouts } from '../../src/domain/planner/timeouts.ts';
 import { DEFAULT_TIMEOUTS } from '../../src/domain/planner/timeouts.ts';
 import { DAY_MS, getLastMorning } from '../../src/domain/schedule/calendar.ts';
@@ -159,7 +161,10 @@ export async function startAppHarness({
       throw error;
     });
     engine = context;
-    if (createPanel !== undefined) slack.showOcpPanel(createPanel(engine.trackedClusters.list));
+    if (createPanel !== undefined)
+      slack.showOcpPanel(
+        createPanel(async () => (await context.requestStore.listActive()).flatMap(listFollowUps)),
+      );
   }
 
   async function getStatus(request: MessageSnapshot | string): Promise<RequestStatus> {

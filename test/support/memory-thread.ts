@@ -64,10 +64,8 @@ export class MemoryThread implements Thread {
     const request = foldRequest('MO-3QF0T1', events);
     const createView = (state: MigrationRequest) => createSnapshotView(state, snapshot);
     const previousCount = this.replies.length;
-    const { trackedClusters = [] } = snapshot.observations;
     const entries = planTimeline({ request, events }, this.#cursor, {
       createView,
-      trackedClusters,
       admins: [ADMIN],
     });
     await syncReplies(this, entries, () => createView(request));

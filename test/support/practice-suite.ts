@@ -11,8 +11,8 @@ import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import { type AppHarness, captureEphemeralReply, fillRequestForm, startAppHarness } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
-import { clickCardAction, waitForCardAction } from './slack/card-driver.ts';
-import { BUTTONS, FIELDS } from './slack/ids.ts';
+import { clickCardAction, confirmCredentialImport, waitForCardAction } from './slack/card-driver.ts';
+import { FIELDS } from './slack/ids.ts';
 import { selectAllClusters } from './slack/picker-driver.ts';
 import { waitUntil } from './wait-until.ts';
 
@@ -132,8 +132,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       target: 'practice-sh',
       progress: { done: clusterCount },
     });
-    const finishedCard = await ada.refetchMessage(card);
-    await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
+    await confirmCredentialImport(ada, card);
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅/);

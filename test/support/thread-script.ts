@@ -14,7 +14,6 @@ type ThreadStep = (story: Story) => unknown;
 export type ScriptRow = [string, string, Size?];
 
 const SUBTASK = { id: 1, name: 'Stop agent', status: 'RUNNING' };
-const strategy = { scope: 'points' };
 
 const block =
   (failure: Failure): ThreadStep =>
@@ -41,7 +40,8 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   downtime: (story) => story.add({ type: 'paused' }, 'moveout'),
   resume: (story) => story.add({ type: 'resumed' }),
   retry: (story) => story.choose('retry'),
-  'hand off': (story) => story.record({ type: 'ended', outcome: 'handed-off' }),
+  'hand off': (story) =>
+    story.check({ ocps: ['hz'], hasLeft: false }).record({ type: 'ended', outcome: 'handed-off' }),
   'give up': (story) => story.record({ type: 'ended', outcome: 'not-migrated' }),
   next: (story) => story.next(),
   previous: (story) => story.next(-1),
@@ -52,7 +52,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   confirm: (story) => story.confirm(),
   'move out': (story) => story.moveOut(),
   'run takeover': (story) => story.run('takeover').observe({ underControlAt: story.now }),
-  finish: (story) => story.takeOver().record({ type: 'ended', outcome: 'migrated' }),
+  finish: (story) => story.takeOver().check().record({ type: 'ended', outcome: 'migrated' }),
   migrate: (story) => story.migrate().next(),
   'migrate ×19': (story) => Array.from({ length: 19 }, () => story.migrate().next()),
   'migrate the rest': (story) => story.migrateRest(),
@@ -84,17 +84,12 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'next subtask': (story) => observeTask(story, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
   restart: (story) => (story.observations = {}),
 
-  'backups off': (story) => story.track(() => [{ kind: 'backups-off', strategy }]),
-  'backups unknown': (story) => story.track(() => [{ kind: 'backups-unknown', strategy }]),
-  'managed twice': (story) => story.track(() => [{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]),
-  // An OCP that does not respond has not released the cluster.
-  'hz silent': (story) =>
-    story.track(({ locations }) => {
-      Object.assign(locations, { hz: true });
-      return [];
-    }),
-  unmanaged: (story) => story.track(() => [{ kind: 'unmanaged' }]),
-  fixed: (story) => story.track(() => []),
+  'backups off': (story) => story.recheck({ backups: { points: 'backups-off' } }),
+  'backups unknown': (story) => story.recheck({ backups: { points: 'backups-unknown' } }),
+  'managed twice': (story) => story.recheck({ ocps: ['hz', 'sh'] }),
+  unmanaged: (story) => story.recheck({ ocps: [] }),
+  fixed: (story) => story.recheck(),
+  'close follow-ups': (story) => story.closeFollowUps(),
 };
 
 export const startThreadStory = (size: Size = 'batch') =>
@@ -121,7 +116,7 @@ export async function playThread(
 
 /** Reduces a reply to its icons and mentions. The `@operators` are the requester and the approver. */
 export function describeReply({ text, isBroadcast }: Reply): string {
-  const marks = text.match(/^\p{Extended_Pictographic}\S*|(?<=^\S+ )(<@\w+> )+/gmu) ?? [];
+  const marks = text.match(/^\p{Extended_Pictographic}\S*|(?<=^[^\w\s]+ )(<@\w+> )+/gmu) ?? [];
   return [...marks, isBroadcast ? '#channel' : '']
     .map((mark) => mark.replace('<@U0ADA> <@U0GRACE>', '@operators').replace('<@U0ADMIN>', '@admin').trim())
     .join(' ')

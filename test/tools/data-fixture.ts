@@ -7,10 +7,12 @@ import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
 import { rejectWith } from '../support/fault-injector.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, confirmCredentialImport, waitForCardAction } from '../support/slack/card-driver.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-const directory = join(RELEASE_DATA.directory, moveout.version);
+// A new format needs a fixture before its release: `npm run fixture -- 4.0.0-dev`.
+const [version = moveout.version] = process.argv.slice(2);
+const directory = join(RELEASE_DATA.directory, version);
 // This fails if the version has a fixture, which must never change.
 await mkdir(directory);
 const inventory = join(directory, 'inventory.json');
@@ -29,16 +31,18 @@ const finished = await requestMigration('shop01');
 await clickCardAction(app.grace, finished, 'approve');
 await waitForCardAction(app.ada, 'summary', finished);
 await app.reconcile(finished);
-// A request is archived after its last daily reminder.
+await confirmCredentialImport(app.ada, finished);
 await app.advanceToNextMorning();
+// The check at startup finds that the first backups have finished.
+await app.restart();
 await waitUntil(
   async () => {
     await app.reconcile(finished);
     return (await readdir(join(app.dataDir, 'active'))).length === 0 || undefined;
   },
-  () => 'The request was not archived.',
+  async () => `The request was not archived: ${JSON.stringify((await app.getStatus(finished)).followUps)}`,
+  { intervalMs: 500 },
 );
-await app.restart();
 
 app.faults.inject('sh.takeOver', rejectWith('The disk is full.'));
 const unmanaged = await requestMigration('shop02');

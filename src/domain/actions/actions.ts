@@ -1,5 +1,7 @@
 /** The table of actions: who may take each one, when a request offers it, and what it stores. */
 
+import type { FollowUpRef } from '../follow-up/follow-up.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import type { Migration } from '../migration/migration.ts';
 import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
@@ -14,7 +16,6 @@ import {
 import {
   findActiveMigration,
   findActiveMigrationIndex,
-  hasEnded,
   isPausedAfterDowntime,
   type MigrationRequest,
 } from '../request/request.ts';
@@ -51,6 +52,8 @@ interface ActionContext {
 interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
+  /** Those that the user has selected, and that are still open. */
+  readonly followUps: FollowUpRef[];
   /** The silent or inconclusive OCPs that the confirmation named. */
   readonly waivedOcps: readonly string[];
   /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
@@ -124,6 +127,11 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
     toEvents: (request) =>
       listActiveIndex(request).map((migration) => ({ migration, type: 'ended', outcome: 'handed-off' })),
   },
+  'close-follow-ups': {
+    role: 'operator',
+    isAvailable: ({ request }) => listFollowUps(request).length > 0,
+    toEvents: (_, { followUps, reason }) => [{ type: 'follow-ups-closed', followUps, reason }],
+  },
 };
 
 /**
@@ -142,7 +150,7 @@ export function getAvailableActions(
     recoveryActions: active === undefined ? [] : listRecoveryActions(active, locations),
     hasPending: request.migrations.some(isPending),
   };
-  return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => ACTIONS[kind].isAvailable(context));
+  return ACTION_KINDS.filter((kind) => ACTIONS[kind].isAvailable(context));
 }
 
 /** Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster by now. */

@@ -1,5 +1,8 @@
 /** Decides the result of a user's action: events to store, or a denial. */
 
+import type { FollowUpRef } from '../follow-up/follow-up.ts';
+import { includesFollowUp, needsReason } from '../follow-up/follow-up.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isPending } from '../migration/migration.ts';
 import type { ActionKind, EventBody, RequestSpec } from '../request/events.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
@@ -15,6 +18,8 @@ export interface ActionInput {
   /** The result of {@link createVersionToken} when the card was rendered. */
   readonly versionToken: string;
   readonly reason?: string | undefined;
+  /** The follow-ups to close. */
+  readonly followUps?: readonly FollowUpRef[];
   /** The unreachable OCPs that the confirmation modal warned about. Each may already manage the cluster. */
   readonly unreachableOcps?: readonly string[] | undefined;
 }
@@ -35,8 +40,8 @@ export type ActionDecision = { readonly events: readonly EventBody[] } | { reado
  * act on, and the latest failure. A click is denied if the token has changed since.
  */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
-  // Approvers may decide at the same time without invalidating each other's cards.
-  if (ACTIONS[kind].role === 'approver') return '';
+  // Approvers may decide at the same time without invalidating each other's cards, and follow-ups are closed by name.
+  if (ACTIONS[kind].role === 'approver' || kind === 'close-follow-ups') return '';
   // Each migration gets one character, because Slack allows only 150.
   const states = migrations.map((migration) => {
     if (migration.stallReason !== undefined) return 'h';
@@ -73,8 +78,17 @@ export function decideAction(
   // Slack may deliver a click twice.
   if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
   if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');
-  if (kind === 'reject' && reason.trim() === '') return deny('reason-missing');
+  const open = listFollowUps(request);
+  const followUps = (action.followUps ?? []).filter((followUp) => includesFollowUp(open, followUp));
+  if (kind === 'close-follow-ups' && followUps.length === 0) return deny('action-unavailable');
+  const isReasonRequired = kind === 'reject' || followUps.some((followUp) => needsReason(followUp, spec));
+  if (isReasonRequired && reason.trim() === '') return deny('reason-missing');
   const waivedOcps = action.unreachableOcps ?? [];
-  const events = ACTIONS[kind].toEvents(request, { reason: reason.trim(), waivedOcps, observations });
+  const events = ACTIONS[kind].toEvents(request, {
+    reason: reason.trim(),
+    followUps,
+    waivedOcps,
+    observations,
+  });
   return { events: events.map((event) => ({ action: kind, ...event })) };
 }

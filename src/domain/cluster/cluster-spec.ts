@@ -1,6 +1,7 @@
 /** A cluster and its hosts as they are stored with a request. */
 
 import * as z from 'zod';
+import { previousStrategySchema } from '../follow-up/previous-strategy.ts';
 import { clusterWarningSchema } from './warning.ts';
 
 const hostRefSchema = z.object({
@@ -30,8 +31,9 @@ export const clusterSpecSchema = z.object({
   hostsToDelete: z.array(hostRefSchema),
   retainedHosts: z.array(hostRefSchema),
   warnings: z.array(clusterWarningSchema),
-  /** What becomes of its backup strategies, as scope keys; see `backup-scope.ts`. */
+  /** Its backup strategies, and the scope keys of each forecast; see `backup-scope.ts`. */
   backups: z.object({
+    strategies: z.array(previousStrategySchema),
     recreated: z.array(z.string()),
     manual: z.array(z.string()),
     /** The recreated ones that the target runs only after a first backup. */

@@ -1,15 +1,17 @@
 /** Decides whether two records describe the same cluster, by its key and its server addresses. */
 
-import type { TrackedCluster } from '../follow-up/cluster-record.ts';
+import type { ClusterSummary } from './cluster.ts';
 import { getClusterKey, mayHaveKey } from './cluster.ts';
 import { listSpecHosts } from './cluster-plan.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 
-type AddressedCluster = Pick<TrackedCluster, 'name' | 'obClusterId' | 'addresses'>;
+type AddressedCluster = Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>;
 
 /** Lists the addresses and the names of a cluster's hosts, because some OCPs list servers by name. */
-export function listServerAddresses(clusterSpec: ClusterSpec): readonly string[] {
-  return listSpecHosts(clusterSpec).flatMap(({ address, name }) => [address, name]);
+export function listServerAddresses(cluster: ClusterSpec | AddressedCluster): readonly string[] {
+  return 'addresses' in cluster
+    ? cluster.addresses
+    : listSpecHosts(cluster).flatMap(({ address, name }) => [address, name]);
 }
 
 /**
@@ -20,10 +22,10 @@ export function listServerAddresses(clusterSpec: ClusterSpec): readonly string[]
  */
 export function isSameCluster(
   cluster: ClusterSpec | AddressedCluster,
-  other: AddressedCluster,
+  other: ClusterSpec | AddressedCluster,
 ): boolean | undefined {
   if (!mayHaveKey(other, getClusterKey(cluster))) return false;
-  if (other.obClusterId !== cluster.obClusterId || other.addresses.length === 0) return undefined;
-  const addresses = 'addresses' in cluster ? cluster.addresses : listServerAddresses(cluster);
-  return addresses.some((address) => other.addresses.includes(address));
+  const addresses = listServerAddresses(other);
+  if (other.obClusterId !== cluster.obClusterId || addresses.length === 0) return undefined;
+  return listServerAddresses(cluster).some((address) => addresses.includes(address));
 }

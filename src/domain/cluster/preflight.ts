@@ -35,16 +35,12 @@ export interface ClusterFacts {
   readonly listings: readonly OcpListing[];
   /** Whether the source's version supports move-out options, such as skipping offline hosts. */
   readonly hasMoveOutOptions: boolean;
-  /** Whether the cluster is known to store its OCP's own data. */
-  readonly isMetadataCluster?: boolean;
   /** The names of all of the cluster's tenants, or `undefined` if they could not be read. */
   readonly tenantNames: readonly string[] | undefined;
   /** The scope keys of the backup strategies that OCP did not report; see `backup-scope.ts`. */
   readonly unreadBackups: readonly string[];
   /** The backup strategies that OCP did report. */
   readonly backupStrategies?: readonly StrategyTraits[];
-  /** The scope keys of the strategies that the cluster had before an earlier migration, and may still lack. */
-  readonly lostBackups?: readonly string[] | undefined;
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
   /** The cluster's tenants that are standbys of a tenant in another cluster. */
@@ -77,8 +73,6 @@ export interface MigrationPlan {
 }
 
 export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
-  if (facts.isMetadataCluster)
-    return [createBlocker({ code: 'metadata-cluster', ...identify(facts.cluster) })];
   return [
     ...checkMetadataNames(facts),
     ...checkClusterStatus(facts),

@@ -18,14 +18,8 @@ export interface ProxyGroup {
  * Groups each OBProxy with the clusters that it serves or whose hosts it runs on. OBProxies that share a
  * migration form one group, because all of them must move out before it.
  */
-export function groupByProxy(
-  clusters: readonly ClusterSummary[],
-  resources: OcpResources,
-  metadataKey?: string,
-): ProxyGroup[] {
-  const staying = clusters
-    .filter((cluster) => looksLikeMetadataCluster(cluster) || getClusterKey(cluster) === metadataKey)
-    .map(getClusterKey);
+export function groupByProxy(clusters: readonly ClusterSummary[], resources: OcpResources): ProxyGroup[] {
+  const staying = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
   const migrations = orderMigrations(groupWithStandbys(clusters, clusters), resources)
     .map((migration) => migration.map(getClusterKey))
     .filter((keys) => !keys.some((key) => staying.includes(key)));

@@ -1,7 +1,6 @@
 /** Selects and orders the clusters for a request that migrates everything eligible in an OCP. */
 
 import { naturalCollator } from '../../lib/text.ts';
-import { isMetadataCluster, type TrackedCluster } from '../follow-up/cluster-record.ts';
 import { listLockKeys, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type ClusterSummary, getClusterKey, hasStableStatus, isMovedOut } from './cluster.ts';
@@ -14,9 +13,9 @@ export const MAX_CLUSTERS_PER_REQUEST = 50;
 type ClusterGroups = ReturnType<typeof groupWithStandbys>;
 
 /** Why "Select all" leaves a migration out. */
-export type OmissionReason = 'metadata' | 'suspected-metadata' | 'tenants-unread' | 'status' | 'over-limit';
+export type OmissionReason = 'locked' | 'suspected-metadata' | 'tenants-unread' | 'status' | 'over-limit';
 
-/** What "Select all" proposes for an OCP. Locked clusters do not appear in it. */
+/** What "Select all" proposes for an OCP. */
 export interface Preselection {
   readonly ocp: string;
   /** The preselected migrations, in order. */
@@ -39,34 +38,28 @@ export function groupWithStandbys(chosen: readonly ClusterSummary[], listed: rea
     .map((cluster) => [...listStandbys(cluster), cluster]);
 }
 
-/** Finds out why a migration is not selected automatically, judging only by the cluster list and the records. */
+/** Finds out why a migration is not selected automatically, judging only by the cluster list and the locks. */
 function findOmissionReason(
   migration: readonly ClusterSummary[],
-  records: readonly TrackedCluster[],
+  lockKeys: readonly string[],
 ): OmissionReason | undefined {
-  if (migration.some((cluster) => isMetadataCluster(records, cluster))) return 'metadata';
+  if (migration.some((cluster) => lockKeys.includes(toLockKey(cluster, cluster.ocp)))) return 'locked';
   if (migration.some(looksLikeMetadataCluster)) return 'suspected-metadata';
   return migration.every(hasStableStatus) ? undefined : 'status';
 }
 
-/**
- * Groups an OCP's clusters into migrations, and separates those that may be selected automatically from the rest.
- * Clusters that an open request has locked are omitted.
- */
+/** Groups an OCP's clusters into migrations, and separates those that may be selected automatically from the rest. */
 export function partitionByEligibility(
   listed: readonly ClusterSummary[],
-  openRequests: readonly MigrationRequest[],
-  records: readonly TrackedCluster[],
+  requests: readonly MigrationRequest[],
 ) {
-  const lockKeys = openRequests.flatMap(listLockKeys);
-  const candidates = listed.filter(
-    (cluster) => !isMovedOut(cluster) && !lockKeys.includes(toLockKey(cluster, cluster.ocp)),
-  );
+  const lockKeys = requests.flatMap(listLockKeys);
+  const candidates = listed.filter((cluster) => !isMovedOut(cluster));
   const migrations = groupWithStandbys(candidates, candidates);
   return {
-    eligible: migrations.filter((migration) => findOmissionReason(migration, records) === undefined),
+    eligible: migrations.filter((migration) => findOmissionReason(migration, lockKeys) === undefined),
     ineligible: migrations.flatMap((migration) => {
-      const reason = findOmissionReason(migration, records);
+      const reason = findOmissionReason(migration, lockKeys);
       return reason === undefined ? [] : [{ migration, reason }];
     }),
   };

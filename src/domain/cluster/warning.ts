@@ -1,7 +1,6 @@
 /** The warnings about a cluster, as codes. `slack/messages/findings.ts` words them. */
 import * as z from 'zod';
 import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
-import { failureSchema } from '../migration/failure.ts';
 import {
   defineCode,
   namesSchema,
@@ -32,8 +31,6 @@ const knownWarningSchema = z.discriminatedUnion('code', [
   defineCode('service-name-conflict', { ocp, serviceNames: namesSchema }),
   /** The source, `ocp`, lists no SSH credential with which to add the deleted hosts again. */
   defineCode('rollback-needs-credential', { ocp }),
-  /** An earlier takeover failed with the chosen SSH credential. */
-  defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),
 ]);
 
 export const clusterWarningSchema = withUnrecognizedCodes(knownWarningSchema);

@@ -1,24 +1,29 @@
 /** Predicts what a migration does to each cluster's backups, for those who request and approve it. */
+
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { ClusterFacts, MigrationPlan } from '../cluster/preflight.ts';
 import type { RequestSpec } from '../request/events.ts';
 import { findPermanentObstacle } from './backup-obstacle.ts';
 import { isClusterScope } from './backup-scope.ts';
+import { mergeStrategies } from './previous-strategy.ts';
 
 /** Determines which of a cluster's strategies must be set up manually, and which need a first backup. */
 export function createBackupSpec(
-  { backupStrategies = [], unreadBackups, lostBackups = [], coversAllTenants }: ClusterFacts,
+  { backupStrategies = [], unreadBackups, coversAllTenants }: ClusterFacts,
   { target, backupSupport }: Pick<MigrationPlan, 'target' | 'backupSupport'>,
 ): ClusterSpec['backups'] {
   const { hasTenantStrategyApi = true, needsFirstBackups = false } = backupSupport ?? {};
   const recreated = backupStrategies
     .filter((strategy) => target !== undefined && !findPermanentObstacle(strategy, hasTenantStrategyApi))
     .map(({ scope }) => scope);
-  const scopes = new Set([...backupStrategies.map(({ scope }) => scope), ...unreadBackups, ...lostBackups]);
+  const strategies = mergeStrategies([], { strategies: backupStrategies, unreadable: unreadBackups });
   const isUnused = (scope: string) => coversAllTenants && isClusterScope(scope);
   return {
+    strategies,
     recreated,
-    manual: [...scopes].filter((scope) => !recreated.includes(scope) && !isUnused(scope)),
+    manual: strategies
+      .map(({ scope }) => scope)
+      .filter((scope) => !recreated.includes(scope) && !isUnused(scope)),
     firstBackups: recreated.filter((scope) => needsFirstBackups && !isClusterScope(scope)),
   };
 }

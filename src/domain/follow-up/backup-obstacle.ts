@@ -10,6 +10,7 @@ export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;
 export interface StrategyTraits {
   /** The key of its scope; see `backup-scope.ts`. */
   readonly scope: string;
+  readonly summary?: string;
   readonly isKeyMissing: boolean;
   readonly hasSeparateLogStorage?: boolean | undefined;
 }
@@ -27,3 +28,7 @@ export function findPermanentObstacle(
   if (isKeyMissing) return 'storage-key-missing';
   return isClusterScope(scope) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
 }
+
+export const backupObstacleSchema = z.enum([...permanentObstacleSchema.options, 'not-ready']);
+/** What kept Moveout from recreating a backup strategy. Only `not-ready` is worth retrying. */
+export type BackupObstacle = z.infer<typeof backupObstacleSchema>;

@@ -1,7 +1,7 @@
 /**
  * What a backup strategy applies to.
  *
- * Stored records and button values hold a scope as a string key. Only this module knows those keys.
+ * Events hold a scope as a string key. Only this module knows those keys.
  * A tenant's key is its name. The others cannot collide with tenant names, which contain no spaces.
  */
 

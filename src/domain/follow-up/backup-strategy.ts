@@ -1,7 +1,7 @@
 /** Backup strategies as an OCP reports and creates them. */
 
 import * as z from 'zod';
-import type { BackupObstacle } from './cluster-record.ts';
+import type { BackupObstacle } from './backup-obstacle.ts';
 
 export const backupStrategySchema = z.object({
   /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */

@@ -1,5 +1,6 @@
 /** Works out what is left in an OCP, and whether it can be decommissioned. */
 
+import { sortBy } from '../../lib/sorting.ts';
 import {
   type ClusterSummary,
   getClusterKey,
@@ -10,9 +11,9 @@ import {
 import { isSameCluster } from '../cluster/identity.ts';
 import type { OcpResources } from '../cluster/ocp-resources.ts';
 import type { ProxyGroup } from '../cluster/proxy-group.ts';
+import { holdsAnyLock, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
-import type { ClusterFollowUps } from '../status/follow-up-status.ts';
-import type { CredentialImport } from './credential-import.ts';
+import { includesFollowUp } from './follow-up.ts';
 
 /**
  * Lists what an OCP still manages, in the order in which it must be removed.
@@ -66,15 +67,52 @@ export function listRemainingResources(
 /** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
 type RemainingResources = ReturnType<typeof listRemainingResources>;
 
+/** A cluster that no OCP lists, or several `ocps`. */
+interface StrayCluster {
+  readonly key: string;
+  readonly ocps: readonly string[];
+}
+
+/**
+ * Looks up every cluster of the approved requests from an OCP, unless a request is still responsible for it.
+ *
+ * @param listed The clusters of all OCPs that have responded.
+ */
+export function findStrayClusters(
+  ocp: string,
+  requests: readonly MigrationRequest[],
+  listed: readonly ClusterSummary[],
+): StrayCluster[] {
+  const entries = sortBy(requests, ({ requestedAt }) => -Date.parse(requestedAt))
+    .filter(({ isApproved }) => isApproved)
+    .flatMap((request) => request.spec.migrations.flat().map((cluster) => ({ request, cluster })));
+  const newestEntries = entries
+    .filter(({ request }) => request.spec.source === ocp)
+    .map((entry) => entries.find(({ cluster }) => isSameCluster(entry.cluster, cluster)) ?? entry);
+  return [...new Set(newestEntries)].flatMap(({ request, cluster }) => {
+    const key = getClusterKey(cluster);
+    const ocps = listed.flatMap((record) =>
+      record.status !== 'TAKINGOVER' && isSameCluster(cluster, record) !== false ? record.ocp : [],
+    );
+    const isTakeoverConfirmed =
+      ocps.length === 0 && includesFollowUp(request.closedFollowUps, { kind: 'unmanaged', cluster: key });
+    return ocps.length === 1 ||
+      isTakeoverConfirmed ||
+      holdsAnyLock(request, [toLockKey(cluster, request.spec.source)])
+      ? []
+      : { key, ocps };
+  });
+}
+
 /** Decides whether an OCP can be decommissioned. */
 export function assessDecommission(
   facts: Omit<DecommissionAssessment, 'verdict'>,
 ): DecommissionAssessment['verdict'] {
-  const { remaining, openRequests, clustersWithFollowUps, credentialImports, hasSkippedRecords } = facts;
+  const { remaining, unsettledRequests, strayClusters, hasSkippedRecords } = facts;
   const { proxies, arbitration, clusters, hidden } = remaining;
-  if (hasSkippedRecords || openRequests.length + clustersWithFollowUps.length + credentialImports.length > 0)
-    return 'no';
+  if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
+  if (strayClusters.length > 0) return 'check-clusters';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }
 
@@ -82,18 +120,13 @@ export function assessDecommission(
 export interface DecommissionAssessment {
   readonly ocp: string;
   /** `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster. */
-  readonly verdict: 'yes' | 'one-cluster-left' | 'no';
+  readonly verdict: 'yes' | 'one-cluster-left' | 'check-clusters' | 'no';
   readonly remaining: RemainingResources;
   readonly proxyGroups: readonly ProxyGroup[];
-  /** The key of the remaining cluster that is known to store the OCP's own data. */
-  readonly metadataCluster?: string | undefined;
   readonly isArbitrationUnknown: boolean;
-  /** The open requests with this OCP as their source or target. */
-  readonly openRequests: readonly MigrationRequest[];
-  /** The clusters that have left this OCP and have an open follow-up. */
-  readonly clustersWithFollowUps: readonly ClusterFollowUps[];
-  /** The open credential imports of clusters that have left this OCP. */
-  readonly credentialImports: readonly CredentialImport[];
+  /** The requests with this OCP as their source or target that are open or have a follow-up. */
+  readonly unsettledRequests: readonly MigrationRequest[];
+  readonly strayClusters: readonly StrayCluster[];
   /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
   readonly hasSkippedRecords: boolean;
   /** How many clusters a new request could include now. */

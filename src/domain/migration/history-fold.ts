@@ -4,8 +4,17 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
 import type { Operation, StoredMigrationEvent } from '../request/events.ts';
 import type { MigrationHistory, StallRecord } from './history.ts';
+import { listPreviousStrategies } from './history.ts';
 import type { Migration, MigrationState } from './migration.ts';
 import { choosesDestination, hasUnmanagedCluster, mayHaveLeftSource } from './migration.ts';
+
+/** These events leave a migration at its step, so the step's timers keep running. */
+const SIDE_NOTES: readonly StoredMigrationEvent['type'][] = [
+  'sightings-changed',
+  'cluster-returned',
+  'strategies-read',
+  'strategy-updated',
+];
 
 function addClusterId(
   { ids }: MigrationHistory,
@@ -35,7 +44,7 @@ export function foldHistory(
   );
   return {
     departed,
-    ...(event.type !== 'sightings-changed' && event.type !== 'cluster-returned' && { changeSeq: seq }),
+    ...(!SIDE_NOTES.includes(event.type) && { changeSeq: seq }),
     ...(isProgress(before, event) && { progressAt: event.at }),
     ...foldStallTime(before, after, event),
     ...foldEventDetails(before, after, event, seq),
@@ -116,15 +125,9 @@ function foldEventDetails(
     case 'credentials-delivered':
       return { credentialFiles: { ...history.credentialFiles, [event.cluster]: event.file } };
     case 'operation-intended': {
-      const {
-        intent,
-        lastTaskId,
-        clusterId,
-        credentialId,
-        status = history.statuses[intent.cluster],
-      } = event;
+      const { intent, lastTaskId, clusterId, status = history.statuses[intent.cluster] } = event;
       const statuses = { ...history.statuses, [intent.cluster]: status };
-      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId, credentialId };
+      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId };
     }
     case 'operation-accepted':
       if (operation.kind === 'none') return {};
@@ -153,6 +156,15 @@ function foldEventDetails(
         hasMovedOut: history.hasMovedOut || (isMoveOut && history.startedAt !== undefined),
         removedIds: { ...history.removedIds, ...removed },
       };
+    }
+    case 'strategies-read':
+      return { strategies: { ...history.strategies, [event.cluster]: event.strategies } };
+    case 'strategy-updated': {
+      const updated = before.clusterSpecs
+        .filter((clusterSpec) => getClusterKey(clusterSpec) === event.cluster)
+        .flatMap((clusterSpec) => listPreviousStrategies(history, clusterSpec))
+        .map((strategy) => (strategy.scope === event.strategy.scope ? event.strategy : strategy));
+      return { strategies: { ...history.strategies, [event.cluster]: updated } };
     }
     case 'cluster-returned':
       return { departed: [...history.departed, event.cluster] };

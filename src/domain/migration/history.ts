@@ -1,3 +1,6 @@
+import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../request/events.ts';
 import type { Failure } from './failure.ts';
 
@@ -51,6 +54,8 @@ export interface MigrationHistory {
   readonly retriedAt?: string | undefined;
   /** The names of the credential files that were delivered to the requester, by cluster key. */
   readonly credentialFiles: Readonly<Record<string, string>>;
+  /** By cluster key; see {@link listPreviousStrategies}. */
+  readonly strategies?: Readonly<Record<string, readonly PreviousStrategy[]>>;
   /** The names of hosts that were approved for deletion but remain in the source. */
   readonly remainingHosts: readonly string[];
   /** The clusters whose hosts the source has deleted, apart from `remainingHosts`. */
@@ -77,8 +82,6 @@ export interface MigrationHistory {
   readonly movedOutAt?: string;
   /** Each cluster's OCP status before its last operation, by cluster key. */
   readonly statuses: Readonly<Record<string, string | undefined>>;
-  /** The SSH credential of the last takeover, if that takeover adds hosts. */
-  readonly credentialId?: number | undefined;
 }
 
 export const EMPTY_HISTORY: MigrationHistory = {
@@ -92,3 +95,11 @@ export const EMPTY_HISTORY: MigrationHistory = {
   lastTaskId: 0,
   stalledMs: 0,
 };
+
+/** Lists a cluster's backup strategies as read right before its move-out, or else as the form read them. */
+export function listPreviousStrategies(
+  { strategies }: MigrationHistory,
+  clusterSpec: ClusterSpec,
+): readonly PreviousStrategy[] {
+  return strategies?.[getClusterKey(clusterSpec)] ?? clusterSpec.backups.strategies;
+}

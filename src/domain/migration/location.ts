@@ -1,7 +1,14 @@
 /** Derives where a migration's clusters are from what the OCPs report, and whether that is unexpected. */
 
 import type { HostObservation } from '../hosts/deletion.ts';
-import type { ClusterLocation, ClusterLocations, OcpRole, Operation, Sighting } from '../request/events.ts';
+import type {
+  ClusterLocation,
+  ClusterLocations,
+  OcpRole,
+  Operation,
+  RequestSpec,
+  Sighting,
+} from '../request/events.ts';
 import type { Failure } from './failure.ts';
 import { isPending, leadsToDestination, type MigrationState } from './migration.ts';
 
@@ -192,3 +199,11 @@ export const LOCATION_BY_OUTCOME = {
   'rolled-back': 'source',
   'not-migrated': 'source',
 } as const;
+
+/** Names the OCPs of a request that manage a cluster at this location. */
+export function listOcpsAt({ source, target }: RequestSpec, location: ClusterLocation | undefined): string[] {
+  const sources = location === 'source' || location === 'both' ? [source] : [];
+  return target !== undefined && (location === 'target' || location === 'both')
+    ? [...sources, target]
+    : sources;
+}

@@ -144,6 +144,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'host-deletion-requested':
     case 'host-deletion-answered':
     case 'host-deletion-deferred':
+    case 'strategies-read':
+    case 'strategy-updated':
     case 'cluster-returned':
       return migration;
   }

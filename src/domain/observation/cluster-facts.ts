@@ -2,20 +2,10 @@
 
 import type { ClusterIdentity, OcpListing } from '../cluster/cluster.ts';
 import { hasStableStatus } from '../cluster/cluster.ts';
-import { isSameCluster } from '../cluster/identity.ts';
 import type { ClusterFacts } from '../cluster/preflight.ts';
-import type { TrackedCluster } from '../follow-up/cluster-record.ts';
-import { isMetadataCluster } from '../follow-up/cluster-record.ts';
 import { readCurrentTask } from './presence.ts';
 import type { Query, ReadSource, Snapshot } from './snapshot.ts';
 import { attempt, prefetch, read } from './snapshot.ts';
-
-/** What a cluster's facts depend on besides the snapshot. */
-export interface FactSources {
-  /** All configured OCPs. */
-  readonly ocps: readonly ReadSource[];
-  readonly trackedClusters: readonly TrackedCluster[];
-}
 
 /**
  * Returns everything that the preflight checks need to know about a cluster; `undefined` if the OCP has none with
@@ -25,7 +15,7 @@ export interface FactSources {
  */
 export function readClusterFacts(
   snapshot: Snapshot,
-  { ocps, trackedClusters }: FactSources,
+  ocps: readonly ReadSource[],
   { ocp, id }: Pick<ClusterIdentity, 'ocp' | 'id'>,
 ): ClusterFacts | undefined {
   prefetch(snapshot, [
@@ -40,18 +30,15 @@ export function readClusterFacts(
     cluster,
     task: hasStableStatus(cluster) ? undefined : readCurrentTask(snapshot, { ocp }, cluster),
     hasMoveOutOptions: read(snapshot, { kind: 'move-out-options', ocp }),
-    isMetadataCluster: isMetadataCluster(trackedClusters, cluster),
     listings: readListingsWithHosts(snapshot, ocps),
     unreadBackups: backups.unreadable,
     // The settings are left out, because they may contain storage keys.
-    backupStrategies: backups.strategies.map(({ scope, isKeyMissing, hasSeparateLogStorage }) => ({
+    backupStrategies: backups.strategies.map(({ scope, summary, isKeyMissing, hasSeparateLogStorage }) => ({
       scope,
+      summary,
       isKeyMissing,
       hasSeparateLogStorage,
     })),
-    lostBackups: trackedClusters
-      .find((tracked) => isSameCluster(cluster, tracked))
-      ?.strategies.flatMap(({ scope, isStillInSource }) => (isStillInSource ? [] : scope)),
     coversAllTenants: backups.coversAllTenants,
     standbyTenants: backups.standbyTenants ?? [],
     tenantNames: backups.tenantNames,

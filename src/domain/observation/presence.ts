@@ -13,7 +13,6 @@ import {
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import type { Task } from '../cluster/task.ts';
-import type { TrackedCluster } from '../follow-up/cluster-record.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { ReadSource, Snapshot } from './snapshot.ts';
 import { attempt, read, UnknownFactError } from './snapshot.ts';
@@ -57,8 +56,6 @@ export interface Expectation {
   readonly id?: number | undefined;
 }
 
-type SoughtCluster = ClusterSpec | TrackedCluster;
-
 /** The documented statuses of a cluster that an OCP manages. */
 const MANAGED_STATUSES = [
   ...STABLE_STATUSES,
@@ -80,7 +77,7 @@ const MANAGED_STATUSES = [
 export function classifyPresence(
   snapshot: Snapshot,
   source: ReadSource,
-  cluster: SoughtCluster,
+  cluster: ClusterSpec,
   expectation: Expectation,
 ): Presence {
   const result = attempt(() => {
@@ -122,7 +119,7 @@ export function isUnresponsive(presence: Presence): boolean {
 function classifyUnlisted(
   snapshot: Snapshot,
   source: ReadSource,
-  cluster: SoughtCluster,
+  cluster: ClusterSpec,
   { location, mayBeHidden }: Expectation,
 ): Presence {
   const isListEmpty = read(snapshot, { kind: 'clusters', ...source }).length === 0;
@@ -177,7 +174,7 @@ function classifyStatus(snapshot: Snapshot, source: ReadSource, record: ClusterS
 export function findRecord(
   snapshot: Snapshot,
   source: ReadSource,
-  cluster: SoughtCluster,
+  cluster: ClusterSpec,
   knownId?: number,
 ): ClusterSummary | undefined {
   const key = getClusterKey(cluster);

@@ -9,9 +9,10 @@ import type { Cluster, ClusterSummary, InventoryHost } from '../cluster/cluster.
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { PrecheckStage, TakeoverParams } from '../cluster/precheck.ts';
 import type { Task } from '../cluster/task.ts';
-import type { BackupReport, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { BackupReport } from '../follow-up/backup-strategy.ts';
 import type { FailedCheck, Failure } from '../migration/failure.ts';
 import type { MigrationRequest } from '../request/request.ts';
+import type { RequestSecrets } from '../request/secrets.ts';
 
 /** An OCP to read from. The first reader's `timeoutMs` counts. Without one, only the client's limits apply. */
 export interface ReadSource {
@@ -51,8 +52,8 @@ interface Reads {
     },
     TakeoverParams | FailedCheck,
   ];
-  /** The strategies that Moveout has saved for the tracked cluster with this ID. */
-  'saved-strategies': [{ readonly id: string }, readonly BackupStrategy[]];
+  /** The strategies that Moveout has saved for the request with this ID. */
+  'saved-strategies': [{ readonly id: string }, RequestSecrets['strategies']];
   'active-requests': [object, readonly MigrationRequest[]];
 }
 

@@ -3,8 +3,8 @@
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
-import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
-import { toObservedBackups } from '../follow-up/observed-backup.ts';
+import { classifyBackup } from '../follow-up/observed-backup.ts';
+import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { read } from '../observation/snapshot.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
@@ -13,7 +13,8 @@ import type { Write, WriteResult } from './write.ts';
 /** A cluster that has been taken over. `listed` is its record in the OCP that manages it now. */
 export interface ArrivedCluster {
   readonly clusterSpec: ClusterSpec;
-  readonly tracked: TrackedCluster;
+  readonly key: string;
+  readonly strategies: readonly PreviousStrategy[];
   readonly listed: ClusterSummary;
 }
 
@@ -34,17 +35,17 @@ export function planFirstBackups(
   getOutcome: (scope: string) => BackupOutcome | undefined,
 ): BackupStep[] {
   const { startsFirstBackups, target } = context.request.spec;
-  const { clusterSpec, tracked, listed } = cluster;
+  const { clusterSpec, strategies, listed } = cluster;
   if (!startsFirstBackups || listed.ocp !== target) return [];
-  return tracked.strategies
+  return strategies
     .filter(({ scope, firstBackup }) => !firstBackup && clusterSpec.backups.firstBackups.includes(scope))
-    .map(({ scope }) => planFirstBackup(context, cluster, scope, getOutcome(scope)));
+    .map((strategy) => planFirstBackup(context, cluster, strategy, getOutcome(strategy.scope)));
 }
 
 function planFirstBackup(
-  { snapshot, memory: { backoff }, now, wallClock }: PlannerContext,
-  { tracked, listed: { ocp, id } }: ArrivedCluster,
-  scope: string,
+  { request, migration, snapshot, memory: { backoff }, now, wallClock }: PlannerContext,
+  { key, listed: { ocp, id } }: ArrivedCluster,
+  previous: PreviousStrategy,
   outcome: BackupOutcome | undefined,
 ): BackupStep {
   if (backoff !== undefined && now <= backoff.until) return 'waiting';
@@ -53,23 +54,25 @@ function planFirstBackup(
     return 'waiting';
 
   const report = read(snapshot, { kind: 'first-backups', ocp, id });
-  const state = toObservedBackups(tracked, report, wallClock).get(scope);
-  if (state === 'unreadable' || (state === undefined && setup !== undefined)) return 'waiting';
-  const hasScope = (item: { readonly scope: string }) => item.scope === scope;
+  const leftAt = migration.history.movedOutAt ?? request.requestedAt;
+  const state = classifyBackup(previous, report, { leftAt, now: wallClock });
+  if (state === 'backups-unknown' || (state === 'backups-off' && setup !== undefined)) return 'waiting';
+  const hasScope = (item: { readonly scope: string }) => item.scope === previous.scope;
   const tenant = report.firstBackups?.find(hasScope);
   const current = report.strategies.find(hasScope);
   // If the target masks the storage key, the saved settings stand in, but only for the strategy that was made from them.
   const withKeys = current?.isKeyMissing
-    ? setup && read(snapshot, { kind: 'saved-strategies', id: tracked.id }).find(hasScope)
+    ? setup && read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(hasScope)
     : current;
-  if (state !== 'first-backup-due' || tenant === undefined || withKeys === undefined) return 'done';
+  if (state !== 'first-backup' || tenant === undefined || withKeys === undefined) return 'done';
 
   const write: BackupWrite = {
     kind: 'start-backup',
     ocp,
     clusterId: id,
     tenantId: tenant.tenantId,
-    trackedId: tracked.id,
+    cluster: key,
+    previous,
     strategy: { ...withKeys, storageId: current?.storageId },
   };
   return [createIntentUpdate(write, { requestedAt: wallClock.toISOString() }), { kind: 'send', write }];
@@ -98,8 +101,11 @@ export function planAfterFirstBackup(
 }
 
 function createIntentUpdate(
-  { trackedId, strategy }: BackupWrite,
-  firstBackup: TrackedStrategy['firstBackup'],
+  { cluster, previous }: BackupWrite,
+  firstBackup: PreviousStrategy['firstBackup'],
 ): Command {
-  return { kind: 'update-strategies', trackedId, changes: { [strategy.scope]: { firstBackup } } };
+  return {
+    kind: 'record',
+    events: [{ type: 'strategy-updated', cluster, strategy: { ...previous, firstBackup } }],
+  };
 }

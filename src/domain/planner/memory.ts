@@ -54,7 +54,7 @@ export interface MigrationMemory extends LastObservation {
   readonly recoverySentAt?: number | undefined;
   /** When the wait for a blocked migration's next preflight check began. */
   readonly recheckTimerStartedAt?: number | undefined;
-  /** The attempts to recreate backup strategies, by tracked cluster ID and scope, and when the first was due. */
+  /** The attempts to recreate backup strategies, by cluster key and scope, and when the first was due. */
   readonly backups?:
     | {
         readonly since: number;

@@ -4,9 +4,11 @@ import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isOffline } from '../cluster/cluster.ts';
 import { shouldKeepClusterInfo } from '../cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { mergeStrategies } from '../follow-up/previous-strategy.ts';
 import { listRemainingHosts, retainHostsInUse } from '../hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
 import { toDeletionRequests } from '../hosts/deletion.ts';
+import { listPreviousStrategies } from '../migration/history.ts';
 import { listSpecsInSource, needsPreparation } from '../migration/migration.ts';
 import { readClusterFacts } from '../observation/cluster-facts.ts';
 import { findRecord } from '../observation/presence.ts';
@@ -28,14 +30,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const { source: ocp, target } = request.spec;
   // All strategies are saved now, because an operator may move the remaining clusters manually. They are read first,
   // because that can be slow, and the hosts must be current.
-  const saves = listSpecsInSource(migration).map((member): Command => {
-    const { id } = requireRecord(snapshot, ocp, member);
-    return {
-      kind: 'save-backups',
-      clusterSpec: member,
-      backups: read(snapshot, { kind: 'backups', ocp, id }),
-    };
-  });
+  const saves = listSpecsInSource(migration).flatMap((member) => saveStrategies(context, member));
   const preparation = needsPreparation(migration) ? planPreparation(context) : undefined;
   if (preparation !== undefined) return preparation;
 
@@ -43,7 +38,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
   const listed = requireRecord(snapshot, ocp, clusterSpec);
   const sources = context.ocps.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
-  const facts = readClusterFacts(snapshot, { ...context, ocps: sources }, listed);
+  const facts = readClusterFacts(snapshot, sources, listed);
   if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
   const { cluster } = facts;
   const listings = omitUnreadableThirdOcps(facts.listings, target);
@@ -72,6 +67,20 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   };
 }
 
+function saveStrategies(
+  { request, migration: { history }, snapshot }: PlannerContext,
+  clusterSpec: ClusterSpec,
+): Command[] {
+  const { ocp, id } = requireRecord(snapshot, request.spec.source, clusterSpec);
+  const cluster = getClusterKey(clusterSpec);
+  const report = read(snapshot, { kind: 'backups', ocp, id });
+  const known = listPreviousStrategies(history, clusterSpec);
+  const strategies = mergeStrategies(known, report, history.departed.includes(cluster));
+  const save: Command = { kind: 'save-backups', cluster, strategies: report.strategies };
+  if (JSON.stringify(strategies) === JSON.stringify(known)) return [save];
+  return [save, { kind: 'record', events: [{ type: 'strategies-read', cluster, strategies }] }];
+}
+
 /** Plans the takeover of one cluster, if the OCP's precheck passes. */
 export function planTakeover(context: PlannerContext, operation: Operation): Plan {
   const { request, migration, snapshot } = context;
@@ -86,10 +95,7 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
   const leftover = read(snapshot, { kind: 'clusters', ocp }).find(
     (listed) => getClusterKey(listed) === operation.cluster,
   );
-  const intent = {
-    ...describeIntent(snapshot, operation, leftover),
-    credentialId: params.newHosts?.credentialId,
-  };
+  const intent = describeIntent(snapshot, operation, leftover);
   return { commands: sendOnce(intent, { kind: 'takeover', ocp, params }, DEFERRAL) };
 }
 

@@ -1,8 +1,6 @@
 /** The planner's input and output. Commands can contain secrets, so they are never logged or stored. */
 
-import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { BackupReport } from '../follow-up/backup-strategy.ts';
-import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
+import type { BackupStrategy } from '../follow-up/backup-strategy.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Observation } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -25,14 +23,10 @@ export type Command =
   | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
   | SendCommand
   /** Saves the backup strategies that a move-out is about to delete. */
-  | { readonly kind: 'save-backups'; readonly clusterSpec: ClusterSpec; readonly backups: BackupReport }
-  /** Changes the strategies of a tracked cluster, by scope. */
   | {
-      readonly kind: 'update-strategies';
-      readonly trackedId: string;
-      readonly changes: Readonly<
-        Record<string, Pick<TrackedStrategy, 'rejection' | 'obstacle' | 'firstBackup'>>
-      >;
+      readonly kind: 'save-backups';
+      readonly cluster: string;
+      readonly strategies: readonly BackupStrategy[];
     }
   | { readonly kind: 'discard-secret'; readonly sent: SentSecrets; readonly failure: Failure };
 
@@ -40,7 +34,7 @@ export type Command =
 export interface Pass {
   readonly request: MigrationRequest;
   readonly snapshot: Snapshot;
-  /** The result of the last write, until an event or a change to a strategy is stored. */
+  /** The result of the last write, until an event is stored. */
   readonly result?: WriteResult | undefined;
   /** Whether the snapshot is newer than the prechecks and the delivery of this attempt. */
   readonly isRefreshed?: boolean | undefined;
@@ -52,7 +46,6 @@ export interface PlannerContext extends Pass {
   readonly index: number;
   readonly migration: Migration;
   readonly memory: MigrationMemory;
-  readonly trackedClusters: readonly TrackedCluster[];
   /** The names of the configured OCPs. */
   readonly ocps: readonly string[];
   readonly timeouts: Timeouts;

@@ -102,7 +102,7 @@ interface CheckedCluster {
  */
 function checkClusters(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
   const { request, migration, snapshot } = context;
-  const sources = { ...context, ocps: context.ocps.map((ocp) => ({ ocp })) };
+  const sources = context.ocps.map((ocp) => ({ ocp }));
   const { source: ocp } = request.spec;
   const checked: CheckedCluster[] = [];
   for (const clusterSpec of listSpecsInSource(migration)) {

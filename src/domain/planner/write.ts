@@ -6,6 +6,7 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { TakeoverParams } from '../cluster/precheck.ts';
 import type { Task } from '../cluster/task.ts';
 import type { BackupOutcome, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import type { RemainingHost } from '../hosts/deletion.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { MigrationEvent } from '../request/events.ts';
@@ -30,14 +31,16 @@ export type Write = { readonly ocp: string } & (
   | {
       readonly kind: 'create-strategy';
       readonly clusterId: number;
-      readonly trackedId: string;
+      readonly cluster: string;
       readonly strategy: BackupStrategy;
     }
   | {
       readonly kind: 'start-backup';
       readonly clusterId: number;
       readonly tenantId: number;
-      readonly trackedId: string;
+      /** The strategy as it was before this call's intent. */
+      readonly previous: PreviousStrategy;
+      readonly cluster: string;
       readonly strategy: BackupStrategy;
     }
 );

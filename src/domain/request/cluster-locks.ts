@@ -1,5 +1,7 @@
-/** Keeps a cluster out of two unfinished migrations. Each locks its cluster keys in the source and the target. */
+/** Keeps a cluster out of two requests. Each locks its cluster keys in the source and the target. */
+
 import { getClusterKey } from '../cluster/cluster.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isUnfinished } from '../migration/migration.ts';
 import type { MigrationRequest } from './request.ts';
 
@@ -11,12 +13,17 @@ export function toLockKey(
   return `${getClusterKey(cluster)} in ${ocp}`;
 }
 
-/** Lists the locks that a request holds. A cluster's locks end with its migration. */
-export function listLockKeys({ migrations, spec: { source, target = source } }: MigrationRequest): string[] {
-  return migrations
-    .filter(isUnfinished)
-    .flatMap(({ clusterSpecs }) => clusterSpecs)
-    .flatMap((cluster) => [toLockKey(cluster, source), toLockKey(cluster, target)]);
+/** Lists the locks that a request holds. A cluster's locks end once its migration has ended and its follow-ups are closed. */
+export function listLockKeys(request: MigrationRequest): string[] {
+  const { source, target = source } = request.spec;
+  const followUps = listFollowUps(request);
+  return request.migrations.flatMap((migration) =>
+    migration.clusterSpecs.flatMap((clusterSpec) => {
+      const followUp = followUps.find(({ cluster }) => cluster === getClusterKey(clusterSpec));
+      if (followUp === undefined && !isUnfinished(migration)) return [];
+      return [source, target, ...(followUp?.ocps ?? [])].map((ocp) => toLockKey(clusterSpec, ocp));
+    }),
+  );
 }
 
 /** Whether a request holds one of these locks. */

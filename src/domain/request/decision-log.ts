@@ -1,12 +1,13 @@
 /** The one record of what users decided about a request. The thread, the summary and the audit log read it. */
 
+import type { FollowUpRef } from '../follow-up/follow-up.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { ActionKind, FollowUpActionKind, RequestEvent } from './events.ts';
+import type { ActionKind, RequestEvent } from './events.ts';
 
 /** An action that a user has taken. */
 export interface Decision {
-  readonly action: ActionKind | FollowUpActionKind;
+  readonly action: ActionKind;
   /** The sequence number of its event. */
   readonly seq: number;
   /** A Slack user ID. */
@@ -15,8 +16,9 @@ export interface Decision {
   readonly at: string;
   /** The keys of the clusters that it concerns. */
   readonly clusters: readonly string[];
-  /** Why the request was rejected, or the `detail` of an action on a follow-up. */
+  /** Why the request was rejected, or the follow-ups were closed. */
   readonly detail?: string | undefined;
+  readonly followUps?: readonly FollowUpRef[];
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
 }
 
@@ -32,7 +34,10 @@ export function toDecision(
   const { action, actor: by, at } = event;
   if (action === undefined) return undefined;
   const entry = { action, seq: request.seq + 1, by, at };
-  if (event.type === 'follow-up-decided') return { ...entry, clusters: event.clusters, detail: event.detail };
+  if (event.type === 'follow-ups-closed') {
+    const { followUps, reason: detail } = event;
+    return { ...entry, clusters: [...new Set(followUps.map(({ cluster }) => cluster))], followUps, detail };
+  }
   const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
   const skip = (event.type === 'recovery-chosen' && event.skip) || [];
   const failed = migration?.history.stall?.task?.subtasks ?? [];

@@ -2,6 +2,9 @@
 
 import * as z from 'zod';
 import { clusterSpecSchema } from '../cluster/cluster-spec.ts';
+import { clusterCheckSchema } from '../follow-up/cluster-check.ts';
+import { followUpRefSchema } from '../follow-up/follow-up.ts';
+import { previousStrategySchema } from '../follow-up/previous-strategy.ts';
 import { failureSchema, taskFailureSchema } from '../migration/failure.ts';
 
 /** Matches a request ID, such as `MO-7K3F2A`. */
@@ -143,27 +146,16 @@ export const ACTION_KINDS = [
   /** Cancels the migrations that have not started. */
   'cancel',
   'hand-off',
+  'close-follow-ups',
 ] as const;
 
 /** Something that a user can do with a request. */
 export type ActionKind = (typeof ACTION_KINDS)[number];
 
-/** Whether a name is that of an action on a request, as opposed to one on a follow-up or one that only opens a modal. */
+/** Whether a name is that of an action on a request, as opposed to one that only opens a modal. */
 export function isRequestAction(name: string): name is ActionKind {
   return ACTION_KINDS.some((kind) => kind === name);
 }
-
-/** All actions on follow-ups. Their rules are in `follow-up/follow-up-action.ts`. */
-export const FOLLOW_UP_ACTION_KINDS = [
-  'complete-import',
-  'dismiss-import',
-  'dismiss-backups',
-  'mark-taken-over',
-  'undo-taken-over',
-] as const;
-
-/** Something that a user can say about a follow-up. */
-export type FollowUpActionKind = (typeof FOLLOW_UP_ACTION_KINDS)[number];
 
 const outcomeSchema = z.enum(['migrated', 'moved-out', 'rolled-back', 'not-migrated', 'handed-off']);
 /** How a migration ended. `handed-off` means that an operator finishes it manually in the OCP consoles. */
@@ -192,8 +184,6 @@ const migrationEventSchemas = [
     /** For a move-out, the cluster's ID in the source. */
     clusterId: z.number().optional(),
     status: z.string().optional(),
-    /** The SSH credential for hosts that are new to the OCP that takes the cluster over. */
-    credentialId: z.number().optional(),
     /** The hosts that the move-out itself deletes. */
     hostsToDelete: z.array(deletionRequestSchema).optional(),
     /** The source has no hosts other than those to be deleted with this cluster, or by other open requests. */
@@ -234,6 +224,10 @@ const migrationEventSchemas = [
   defineEvent('sightings-changed', { sightings: z.array(sightingSchema).readonly() }),
   /** The source lists the cluster under a new ID, so it has left and returned without Moveout seeing that. */
   defineEvent('cluster-returned', { cluster: clusterKeySchema }),
+  /** Right before its move-out, the cluster's backup strategies differ from those that were known. */
+  defineEvent('strategies-read', { cluster: clusterKeySchema, strategies: z.array(previousStrategySchema) }),
+  /** Replaces the cluster's previous strategy of the same scope. */
+  defineEvent('strategy-updated', { cluster: clusterKeySchema, strategy: previousStrategySchema }),
   /** The cluster list shows the result of the operation. */
   defineEvent('operation-confirmed', {}),
   /**
@@ -295,8 +289,9 @@ const lifecycleEventSchemas = [
    */
   defineEvent('paused', { downSince: timestampSchema.optional() }),
   defineEvent('resumed', {}),
-  /** A user has acted on a follow-up of these clusters. Only this event can follow the end of a request. */
-  defineEvent('follow-up-decided', { clusters: z.array(clusterKeySchema), detail: z.string() }),
+  /** A check has a new result. Only this event and the next can follow the end of a request. */
+  defineEvent('cluster-checked', { cluster: clusterKeySchema, check: clusterCheckSchema }),
+  defineEvent('follow-ups-closed', { followUps: z.array(followUpRefSchema), reason: z.string() }),
 ] as const;
 /** An event that concerns the request as a whole. */
 export type LifecycleEvent = Readonly<z.infer<(typeof lifecycleEventSchemas)[number]>>;
@@ -306,7 +301,7 @@ const eventMetadataSchema = z.object({
   at: timestampSchema,
   actor: z.union([z.literal('moveout'), userIdSchema]),
   /** The user's action that caused the event, which makes it an entry of the decision log. */
-  action: z.enum([...ACTION_KINDS, ...FOLLOW_UP_ACTION_KINDS]).optional(),
+  action: z.enum(ACTION_KINDS).optional(),
 });
 const migrationIndexSchema = z.object({ migration: z.number().int().min(0) });
 

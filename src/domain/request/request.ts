@@ -1,8 +1,12 @@
 /** Folds the events of a request into its current state: an approval and an ordered list of migrations. */
+
 import { formatError } from '../../lib/errors.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { includesFollowUp } from '../follow-up/follow-up.ts';
+import type { FollowUpState } from '../follow-up/open-follow-ups.ts';
+import { deriveFollowUps, listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { EMPTY_HISTORY } from '../migration/history.ts';
 import { foldHistory } from '../migration/history-fold.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -39,7 +43,7 @@ export interface PauseCause {
 }
 
 /** The current state of a request. Times are ISO 8601. */
-export interface MigrationRequest {
+export interface MigrationRequest extends FollowUpState {
   readonly id: string;
   /** The number of events applied so far. */
   readonly seq: number;
@@ -58,7 +62,6 @@ export interface MigrationRequest {
    * The earliest start of the next migration, such as the last approval or the end of the previous migration.
    */
   readonly since: string;
-  readonly migrations: readonly Migration[];
   readonly endedAt?: string;
 }
 
@@ -94,6 +97,8 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     isReminded: false,
     approvals: [],
     decisions: [],
+    checks: {},
+    closedFollowUps: [],
   });
 }
 
@@ -144,8 +149,10 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return { ...request, closed: { ...event, by: actor } };
     case 'paused':
       return addPause(request, { by: actor, at, downSince: event.downSince });
-    case 'follow-up-decided':
-      return request;
+    case 'cluster-checked':
+      return applyCheck(request, event);
+    case 'follow-ups-closed':
+      return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'resumed':
       return {
         ...request,
@@ -155,6 +162,21 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
         migrations: request.migrations.map(resetFailures),
       };
   }
+}
+
+function applyCheck(
+  before: MigrationRequest,
+  { cluster, check, at }: Extract<RequestEvent, { type: 'cluster-checked' }>,
+): MigrationRequest {
+  const last = before.checks[cluster];
+  const since = last !== undefined && last.ocps?.join() === check.ocps?.join() ? last.since : at;
+  const request = { ...before, checks: { ...before.checks, [cluster]: { ...check, at, since } } };
+  // A user closes what they see. If that is fixed and later recurs, it is news.
+  const remaining = deriveFollowUps(request);
+  return {
+    ...request,
+    closedFollowUps: request.closedFollowUps.filter((closed) => includesFollowUp(remaining, closed)),
+  };
 }
 
 /** A migration that recovered during a pause gets two new hours if it fails again after Resume. */
@@ -224,6 +246,11 @@ export function hasEnded({ endedAt }: Pick<MigrationRequest, 'endedAt'>): boolea
   return endedAt !== undefined;
 }
 
+/** Whether the request has ended and has no open follow-up, which ends Moveout's responsibility. */
+export function isSettled(request: MigrationRequest): boolean {
+  return hasEnded(request) && listFollowUps(request).length === 0;
+}
+
 /**
  * Finds the index of the migration that the recovery actions apply to. Several are in progress only if someone has
  * moved a cluster in a console. A stalled one then comes first, and among those the one that Moveout has started.
@@ -240,11 +267,6 @@ export function findActiveMigrationIndex({
 /** Finds the migration at {@link findActiveMigrationIndex}. */
 export function findActiveMigration(request: Pick<MigrationRequest, 'migrations'>): Migration | undefined {
   return request.migrations[findActiveMigrationIndex(request) ?? -1];
-}
-
-/** Whether an ended migration may leave follow-ups: a cluster moved out, or the migration was handed off. */
-export function mayNeedFollowUp({ outcome, history }: Migration): boolean {
-  return outcome === 'handed-off' || (outcome !== undefined && history.movedOutAt !== undefined);
 }
 
 interface ApprovalState {

@@ -1,5 +1,7 @@
-/** The passwords, encryption key and host settings that users enter for a request. */
+/** The passwords, encryption key, host settings and backup settings of a request. */
+
 import * as z from 'zod';
+import { backupStrategySchema } from '../follow-up/backup-strategy.ts';
 
 export const databaseAccountSchema = z.enum(['root@sys', 'proxyro@sys']);
 /** An account of a cluster whose password a takeover may need. OBProxies log in as `proxyro@sys`. */
@@ -18,6 +20,8 @@ export const secretsSchema = z.object({
   'proxyro@sys': z.record(z.string(), z.string()).optional(),
   /** The settings for hosts that an OCP must add during a takeover, by OCP name. */
   hosts: z.record(z.string(), newHostSettingsSchema).optional(),
+  /** The backup settings, which may contain storage keys, by cluster key. */
+  strategies: z.record(z.string(), z.array(backupStrategySchema)).optional(),
 });
 /** The secrets that a request needs for its move-outs and takeovers. */
 export type RequestSecrets = Readonly<z.infer<typeof secretsSchema>>;

@@ -21,8 +21,6 @@ export interface HostOptions {
 export interface TakeoverRequirements {
   readonly ocp: string;
   readonly hostOptions: Omit<HostOptions, 'known'>;
-  /** The SSH credentials that the OCP has rejected, and that have not worked since. */
-  readonly rejectedCredentialIds: readonly number[];
   readonly clusters: readonly string[];
   /** The clusters that OBProxies may log in to as proxyro. A takeover without that password might reset it. */
   readonly proxied: readonly string[];

@@ -40,7 +40,7 @@ export function listProblemActions({ state, migrationIndex }: Problem, status: R
   const kinds = status.actions.map(({ kind }) => kind);
   if (state === 'blocked') return kinds.filter((kind) => kind === 'retry-blocked');
   if (state === 'delayed' || migrationIndex !== status.activeMigrationIndex) return [];
-  return kinds.filter((kind) => kind !== 'retry-blocked' && kind !== 'pause' && kind !== 'cancel');
+  return kinds.filter((kind) => !['retry-blocked', 'pause', 'cancel', 'close-follow-ups'].includes(kind));
 }
 
 /**

@@ -1,17 +1,21 @@
 /** Derives the status of each cluster: its phase, the state of its database, and who manages it. */
+
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { isSameCluster } from '../cluster/identity.ts';
-import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
-import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
+import type { CheckSubject } from '../follow-up/check-reading.ts';
+import { listExpectedOcps } from '../follow-up/check-reading.ts';
+import type { FollowUp } from '../follow-up/follow-up.ts';
+import { includesFollowUp } from '../follow-up/follow-up.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { listPreviousStrategies } from '../migration/history.ts';
+import { listOcpsAt } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasEndedByAbort, hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { ClusterLocation, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
-import type { ClusterFollowUps } from './follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';
 import { describeLastStall } from './problem.ts';
-import type { ClusterPhase, ClusterStatus, DatabaseStatus, ExternalChange, Management } from './status.ts';
+import type { ClusterPhase, ClusterStatus, DatabaseStatus, Management } from './status.ts';
 
 /** Everything that is known about one cluster of a request. */
 interface ClusterEvidence {
@@ -19,28 +23,27 @@ interface ClusterEvidence {
   readonly migration: Migration;
   readonly key: string;
   readonly observation: MigrationObservation;
-  /** Its tracked record. Set only after its migration has ended, and not while another one is moving it. */
-  readonly tracked: ClusterFollowUps | undefined;
 }
 
 export function listClusterStatuses(
   request: MigrationRequest,
-  { migrations: observations = [], trackedClusters = [] }: RequestObservations,
+  { migrations: observations = [], checks }: RequestObservations,
 ): ClusterStatus[] {
+  const followUps = listFollowUps(request);
   return request.migrations.flatMap((migration, migrationIndex) =>
     migration.clusterSpecs.toReversed().map((clusterSpec): ClusterStatus => {
       const { outcome, history } = migration;
       const key = getClusterKey(clusterSpec);
-      const tracked = outcome === undefined ? undefined : findTracked(trackedClusters, clusterSpec);
       const observation = addStalledOcp(
         request.spec,
         migration,
         migrationIndex,
         observations[migrationIndex],
       );
-      const evidence = { request, migration, key, observation, tracked };
-      const successor = findSuccessor(request, trackedClusters, clusterSpec);
-      const management: Management = outcome && successor ? { kind: 'unknown' } : deriveManagement(evidence);
+      const evidence = { request, migration, key, observation };
+      const management = outcome
+        ? deriveCheckedManagement({ request, migration, clusterSpec }, followUps)
+        : deriveManagement(evidence);
       const hasFailed = history.endedAt !== undefined && !hasSucceeded(migration);
       return {
         key,
@@ -55,8 +58,10 @@ export function listClusterStatuses(
         endedAt: history.endedAt,
         handedOffBy: outcome === 'handed-off' ? history.by : undefined,
         reason: history.reason,
+        strategies: listPreviousStrategies(history, clusterSpec),
+        credentialFile: history.credentialFiles[key],
+        checkedAt: checks?.get(key)?.checkedAt ?? request.checks[key]?.at,
         lastProblem: hasFailed ? describeLastStall(request.spec, migration, migrationIndex) : undefined,
-        externalChange: (outcome && successor) ?? findExternalChange(evidence),
       };
     }),
   );
@@ -82,19 +87,18 @@ export function getClusterLabel(
 export function listRequestableClusters(
   spec: RequestSpec,
   clusters: readonly ClusterStatus[],
-  { trackedClusters = [] }: RequestObservations,
 ): Pick<ClusterStatus, 'key' | 'label'>[] {
   const remainingKeys = clusters
     .filter(({ phase }) => phase === 'not-migrated' || phase === 'rolled-back')
-    .filter(({ externalChange }) => externalChange === undefined || externalChange.kind === 'unconfirmed')
+    .filter(({ management }) => 'ocps' in management && management.ocps.includes(spec.source))
+    .filter(({ reason }) => reason?.cause?.code !== 'metadata-cluster')
     .map(({ key }) => key);
   const remaining = spec.migrations
     .flat()
     .filter((cluster) => remainingKeys.includes(getClusterKey(cluster)));
-  const records = trackedClusters.map(({ cluster }) => cluster);
-  return [...remaining, ...spec.excluded.filter(({ reason }) => reason.cause?.code !== 'not-listed')]
-    .filter((cluster) => !isMetadataCluster(records, { ...cluster, ocp: spec.source }))
-    .map((cluster) => ({ key: getClusterKey(cluster), label: getClusterLabel(spec, cluster) }));
+  return [...remaining, ...spec.excluded.filter(({ reason }) => reason.cause?.code !== 'not-listed')].map(
+    (cluster) => ({ key: getClusterKey(cluster), label: getClusterLabel(spec, cluster) }),
+  );
 }
 
 /** After a restart, the OCP that a migration is stalled on counts as unreachable until it is observed again. */
@@ -111,27 +115,6 @@ function addStalledOcp(
   return { ...observation, inconclusiveOcps: observation.inconclusiveOcps ?? [stall.ocp] };
 }
 
-/** Finds another request that is moving a cluster of an open request, which then no longer knows where it is. */
-function findSuccessor(
-  { id, endedAt }: MigrationRequest,
-  all: readonly ClusterFollowUps[],
-  clusterSpec: ClusterSpec,
-): ExternalChange | undefined {
-  const entry = all.find(
-    ({ cluster }) => cluster.isMigrating && cluster.request !== id && isSameCluster(clusterSpec, cluster),
-  );
-  return entry && endedAt === undefined
-    ? { kind: 'later-request', requestId: entry.cluster.request }
-    : undefined;
-}
-
-function findTracked(
-  all: readonly ClusterFollowUps[],
-  clusterSpec: ClusterSpec,
-): ClusterFollowUps | undefined {
-  return all.find(({ cluster }) => !cluster.isMigrating && isSameCluster(clusterSpec, cluster) === true);
-}
-
 function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
   const { outcome, stallReason, destination, knownLocations, history } = migration;
   if (hasEndedByAbort(migration) && !history.departed.includes(key)) return 'not-migrated';
@@ -142,17 +125,15 @@ function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
   return knownLocations[key] === 'source' || destination === 'none' ? 'moving-out' : 'taking-over';
 }
 
-/** The newest evidence wins: the check after the end, then the last observation, then Moveout's own operations. */
+/** The newest evidence wins: the last observation, and then Moveout's own operations. */
 function deriveManagement(evidence: ClusterEvidence): Management {
-  const { request, migration, key, observation, tracked } = evidence;
-  const checked = tracked && deriveCheckedManagement(tracked);
-  if (checked !== undefined) return checked;
+  const { request, migration, key, observation } = evidence;
   const location = locateCluster(evidence);
   if (location === 'unknown') return { kind: 'unknown' };
   const thirdOcp = observation.thirdOcps?.[key];
   if (location === 'other' || (location === 'none' && thirdOcp !== undefined))
     return { kind: 'elsewhere', ocp: thirdOcp };
-  if (location !== 'none') return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
+  if (location !== 'none') return { kind: 'managed', ocps: listOcpsAt(request.spec, location) };
   // An OCP that was seen with the cluster may still have it. Once the move-out is recorded, a stall says so instead.
   const isInDoubt =
     migration.knownLocations[key] === 'source' &&
@@ -162,31 +143,24 @@ function deriveManagement(evidence: ClusterEvidence): Management {
   return isInDoubt ? { kind: 'unknown' } : { kind: 'unmanaged', since: getUnmanagedSince(migration) };
 }
 
-function listOcpsByLocation(
-  { source, target }: RequestSpec,
-  location: 'source' | 'target' | 'both',
-): string[] {
-  const targets = target === undefined ? [] : [target];
-  return { source: [source], target: targets, both: [source, ...targets] }[location];
-}
-
-function deriveCheckedManagement({ cluster, followUps, ocp }: ClusterFollowUps): Management | undefined {
-  const [followUp] = followUps;
-  if (followUp?.kind === 'managed-twice') return { kind: 'managed', ocps: followUp.ocps };
-  if (followUp?.kind === 'unmanaged') return { kind: 'unmanaged', since: cluster.leftAt };
-  if (followUp?.kind === 'location-unknown') return { kind: 'unknown' };
-  if (ocp !== undefined) return { kind: 'managed', ocps: [ocp] };
-  const { externalOcp } = cluster;
-  if (externalOcp !== undefined)
-    return { kind: 'elsewhere', ocp: externalOcp.ocp, reportedBy: externalOcp.by };
-  // A resolved cluster raises no follow-up when it leaves its OCP, but it is no longer known to be managed.
-  return Object.values(cluster.locations).includes(false) ? { kind: 'unknown' } : undefined;
+function deriveCheckedManagement(subject: CheckSubject, followUps: readonly FollowUp[]): Management {
+  const key = getClusterKey(subject.clusterSpec);
+  const ocps = listExpectedOcps(subject);
+  const mostUrgent = followUps.find(({ cluster }) => cluster === key);
+  if (mostUrgent?.kind === 'location-unknown') return { kind: 'unknown' };
+  if (mostUrgent?.kind === 'unmanaged') {
+    const { outcome, history } = subject.migration;
+    const since = subject.request.checks[key]?.since;
+    // A cluster that its migration did not bring to an OCP may have had none since its move-out.
+    const hadArrived = outcome === 'migrated' || outcome === 'rolled-back';
+    return { kind: 'unmanaged', since: hadArrived ? since : (history.movedOutAt ?? since) };
+  }
+  const isManaged = mostUrgent?.kind === 'managed-twice' || mostUrgent?.ocps.length === 1;
+  return { kind: isManaged ? 'managed' : 'unwatched', ocps };
 }
 
 function locateCluster({ request, migration, key, observation }: ClusterEvidence): ClusterLocation {
-  const { outcome, operation, history, knownLocations, stallReason } = migration;
-  // Nothing observes a migration after its end, so its outcome is newer than its last observation.
-  if (outcome !== undefined && outcome !== 'handed-off') return LOCATION_BY_OUTCOME[outcome];
+  const { operation, history, knownLocations, stallReason } = migration;
   const observed = observation.locations?.[key] ?? 'unknown';
   if (observed !== 'unknown') return confirmLocation(request.spec, observed, observation);
   if (stallReason === 'managed-twice')
@@ -214,9 +188,7 @@ function confirmLocation(
   { inconclusiveOcps = [] }: MigrationObservation,
 ): ClusterLocation {
   if (location !== 'source' && location !== 'target' && location !== 'both') return location;
-  return listOcpsByLocation(spec, location).some((ocp) => inconclusiveOcps.includes(ocp))
-    ? 'unknown'
-    : location;
+  return listOcpsAt(spec, location).some((ocp) => inconclusiveOcps.includes(ocp)) ? 'unknown' : location;
 }
 
 function deriveDatabaseStatus(
@@ -234,29 +206,12 @@ function deriveDatabaseStatus(
   return { state, asOf: history.movedOutAt ?? history.startedAt ?? request.requestedAt };
 }
 
-function findExternalChange({ request, migration, tracked }: ClusterEvidence): ExternalChange | undefined {
-  if (tracked === undefined) return undefined;
-  const { cluster, ocp, isUnconfirmed } = tracked;
-  const { source, target } = request.spec;
-  if (cluster.request !== request.id) {
-    // A later request counts only if it has actually moved the cluster out.
-    const hasMoved = cluster.locations[cluster.source] === false;
-    return hasMoved ? { kind: 'later-request', requestId: cluster.request } : undefined;
-  }
-  if (migration.outcome === 'migrated' && target !== undefined && cluster.locations[target] === false)
-    return { kind: 'moved-in-console' };
-  if (migration.outcome !== 'not-migrated') return undefined;
-  if (hasLeftDuring(request, cluster) && ocp !== source) return { kind: 'moved-in-console' };
-  return isUnconfirmed ? { kind: 'unconfirmed' } : undefined;
-}
-
-/** A takeover that Moveout sees opens a credential import. Any other is known only if a user reports it. */
-function findManagedAgainTime({ request, key, tracked }: ClusterEvidence): string | undefined {
-  const { imports, externalOcp } = tracked?.cluster ?? {};
-  const report = request.decisions.findLast(
-    ({ action, clusters }) => action === 'mark-taken-over' && clusters.includes(key),
-  );
-  return imports?.find(({ requestId }) => requestId === request.id)?.openedAt ?? (externalOcp && report?.at);
+/** Moveout learns of a takeover in a console from a check, or from a user's confirmation. */
+function findManagedAgainTime({ request: { checks, decisions }, key }: ClusterEvidence): string | undefined {
+  if (checks[key]?.ocps?.length) return checks[key].since;
+  return decisions.findLast(({ followUps = [] }) =>
+    includesFollowUp(followUps, { kind: 'unmanaged', cluster: key }),
+  )?.at;
 }
 
 /** Until the source's list confirms a move-out, its task or a stall shows when the cluster left. */

@@ -1,25 +1,17 @@
-/** Manual steps: work that remains after a migration. Unlike a follow-up, a step is never resolved. */
+/** Manual steps: advice for the time after a migration. Unlike a follow-up, a step is stated once and never closed. */
 
 import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
-import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { MigrationRequest } from '../request/request.ts';
-import type { ClusterFollowUps } from './follow-up-status.ts';
 
 /** Something to do, or to avoid, after a migration. */
 export type ManualStep =
-  /** These strategies date from an earlier migration, so their storage may have changed since. */
-  | {
-      readonly kind: 'verify-backup-storage';
-      readonly strategies: readonly {
-        readonly cluster: Pick<TrackedCluster, 'name' | 'obClusterId'>;
-        readonly strategy: TrackedStrategy;
-      }[];
-    }
+  /** These clusters are outside the request, and share a host with one that has left the source. */
+  | { readonly kind: 'migrate-neighbors'; readonly neighbors: readonly string[] }
   /** An unfinished takeover has left a record of the cluster in an OCP that does not manage it. */
   | { readonly kind: 'stale-record'; readonly ocp: string; readonly cluster: string }
   | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
@@ -28,20 +20,17 @@ export type ManualStep =
   /** Both OCPs list these hosts. After Take Over Anyway, the source's inventory is no longer read. */
   | { readonly kind: 'retain-hosts'; readonly hosts: readonly string[]; readonly isUncertain: boolean };
 
-/**
- * Lists the manual steps of a request.
- *
- * @param clusters The tracked clusters whose latest request this is.
- */
-export function listManualSteps(
-  { spec, migrations, decisions }: MigrationRequest,
-  clusters: readonly ClusterFollowUps[],
-): ManualStep[] {
+export function listManualSteps({ spec, migrations, decisions }: MigrationRequest): ManualStep[] {
   const succeeded = migrations.filter(hasSucceeded);
-  const strategies = listRememberedStrategies(clusters);
-  const proxies = toSortedSet(listLinkedProxies(succeeded.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? []);
+  const clusterSpecs = succeeded.flatMap((migration) => migration.clusterSpecs);
+  const neighbors = toSortedSet(
+    clusterSpecs
+      .flatMap(({ warnings }) => warnings)
+      .flatMap((warning) => (warning.code === 'shared-host' ? warning.neighbor : [])),
+  );
+  const proxies = toSortedSet(listLinkedProxies(clusterSpecs) ?? []);
   const steps: ManualStep[] = [];
-  if (strategies.length > 0) steps.push({ kind: 'verify-backup-storage', strategies });
+  if (neighbors.length > 0) steps.push({ kind: 'migrate-neighbors', neighbors });
   if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
   return [
     ...steps,
@@ -58,16 +47,6 @@ function listStaleRecordSteps({ outcome, history }: Migration): ManualStep[] {
 }
 
 const toSortedSet = (names: readonly string[]) => [...new Set(names)].sort(naturalCollator.compare);
-
-function listRememberedStrategies(clusters: readonly ClusterFollowUps[]) {
-  return clusters
-    .filter(({ followUps }) => followUps.length === 0)
-    .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
-      strategies
-        .filter(({ isFromEarlierMigration }) => isFromEarlierMigration)
-        .map((strategy) => ({ cluster: { name, obClusterId }, strategy })),
-    );
-}
 
 function listHostSteps(
   succeeded: readonly Migration[],

@@ -1,11 +1,8 @@
 /** The inputs of the status besides the request's events. The engine collects them from its caches. */
 import type { Subtask, Task } from '../cluster/task.ts';
-import type { OcpRecord } from '../follow-up/ocp-record.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { WatchdogObservation } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
-import type { PastMigration } from '../schedule/estimate.ts';
-import type { ClusterFollowUps } from './follow-up-status.ts';
 
 /** What the OCPs last reported about one migration. Empty until it is observed after a restart. */
 export interface MigrationObservation extends WatchdogObservation {
@@ -39,15 +36,9 @@ export interface RequestObservations {
   readonly migrations?: readonly MigrationObservation[];
   /** An internal error keeps the request from being reconciled, so the observations are not being updated. */
   readonly hasInternalError?: boolean;
-  /** All tracked clusters, not only those of this request. */
-  readonly trackedClusters?: readonly ClusterFollowUps[];
-  readonly ocpRecords?: readonly OcpRecord[];
-  /** The migrations of ended requests, the oldest first. */
-  readonly pastMigrations?: readonly PastMigration[];
+  /** When each cluster was last checked, by key. An unchanged result leaves no event. */
+  readonly checks?: ReadonlyMap<string, { readonly checkedAt?: string | undefined }> | undefined;
 }
-
-/** What earlier requests have shown, for estimates and warnings. */
-export type PastObservations = Pick<RequestObservations, 'ocpRecords' | 'pastMigrations'>;
 
 /** When migrations may start, and how long a request waits for approval. */
 export interface SchedulePolicy {

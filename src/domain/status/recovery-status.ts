@@ -1,7 +1,5 @@
 /** The facts that an operator needs before choosing a recovery action. */
 import { listSkippableSubtasks } from '../actions/recovery.ts';
-import { getClusterKey } from '../cluster/cluster.ts';
-import { listUnreadScopes } from '../follow-up/cluster-record.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { ActionKind, Operation, RequestSpec } from '../request/events.ts';
@@ -24,30 +22,17 @@ export interface RecoveryStatus {
   readonly skippableSubtasks: readonly FailedSubtask[];
   /** The names of the hosts that the migration last stalled on. */
   readonly undeletedHosts: readonly string[];
-  /** The backup strategies that Moveout could not read before the move-out, and therefore cannot recreate. */
-  readonly unsavedBackups: readonly {
-    readonly name: string;
-    readonly obClusterId: number;
-    readonly scope: string;
-  }[];
 }
 
 /** Derives the recovery facts of the active migration; `undefined` if there is none. */
 export function deriveRecoveryStatus(
   request: MigrationRequest,
-  { trackedClusters = [], migrations = [] }: RequestObservations,
+  { migrations = [] }: RequestObservations,
 ): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
   const { operation, destination, history } = migration;
-  const unsavedBackups = trackedClusters
-    .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
-    .filter(({ cluster }) => migration.clusters.includes(getClusterKey(cluster)))
-    .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
-      listUnreadScopes(strategies).map((scope) => ({ name, obClusterId, scope })),
-    );
   const facts = {
-    unsavedBackups,
     isReturning: destination === 'source',
     ...findDoubts(request.spec, migration, migrations[request.migrations.indexOf(migration)]),
     skippableSubtasks: listSkippableSubtasks(migration),

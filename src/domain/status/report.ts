@@ -2,11 +2,8 @@
  * The status as monitoring sees it. The monitoring port is unauthenticated, so a report holds only IDs, codes,
  * cluster names and times. Each field is copied explicitly, so that a new field of the status cannot leak.
  */
-import { getClusterKey } from '../cluster/cluster.ts';
-import type { CredentialImport } from '../follow-up/credential-import.ts';
-import type { FollowUp } from '../follow-up/follow-up.ts';
+import type { FollowUpKind } from '../follow-up/follow-up.ts';
 import type { ClusterLocation } from '../request/events.ts';
-import type { OpenFollowUp } from './follow-up-status.ts';
 import type { Problem, ProblemCode } from './problem.ts';
 import { isBriefOutage } from './problem-rules.ts';
 import { getProblemSeverity } from './request-status.ts';
@@ -52,9 +49,9 @@ export interface StatusReport {
   readonly hasSkippedRecords: boolean;
   /** The open requests. */
   readonly requests: readonly RequestReport[];
-  /** The open follow-ups of all requests, including ended ones. A credential import has an entry per cluster. */
+  /** The open follow-ups of all requests, including ended ones. */
   readonly followUps: readonly {
-    readonly kind: FollowUp['kind'] | 'credential-import';
+    readonly kind: FollowUpKind;
     readonly cluster: string;
     readonly request: string;
   }[];
@@ -63,8 +60,6 @@ export interface StatusReport {
 /** Creates the report for monitoring. An ended request is included only while it has a problem. */
 export function createStatusReport(
   statuses: readonly RequestStatus[],
-  followUps: readonly OpenFollowUp[],
-  credentialImports: readonly CredentialImport[],
   hasSkippedRecords: boolean,
 ): StatusReport {
   return {
@@ -72,20 +67,9 @@ export function createStatusReport(
     requests: statuses
       .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
       .map(toRequestReport),
-    followUps: [
-      ...followUps.map(({ followUp, cluster }) => ({
-        kind: followUp.kind,
-        cluster: getClusterKey(cluster),
-        request: cluster.request,
-      })),
-      ...credentialImports.flatMap(({ requestId, clusters }) =>
-        clusters.map((cluster) => ({
-          kind: 'credential-import' as const,
-          cluster: getClusterKey(cluster),
-          request: requestId,
-        })),
-      ),
-    ],
+    followUps: statuses.flatMap(({ id, followUps }) =>
+      followUps.map(({ kind, cluster }) => ({ kind, cluster, request: id })),
+    ),
   };
 }
 
@@ -124,6 +108,7 @@ function toLocation({ management }: ClusterStatus, { source, target }: RequestSt
   if (management.kind === 'unmanaged') return 'none';
   if (management.kind === 'elsewhere') return 'other';
   const [ocp, ...others] = management.ocps;
+  if (ocp === undefined) return 'unknown';
   if (others.length > 0) return 'both';
   if (ocp === source) return 'source';
   return ocp === target ? 'target' : 'other';

@@ -1,11 +1,9 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
-import { getClusterKey } from '../cluster/cluster.ts';
-import { listCredentialImports } from '../follow-up/credential-import.ts';
-import { isBackupPending } from '../follow-up/follow-up.ts';
-import { findOcpRecord } from '../follow-up/ocp-record.ts';
-import { hasSucceeded, isPending, isUnfinished } from '../migration/migration.ts';
+import { isAboutLocation, isRoutine } from '../follow-up/follow-up.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import { getApprovalDeadline } from '../request/deadlines.ts';
 import type { ActionKind } from '../request/events.ts';
@@ -17,15 +15,9 @@ import {
   type PauseCause,
 } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
-import {
-  estimateSchedule,
-  getMedianDurationMs,
-  getRoughDurationMs,
-  listPastMigrations,
-} from '../schedule/estimate.ts';
+import { estimateSchedule } from '../schedule/estimate.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';
-import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
 import { findStall, listMigrationProblems, type Problem } from './problem.ts';
@@ -57,13 +49,7 @@ export function deriveRequestStatus(
   const problems = listProblems(request, observations, clusters, context.now);
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
-  const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
-  // A cluster's first check precedes the event that ends its migration, and nothing is known until it has finished.
-  const migrating = request.migrations.filter(isUnfinished).flatMap((migration) => migration.clusters);
-  const allFollowUps = listFollowUpsByUrgency(
-    ownClusters.filter(({ cluster }) => !migrating.includes(getClusterKey(cluster))),
-  );
-  const followUps = allFollowUps.filter(({ followUp }) => !isBackupPending(followUp));
+  const followUps = listFollowUps(request);
   const pauses = derivePauses(request);
   const [pause] = pauses;
   const activeMigrationIndex = findActiveMigrationIndex(request);
@@ -74,10 +60,6 @@ export function deriveRequestStatus(
   const recovery = deriveRecoveryStatus(request, observations);
   const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
   const isUnconfirmed = observations.migrations?.some((observation) => observation.isUnconfirmed) === true;
-  const medianMs = getMedianDurationMs(spec, [
-    ...(observations.pastMigrations ?? []),
-    ...listPastMigrations(request),
-  ]);
   return {
     id,
     phase,
@@ -101,24 +83,19 @@ export function deriveRequestStatus(
       done: clusters.filter((cluster) => isAtDestination(cluster, spec)).length,
       total: clusters.length,
     },
-    estimate: medianMs === undefined ? undefined : deriveEstimate(request, medianMs, context, problems),
-    roughDurationMs: medianMs === undefined ? getRoughDurationMs(request) : undefined,
+    estimate: deriveEstimate(request, context, problems),
     activeMigrationIndex,
     isAwaitingAcceptance: migrations[activeMigrationIndex ?? -1]?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
-    requestableClusters: listRequestableClusters(spec, clusters, observations),
+    requestableClusters: listRequestableClusters(spec, clusters),
     steps: migrations.map((migration, index) =>
       listProgressSteps(spec, migration, observations.migrations?.[index] ?? {}),
     ),
     problems,
-    clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,
-    pendingBackups: allFollowUps.filter(({ followUp }) => isBackupPending(followUp)),
-    credentialImports: listCredentialImports(
-      observations.trackedClusters?.map(({ cluster }) => cluster) ?? [],
-    ).filter(({ requestId }) => requestId === id),
-    manualSteps: listManualSteps(request, ownClusters),
+    closedFollowUps: request.closedFollowUps,
+    manualSteps: listManualSteps(request),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed
       ? undefined
@@ -128,12 +105,11 @@ export function deriveRequestStatus(
 
 /** Whether a cluster reached its approved destination. One that was handed off must have been seen there. */
 export function isAtDestination(
-  { phase, management, externalChange }: ClusterStatus,
+  { phase, management }: ClusterStatus,
   { target }: { readonly target?: string | undefined },
 ): boolean {
   if (phase === 'migrated' || phase === 'moved-out') return true;
-  if (phase !== 'handed-off' || management.kind !== 'managed' || externalChange !== undefined) return false;
-  return management.ocps.every((ocp) => ocp === target);
+  return phase === 'handed-off' && 'ocps' in management && management.ocps.join() === target;
 }
 
 function deriveRequestPhase(
@@ -228,14 +204,14 @@ function deriveSeverity(
   status: Pick<RequestStatus, 'phase' | 'clusters' | 'problems' | 'followUps' | 'endedAt'>,
 ): Severity {
   const { phase, problems, followUps, endedAt } = status;
-  if (followUps.some(({ followUp }) => followUp.kind === 'managed-twice')) return 'critical';
+  if (followUps.some(({ kind }) => kind === 'managed-twice')) return 'critical';
   const mainProblem = findMainProblem(status);
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
   const hasWarning =
     problems.length > 0 ||
     phase === 'incomplete' ||
-    (phase === 'paused' && status.clusters.some(isUnmanaged)) ||
-    (endedAt !== undefined && followUps.length > 0);
+    (phase === 'paused' && followUps.some(isAboutLocation)) ||
+    (endedAt !== undefined && !followUps.every(isRoutine));
   return hasWarning ? 'warning' : 'none';
 }
 
@@ -293,11 +269,10 @@ function findAttentionStart(
 
 function deriveEstimate(
   request: MigrationRequest,
-  medianMs: number,
   context: StatusContext,
   problems: readonly Problem[],
 ): Estimate | undefined {
-  const schedule = estimateSchedule(request, medianMs, context.now, context);
+  const schedule = estimateSchedule(request, context.now, context);
   if (schedule === undefined) return undefined;
   const isRollingBack = request.migrations.some(
     ({ outcome, destination }) => !outcome && destination === 'source',
@@ -305,26 +280,11 @@ function deriveEstimate(
   return {
     endsAt: schedule.end.toISOString(),
     durationMs: schedule.ms,
+    isGuess: schedule.isGuess,
     nights: schedule.nights.map(({ begin, clusters }) => ({ startsAt: begin.toISOString(), clusters })),
     isLowerBound:
       request.paused !== undefined || isCanaryPending(request) || isRollingBack || problems.length > 0,
   };
-}
-
-function findClockCheckRisk(
-  { spec, migrations }: MigrationRequest,
-  { ocpRecords = [] }: RequestObservations,
-  status: Pick<RequestStatus, 'clusters' | 'problems'>,
-): RequestStatus['clockCheckRisk'] {
-  const failedFor = findOcpRecord(ocpRecords, spec.target)?.clockCheckFailedFor;
-  const nextIndex = migrations.findIndex(
-    (migration) => isPending(migration) && migration.clusterSpecs.some(({ addsHosts }) => addsHosts),
-  );
-  const [next] = listMigrationClusters(status, nextIndex);
-  const isCurrentProblem = status.problems.some(({ code }) => code === 'clock-skew');
-  return failedFor === undefined || next === undefined || isCurrentProblem
-    ? undefined
-    : { failedFor, next: next.label };
 }
 
 function recommendAction(

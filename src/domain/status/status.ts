@@ -1,12 +1,11 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
 
-import { getClusterKey } from '../cluster/cluster.ts';
-import type { CredentialImport } from '../follow-up/credential-import.ts';
-import { areBackupsOff, isChore } from '../follow-up/follow-up.ts';
+import type { FollowUp, FollowUpRef } from '../follow-up/follow-up.ts';
+import { areBackupsOff, isAboutLocation } from '../follow-up/follow-up.ts';
+import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { ActionKind } from '../request/events.ts';
-import type { OpenFollowUp } from './follow-up-status.ts';
 import type { ManualStep } from './manual-steps.ts';
 import type { Problem } from './problem.ts';
 import type { ProgressStep } from './progress-steps.ts';
@@ -63,8 +62,10 @@ export type ClusterPhase =
 export type Management =
   /** Two names mean a conflict. */
   | { readonly kind: 'managed'; readonly ocps: readonly string[] }
-  /** An OCP outside the request. `reportedBy` is set if a user said so, and Moveout cannot check it. */
-  | { readonly kind: 'elsewhere'; readonly ocp?: string | undefined; readonly reportedBy?: string }
+  /** An OCP outside the request. */
+  | { readonly kind: 'elsewhere'; readonly ocp?: string | undefined }
+  /** Moveout claims nothing about the present, because the follow-ups are closed. It last saw the cluster in `ocps`. */
+  | { readonly kind: 'unwatched'; readonly ocps: readonly string[] }
   | { readonly kind: 'unmanaged'; readonly since?: string | undefined }
   | { readonly kind: 'unknown' };
 
@@ -88,7 +89,7 @@ export interface ClusterStatus {
   readonly startedAt?: string | undefined;
   /** When the first cluster of its migration left the source. */
   readonly movedOutAt?: string | undefined;
-  /** When Moveout learned of its takeover. Known only after its migration, and while it is tracked. */
+  /** When Moveout learned of its takeover. Known only after its migration. */
   readonly managedAgainAt?: string | undefined;
   readonly endedAt?: string | undefined;
   /** The user who handed it off. */
@@ -97,16 +98,12 @@ export interface ClusterStatus {
   readonly reason?: Failure | undefined;
   /** The last problem of a migration that was rolled back, handed off or given up. */
   readonly lastProblem?: Problem | undefined;
-  /** What happened to it outside this request. That never changes `phase`. */
-  readonly externalChange?: ExternalChange | undefined;
+  readonly strategies: readonly PreviousStrategy[];
+  /** The name of the file that the requester has received. */
+  readonly credentialFile?: string | undefined;
+  /** When it was last checked for follow-ups. */
+  readonly checkedAt?: string | undefined;
 }
-
-/** A move of a cluster that its request did not make. */
-export type ExternalChange =
-  | { readonly kind: 'later-request'; readonly requestId: string }
-  | { readonly kind: 'moved-in-console' }
-  /** An OCP has just reported an unexpected location, which a second observation must confirm. */
-  | { readonly kind: 'unconfirmed' };
 
 /** Why the queued migrations of a request wait for Resume. */
 export type Pause = { readonly since: string } & (
@@ -121,10 +118,12 @@ export function findSetbackIndex({ pauses }: Pick<RequestStatus, 'pauses'>): num
   return pauses.flatMap((pause) => (pause.reason === 'after-failure' ? [pause.migrationIndex] : []))[0];
 }
 
-/** When the remaining migrations are expected to run, going by earlier ones between the same OCPs. */
+/** When the remaining migrations are expected to run. */
 export interface Estimate {
   readonly endsAt: string;
   readonly durationMs: number;
+  /** No migration of the request has been timed yet. */
+  readonly isGuess: boolean;
   /** Each stretch of permitted hours, and how many clusters are migrated in it. */
   readonly nights: readonly { readonly startsAt: string; readonly clusters: number }[];
   /** The request is waiting for something, so `endsAt` is only the earliest possible end. */
@@ -169,8 +168,6 @@ export interface RequestStatus {
   /** In clusters. `done` counts those that reached their approved destination. */
   readonly progress: { readonly done: number; readonly total: number };
   readonly estimate?: Estimate | undefined;
-  /** The time to allow for the remaining clusters. Set only until a migration between these OCPs has been timed. */
-  readonly roughDurationMs?: number | undefined;
   /** The migration that the buttons act on. It has left the source and has not ended. */
   readonly activeMigrationIndex?: number | undefined;
   /** Whether the active migration is sending a move-out or takeover that OCP has not yet accepted. */
@@ -185,14 +182,10 @@ export interface RequestStatus {
   readonly steps: readonly (readonly ProgressStep[])[];
   /** The most urgent first. */
   readonly problems: readonly Problem[];
-  /** The target's clock check failed for `failedFor`, and will probably fail for the cluster `next` too. */
-  readonly clockCheckRisk?: { readonly failedFor: string; readonly next: string } | undefined;
-  /** Those that need someone, the most urgent first. */
-  readonly followUps: readonly OpenFollowUp[];
-  /** The follow-ups that only wait for a first backup to finish. */
-  readonly pendingBackups: readonly OpenFollowUp[];
-  /** These follow-ups are routine, so they do not affect the severity. */
-  readonly credentialImports: readonly CredentialImport[];
+  /** The open ones, the most urgent first. */
+  readonly followUps: readonly FollowUp[];
+  /** Those that a user has closed, and that Moveout has not seen fixed. */
+  readonly closedFollowUps: readonly FollowUpRef[];
   readonly manualSteps: readonly ManualStep[];
   /** The decisions that the request accepts now, each with the version token that its button carries. */
   readonly actions: readonly { readonly kind: ActionKind; readonly versionToken: string }[];
@@ -235,10 +228,9 @@ export function listWaitingClusters(status: RequestStatus): readonly ClusterStat
   return listClustersInPhase(status, 'queued', 'blocked');
 }
 
-/** Lists the keys of the clusters that have a tenant whose backups are off. */
-export function listClustersWithBackupsOff({ followUps }: RequestStatus): string[] {
-  const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
-  return [...new Set(affected.map(({ cluster }) => getClusterKey(cluster)))];
+/** Lists the keys of the clusters that have a tenant whose backups are off, even if a user has accepted that. */
+export function listClustersWithBackupsOff({ followUps, closedFollowUps }: RequestStatus): string[] {
+  return [...new Set([...followUps, ...closedFollowUps].filter(areBackupsOff).map(({ cluster }) => cluster))];
 }
 
 export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {
@@ -254,10 +246,27 @@ export function isAtRisk(cluster: Pick<ClusterStatus, 'management'>): boolean {
   return isUnmanaged(cluster) || isManagedTwice(cluster) || cluster.management.kind === 'unknown';
 }
 
-/** Lists the clusters whose migration has ended, but that someone must still bring into exactly one OCP. */
-export function listUnsettledClusters({ clusters, followUps }: RequestStatus): readonly ClusterStatus[] {
-  const keys = followUps
-    .filter(({ followUp }) => !isChore(followUp))
-    .map(({ cluster }) => getClusterKey(cluster));
-  return clusters.filter(({ key }) => keys.includes(key));
+/** Lists the clusters that these follow-ups concern. */
+export function listAffectedClusters(
+  { clusters }: Pick<RequestStatus, 'clusters'>,
+  followUps: readonly FollowUpRef[],
+): readonly ClusterStatus[] {
+  return clusters.filter(({ key }) => followUps.some(({ cluster }) => cluster === key));
+}
+
+/** Lists the follow-ups of the clusters that someone must still bring into their new OCP, and only that one. */
+export function listUnsettledFollowUps({ followUps, source }: RequestStatus): readonly FollowUp[] {
+  return followUps.filter(
+    (followUp) =>
+      isAboutLocation(followUp) || (followUp.kind === 'hand-off' && followUp.ocps.join() === source),
+  );
+}
+
+export function listUnsettledClusters(status: RequestStatus): readonly ClusterStatus[] {
+  return listAffectedClusters(status, listUnsettledFollowUps(status));
+}
+
+/** Whether Moveout can say anything about the cluster's present state. */
+export function isWatchedCluster({ management }: ClusterStatus): boolean {
+  return management.kind !== 'unwatched';
 }

@@ -1,34 +1,25 @@
 /** Executes the planner's commands. The result of each write goes back to the planner, which decides what it means. */
+
 import { isDeepStrictEqual } from 'node:util';
-import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
-import { markReturned } from '../../domain/follow-up/cluster-record.ts';
-import {
-  applyHostAdditionResult,
-  toHostAdditionResult,
-  toOcpRecordId,
-} from '../../domain/follow-up/ocp-record.ts';
-import type { Migration } from '../../domain/migration/migration.ts';
 import { isPending } from '../../domain/migration/migration.ts';
-import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { getPrechecks } from '../../domain/observation/snapshot.ts';
 import type { Command, Pass } from '../../domain/planner/plan.ts';
 import type { Receipt, SendCommand, Write, WriteResult } from '../../domain/planner/write.ts';
 import type { MigrationEvent } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { getClusterSpec, getMigration, getOcpName } from '../../domain/request/request.ts';
+import { getMigration } from '../../domain/request/request.ts';
 import { selectNextMigration } from '../../domain/request/sequencing.ts';
 import { isStorageError, PreconditionError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { findTrackedCluster, trackCluster, trackMovedClusters } from '../follow-up/cluster-recorder.ts';
-import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
+import { checkBeforeEnd } from '../follow-up/follow-up-checker.ts';
 import { observe, startSnapshot } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { writeHeartbeatAndPauseIfLate } from '../request/downtime-guard.ts';
 import { appendEvents } from '../request/event-writer.ts';
-import { deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
+import { deleteRejectedSecret, loadRequestSecrets, saveBackupSettings } from '../secrets/request-secrets.ts';
 
 /**
  * Executes commands in order, for the migration at this index.
@@ -77,17 +68,8 @@ async function execute(
         : { request, snapshot: startSnapshot(engine), result };
     }
     case 'save-backups':
-      await trackCluster(engine, request, command.clusterSpec, command.backups);
+      await saveBackupSettings(engine.secretStore, request.id, command.cluster, command.strategies);
       return pass;
-    case 'update-strategies': {
-      const update = (strategy: TrackedStrategy) => ({ ...strategy, ...command.changes[strategy.scope] });
-      await engine.trackedClusters.update(
-        command.trackedId,
-        (tracked) => tracked && { ...tracked, strategies: tracked.strategies.map(update) },
-      );
-      // The planner must not react to the same result again.
-      return { ...pass, result: undefined };
-    }
     case 'discard-secret':
       await deleteRejectedSecret(engine.secretStore, request.id, command.sent, command.failure);
       return pass;
@@ -123,7 +105,8 @@ async function callOcp(
     case 'deliver-credentials': {
       const { key } = await loadRequestSecrets(engine.secretStore, request.id);
       if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
-      const file = await ocp.exportCredentials(write.record, key);
+      const { name, bytes } = await ocp.exportCredentials(write.record, key);
+      const file = { name: `${request.id}-${name}`, bytes };
       await engine.delivery.deliver(
         request,
         write.clusterSpec,
@@ -167,62 +150,27 @@ async function recordEvents(
   const migration = getMigration(expected, index);
   // Downtime pauses the request, which counts as such a change.
   if (isPending(migration)) await writeHeartbeatAndPauseIfLate(engine);
-  // These records are saved before the events, so that a crash in between repeats both writes.
-  for (const event of events) await learnFromEvent(engine, expected, migration, event);
+  const bodies = events.map((event) => ({ ...event, migration: index }));
+  const toChecks = await checkBeforeEnd(engine, expected, bodies);
   const isNext = (request: MigrationRequest) =>
     isPending(migration) && selectNextMigration(request) === index;
   const isUnaffected = (current: MigrationRequest) =>
     current === expected ||
     (isDeepStrictEqual(current.migrations[index], migration) && isNext(current) === isNext(expected));
-  return appendEvents(engine, expected, {
+  const result = await appendEvents(engine, expected, {
     decide: (current) =>
-      isUnaffected(current)
-        ? { events: events.map((event) => ({ ...event, migration: index })) }
-        : { denial: 'superseded' },
-    onStored(stored) {
-      const { clusters, stallReason: reason, history } = getMigration(stored, index);
-      if (reason === undefined || isDeepStrictEqual(history.stall, migration.history.stall)) return;
-      const { ocp, cause, kind } = history.stall?.failure ?? {};
-      const fields = { reason, ocp, cause: cause?.code ?? kind };
-      engine.log.warn('migration stalled', { request: stored.id, clusters: clusters.join(', '), ...fields });
-    },
+      isUnaffected(current) ? { events: [...toChecks(current), ...bodies] } : { denial: 'superseded' },
   });
-}
-
-/** Updates the records that outlive a request with what an event reveals. */
-async function learnFromEvent(
-  engine: EngineContext,
-  request: MigrationRequest,
-  migration: Migration,
-  event: MigrationEvent,
-): Promise<void> {
-  async function updateTracked(key: string, update: (tracked: TrackedCluster) => TrackedCluster) {
-    const id = findTrackedCluster(engine, getClusterSpec(migration, key))?.id;
-    if (id !== undefined) await engine.trackedClusters.update(id, (tracked) => tracked && update(tracked));
+  const { clusters, stallReason: reason, history } = getMigration(result.request, index);
+  if (!result.denial && reason && !isDeepStrictEqual(history.stall, migration.history.stall)) {
+    const { ocp, cause, kind } = history.stall?.failure ?? {};
+    engine.log.warn('migration stalled', {
+      request: expected.id,
+      clusters: clusters.join(', '),
+      reason,
+      ocp,
+      cause: cause?.code ?? kind,
+    });
   }
-  if (event.type === 'ended') {
-    // Follow-ups are checked first, so that the message about the outcome can list them.
-    const ended = {
-      ...foldMigration(migration, event),
-      clusterSpecs: migration.clusterSpecs,
-      history: migration.history,
-    };
-    if (event.outcome !== 'not-migrated') await trackMovedClusters(engine, request, ended);
-    await checkFollowUps(engine, request, ended);
-  }
-  // Its backup strategies are gone, so the next read must not replace the saved ones.
-  if (event.type === 'cluster-returned')
-    await updateTracked(event.cluster, (tracked) => markReturned(tracked, engine.clock.now().toISOString()));
-  if (migration.operation.kind === 'none') return;
-  const { cluster, ocp } = migration.operation.intent;
-  // The flag lets the form and the lists show that this cluster cannot be migrated.
-  if (event.type === 'operation-rejected' && event.failure.kind === 'metadata-cluster')
-    await updateTracked(cluster, (tracked) => ({ ...tracked, isMetadataCluster: true }));
-  // An OCP that could not add hosts is likely to fail at its next takeover too.
-  const hostAddition = toHostAdditionResult(migration, event);
-  if (hostAddition === undefined) return;
-  const recordId = toOcpRecordId(getOcpName(request.spec, ocp));
-  await engine.ocpRecords.update(recordId, (record) =>
-    applyHostAdditionResult(record, recordId, hostAddition),
-  );
+  return result;
 }

@@ -1,20 +1,18 @@
 /** Runs the loop for a request's migrations: plan, execute the commands, and plan again until each has to wait. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Migration } from '../../domain/migration/migration.ts';
 import { getPrechecks } from '../../domain/observation/snapshot.ts';
 import type { MigrationMemory } from '../../domain/planner/memory.ts';
 import { noteStorageFailure } from '../../domain/planner/memory.ts';
 import type { Pass, Plan, PlannerContext } from '../../domain/planner/plan.ts';
 import { planMigration } from '../../domain/planner/planner.ts';
 import type { Lane } from '../../domain/planner/turns.ts';
-import { findLane, getTimeUntilWatch } from '../../domain/planner/turns.ts';
+import { getTimeUntilWatch } from '../../domain/planner/turns.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getMigration, hasEnded } from '../../domain/request/request.ts';
 import { isStorageError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import type { EngineContext } from '../context.ts';
 import { getMemory } from '../context.ts';
-import { syncTrackedClusters, trackMovedClusters } from '../follow-up/cluster-recorder.ts';
 import { startSnapshot } from '../observation/snapshot-reader.ts';
 import { getTimeAfter } from '../time.ts';
 import { executeCommands } from './executor.ts';
@@ -59,24 +57,15 @@ export async function reconcileMigrations(
 
 async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
   let pass = initial;
-  let tracked: Migration | undefined;
-  let trackingError: unknown;
   let hasNews = false;
   for (;;) {
     const context = createPlannerContext(engine, pass, index);
-    const { request, migration } = context;
+    const { request } = context;
     const plan = planMigration(context, lane);
     logObservation(engine, context, plan);
     saveMemory(engine, request, index, plan.memory ?? {});
     // The publisher may run between two plans, so a change counts even if a later plan reverses it.
     hasNews ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
-    if (migration !== tracked && findLane(context) === lane)
-      trackingError = await updateTrackedClusters(engine, request, migration).catch(
-        (error: unknown) => error,
-      );
-    tracked = migration;
-    // Reads go on while nothing can be stored, so that the status stays true.
-    if (trackingError !== undefined && plan.commands?.[0]?.kind !== 'observe') throw trackingError;
     if (plan.commands === undefined) {
       if (hasNews) engine.scheduler.enqueuePublish(request.id);
       return { pass, plan };
@@ -120,17 +109,6 @@ function summarize({ locations, missingClusters, inconclusiveOcps, delay }: Migr
   return [locations, missingClusters, inconclusiveOcps, delay?.failure.ocp];
 }
 
-/** Brings the tracked records of a migration's clusters up to date with its events. */
-async function updateTrackedClusters(
-  engine: EngineContext,
-  request: MigrationRequest,
-  migration: Migration,
-): Promise<void> {
-  if (migration.history.departed.length > 0 || migration.stallReason === 'managed-twice')
-    await trackMovedClusters(engine, request, migration);
-  await syncTrackedClusters(engine, request, migration);
-}
-
 function readClocks({ clock, monotonicClock, schedulePolicy }: EngineContext) {
   return { wallClock: clock.now(), now: monotonicClock.now().getTime(), calendar: schedulePolicy.calendar };
 }
@@ -143,7 +121,6 @@ export function createPlannerContext(engine: EngineContext, pass: Pass, index: n
     index,
     migration: getMigration(pass.request, index),
     memory: getMemory(engine, pass.request.id, index),
-    trackedClusters: engine.trackedClusters.list(),
     ocps: engine.ocps.map(({ name }) => name),
     timeouts: engine.timeouts,
   };

@@ -22,10 +22,7 @@ export function fetchSelectedFacts(
   keys: readonly string[],
   withStandbys: boolean,
 ) {
-  const sources = {
-    ocps: engine.ocps.map(({ name }) => ({ ocp: name })),
-    trackedClusters: engine.trackedClusters.list(),
-  };
+  const sources = engine.ocps.map(({ name }) => ({ ocp: name }));
   return evaluate(engine, (snapshot) => {
     const listed = read(snapshot, { kind: 'clusters', ocp }).filter((cluster) => !isMovedOut(cluster));
     const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));

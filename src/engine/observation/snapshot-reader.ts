@@ -24,7 +24,6 @@ import {
 import type { EngineContext } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
-import { loadBackupStrategies } from '../secrets/saved-strategies.ts';
 import { precheckWithStoredSecrets } from '../takeover/precheck.ts';
 
 const READ_CONCURRENCY = 8;
@@ -55,7 +54,7 @@ function createReaders(engine: EngineContext, { scope }: Snapshot): Readers {
     },
     precheck: ({ ocp, request, clusterSpec, stage }) =>
       precheckWithStoredSecrets({ engine, request }, getOcp(ocp), clusterSpec, stage),
-    'saved-strategies': ({ id }) => loadBackupStrategies(engine.secretStore, id),
+    'saved-strategies': async ({ id }) => (await loadRequestSecrets(engine.secretStore, id)).strategies,
     'active-requests': () => engine.requestStore.listActive(),
   };
 }

@@ -6,17 +6,18 @@ import { type ActionInput, type Denial, decideAction } from '../../domain/action
 import type { Actor } from '../../domain/actions/permissions.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
 import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
+import { isPending } from '../../domain/migration/migration.ts';
 import { readEach } from '../../domain/observation/snapshot.ts';
 import { observeForAction } from '../../domain/planner/action-observation.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
-import type { ActionKind } from '../../domain/request/events.ts';
+import type { ActionKind, EventBody } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getOcpName } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { type EngineContext, getMemory } from '../context.ts';
-import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
+import { checkBeforeEnd } from '../follow-up/follow-up-checker.ts';
 import { createPlannerContext, saveMemory } from '../migration/reconciler.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
@@ -72,24 +73,25 @@ export async function handleAction(
     actor: userId,
     async decide(request) {
       const decision = await decideOnFreshData(engine, request, action, actor);
+      if ('denial' in decision) return decision;
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
-      if ('events' in decision && secrets !== undefined)
-        await addSecrets(engine.secretStore, requestId, secrets);
-      return decision;
-    },
-    async onStored(request) {
-      // After a hand-off, follow-ups are checked right away so that the thread can list them.
-      if (action.kind === 'hand-off')
-        // The decision is already stored, so an error here must not make the click look failed.
-        for (const migration of request.migrations)
-          await checkFollowUps(engine, request, migration).catch((error: unknown) =>
-            engine.internalErrors.report('follow-up check', error, { request: requestId }),
-          );
+      if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
+      const toChecks = await checkBeforeEnd(engine, request, decision.events);
+      const checks = action.kind === 'cancel' ? markMissingClusters(engine, request) : toChecks(request);
+      return { events: [...checks, ...decision.events] };
     },
   });
   // A concurrent change may have denied the action after its secrets were saved, and they may be unneeded by now.
   if (result.denial !== undefined && secrets !== undefined) engine.scheduler.enqueue(requestId);
   return result;
+}
+
+/** Marks the waiting clusters that seem to have just left as unknown, so that Moveout still checks them after a cancellation. */
+function markMissingClusters(engine: EngineContext, { id, migrations }: MigrationRequest): EventBody[] {
+  return migrations
+    .filter((migration, index) => isPending(migration) && getMemory(engine, id, index).surprises?.length)
+    .flatMap(({ clusters }) => clusters)
+    .map((cluster) => ({ type: 'cluster-checked', cluster, check: { hasLeft: false, backups: {} } }));
 }
 
 async function decideOnFreshData(

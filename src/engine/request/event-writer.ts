@@ -13,8 +13,6 @@ interface AppendOptions<Reason> {
   readonly actor?: string;
   /** After a concurrent change, it is called again with the current state. */
   decide(request: MigrationRequest): Verdict<Reason> | Promise<Verdict<Reason>>;
-  /** Runs once the events are stored, and before any queue acts on them. */
-  onStored?(request: MigrationRequest): unknown;
 }
 
 /**
@@ -29,7 +27,7 @@ export async function appendEvents<Reason = never>(
   request: MigrationRequest,
   options: AppendOptions<Reason>,
 ): Promise<{ readonly request: MigrationRequest; readonly denial?: Reason }> {
-  const { actor = 'moveout', decide, onStored } = options;
+  const { actor = 'moveout', decide } = options;
   const verdict = await decide(request);
   if ('denial' in verdict) return { request, denial: verdict.denial };
   if (verdict.events.length === 0) return { request };
@@ -41,10 +39,6 @@ export async function appendEvents<Reason = never>(
     throw error;
   });
   if ('conflict' in result) return appendEvents(engine, result.conflict.request, options);
-  try {
-    await onStored?.(result.appended.request);
-    return { request: result.appended.request };
-  } finally {
-    engine.scheduler.enqueue(request.id);
-  }
+  engine.scheduler.enqueue(request.id);
+  return { request: result.appended.request };
 }

@@ -13,20 +13,15 @@ import {
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { loadOpenRequests } from './request-lookup.ts';
 
 /** Preselects an OCP's next clusters. Only those whose tenants rule out a metadata cluster qualify. */
 export async function fetchPreselection(
-  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
+  engine: Pick<EngineContext, 'requestStore'>,
   ocp: OcpClient,
 ): Promise<Preselection> {
-  const openRequests = await loadOpenRequests(engine);
+  const requests = await engine.requestStore.listActive();
   const [listed, resources] = await Promise.all([ocp.listClusters(), ocp.fetchResources()]);
-  const { eligible, ineligible } = partitionByEligibility(
-    listed,
-    openRequests,
-    engine.trackedClusters.list(),
-  );
+  const { eligible, ineligible } = partitionByEligibility(listed, requests);
   const queue = new PQueue({ concurrency: 4 });
   const checked = new Set<ClusterSummary>();
   const reasons = new Map<ClusterSummary, OmissionReason>();
@@ -57,13 +52,11 @@ export async function fetchPreselection(
 
 /** Counts the clusters that a new request could include, by OCP name. */
 export async function countEligibleClusters(
-  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
+  engine: Pick<EngineContext, 'requestStore'>,
   listings: readonly OcpListing[],
 ): Promise<ReadonlyMap<string, number>> {
-  const openRequests = await loadOpenRequests(engine);
-  const trackedClusters = engine.trackedClusters.list();
+  const requests = await engine.requestStore.listActive();
   const count = (listing: OcpListing) =>
-    partitionByEligibility(listManagedClusters([listing]), openRequests, trackedClusters).eligible.flat()
-      .length;
+    partitionByEligibility(listManagedClusters([listing]), requests).eligible.flat().length;
   return new Map(listings.map((listing) => [listing.ocp, count(listing)]));
 }

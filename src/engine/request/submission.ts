@@ -8,7 +8,7 @@ import { addSecrets } from '../secrets/request-secrets.ts';
 /**
  * Stores the secrets and opens the request.
  *
- * @returns The `opened` request, or as `busy` another open request that has locked one of its clusters.
+ * @returns The `opened` request, or as `busy` another request that has locked one of its clusters.
  * @throws {StorageError} If the request was not stored. Its secrets are deleted again.
  */
 export async function submitRequest(engine: EngineContext, { viewId, spec, secrets }: RequestSubmission) {

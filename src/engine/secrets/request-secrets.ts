@@ -1,13 +1,14 @@
-/** Keeps a request's passwords and encryption key in the secret store, and deletes each after its last use. */
+/** Keeps a request's secrets in the secret store, and deletes each after its last use. */
 
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
+import type { BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
 import { isUnfinished } from '../../domain/migration/migration.ts';
-import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import type { SentSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets, type RequestSecrets, secretsSchema } from '../../domain/request/secrets.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
@@ -54,6 +55,20 @@ export async function addSecrets(
   await updateSecrets(secretStore, requestId, (stored) => mergeSecrets(stored, secrets));
 }
 
+/** Saves a cluster's backup settings. An earlier strategy stays unless it was read again, because it may be unreadable now. */
+export function saveBackupSettings(
+  secretStore: SecretStore,
+  requestId: string,
+  cluster: string,
+  strategies: readonly BackupStrategy[],
+): Promise<void> {
+  return updateSecrets(secretStore, requestId, (stored) => {
+    const versions = groupBy([...strategies, ...(stored.strategies?.[cluster] ?? [])], ({ scope }) => scope);
+    if (versions.length === 0) return stored;
+    return { ...stored, strategies: { ...stored.strategies, [cluster]: versions.map(([newest]) => newest) } };
+  });
+}
+
 /** Deletes the secrets that a request no longer needs. Idempotent. */
 export async function deleteUnneededSecrets(
   secretStore: SecretStore,
@@ -65,19 +80,20 @@ export async function deleteUnneededSecrets(
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
     clusters.some((key) => !(key in history.credentialFiles)),
   );
-  const clustersNeedingPasswords = migrations.filter(isUnfinished).flatMap(({ clusters }) => clusters);
+  const openClusters = unfinished.flatMap(({ clusters }) => clusters);
   const mayTakeOver =
     spec.target !== undefined || unfinished.some(({ destination }) => destination === 'source');
   await updateSecrets(secretStore, id, (stored) => ({
     key: hasUndeliveredCredentials ? stored.key : undefined,
-    'root@sys': pickClusters(clustersNeedingPasswords, stored['root@sys']),
-    'proxyro@sys': pickClusters(clustersNeedingPasswords, stored['proxyro@sys']),
+    'root@sys': pickClusters(openClusters, stored['root@sys']),
+    'proxyro@sys': pickClusters(openClusters, stored['proxyro@sys']),
+    strategies: pickClusters(openClusters, stored.strategies),
     hosts: mayTakeOver ? stored.hosts : undefined,
   }));
 }
 
-function pickClusters(clusters: readonly string[], passwords: Readonly<Record<string, string>> = {}) {
-  return Object.fromEntries(Object.entries(passwords).filter(([key]) => clusters.includes(key)));
+function pickClusters<Secret>(clusters: readonly string[], secrets: Readonly<Record<string, Secret>> = {}) {
+  return Object.fromEntries(Object.entries(secrets).filter(([key]) => clusters.includes(key)));
 }
 
 /**
@@ -112,10 +128,7 @@ export async function deleteStaleSecrets({
   secretStore,
   requestStore,
 }: Pick<EngineContext, 'secretStore' | 'requestStore'>): Promise<void> {
-  // The secrets of tracked clusters are skipped here, because they are deleted with their records.
-  for (const requestId of (await secretStore.listIds()).filter((secretId) =>
-    REQUEST_ID_PATTERN.test(secretId),
-  )) {
+  for (const requestId of await secretStore.listIds()) {
     const isNeeded = await requestStore.read(requestId).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
       // An unreadable request keeps its secrets, because it may be restored from a backup. The store logs it.

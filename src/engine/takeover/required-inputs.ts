@@ -3,7 +3,6 @@
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { DatabaseAccount } from '../../domain/request/secrets.ts';
 import type {
@@ -24,7 +23,6 @@ import { loadRequestSecrets } from '../secrets/request-secrets.ts';
  * @param proxied The clusters to treat as proxied, even if no OBProxy is linked.
  */
 async function fetchTakeoverRequirements(
-  engine: Pick<EngineContext, 'ocpRecords'>,
   ocp: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
   proxied: readonly string[],
@@ -34,11 +32,9 @@ async function fetchTakeoverRequirements(
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   const isLinked = (cluster: ClusterSpec | Cluster) =>
     proxied.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
-  const { rejectedCredentials = {} } = findOcpRecord(engine.ocpRecords.list(), ocp.name) ?? {};
   return {
     ocp: ocp.name,
     hostOptions,
-    rejectedCredentialIds: Object.keys(rejectedCredentials).map(Number),
     clusters: clusters.map(getClusterKey),
     proxied: primaries.filter(isLinked).map(getClusterKey),
     unlinked: primaries.filter((cluster) => !isLinked(cluster)).map(getClusterKey),
@@ -60,13 +56,13 @@ export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promi
 
 /** Reads what the form must know about its target OCP. It asks for no password that the password command provides. */
 export async function fetchTargetRequirements(
-  engine: Pick<EngineContext, 'readPassword' | 'ocpRecords'>,
+  engine: Pick<EngineContext, 'readPassword'>,
   ocp: OcpClient,
   clusters: readonly Cluster[],
 ) {
   // With its password at hand, a cluster is safe however applications connect, so the form need not ask about that.
   const provided = await findProvidedProxyroPasswords(engine, clusters);
-  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, provided);
+  const requirements = await fetchTakeoverRequirements(ocp, clusters, provided);
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
@@ -85,7 +81,7 @@ export async function fetchRecoveryPrompts(
   ocp: OcpClient,
   clusterSpecs: readonly ClusterSpec[],
 ): Promise<TakeoverPrompts> {
-  const requirements = await fetchTakeoverRequirements(engine, ocp, clusterSpecs, spec.proxied ?? []);
+  const requirements = await fetchTakeoverRequirements(ocp, clusterSpecs, spec.proxied ?? []);
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
   const demanded = migrations

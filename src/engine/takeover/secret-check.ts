@@ -2,9 +2,8 @@
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { PrecheckResult, TakeoverParams } from '../../domain/cluster/precheck.ts';
+import type { PrecheckResult } from '../../domain/cluster/precheck.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
-import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
@@ -49,7 +48,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
     const stage = { kind: 'before-move-out', clusterCount } as const;
     const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
     if ('failure' in check) return { clusterSpec, ...check };
-    const warnings = [...clusterSpec.warnings, ...listWarnings(engine, target.name, check)];
+    const warnings = [...clusterSpec.warnings, ...listWarnings(target.name, check)];
     return { clusterSpec: { ...clusterSpec, warnings } };
   };
   const queue = new PQueue({ concurrency: 4 });
@@ -96,17 +95,6 @@ function toRejection(
   return { cluster, failure, account, isOmitted: secrets[account]?.[cluster] === undefined };
 }
 
-function listWarnings(
-  { ocpRecords }: Pick<EngineContext, 'ocpRecords'>,
-  ocp: string,
-  { conflicts = [], newHosts }: TakeoverParams & Pick<PrecheckResult, 'conflicts'>,
-): ClusterWarning[] {
-  const failure =
-    newHosts && findOcpRecord(ocpRecords.list(), ocp)?.rejectedCredentials[newHosts.credentialId];
-  return [
-    ...(conflicts.length > 0
-      ? [{ code: 'service-name-conflict', ocp, serviceNames: conflicts } as const]
-      : []),
-    ...(failure ? [{ code: 'ssh-credential-failed', ocp, failure } as const] : []),
-  ];
+function listWarnings(ocp: string, { conflicts = [] }: Pick<PrecheckResult, 'conflicts'>): ClusterWarning[] {
+  return conflicts.length > 0 ? [{ code: 'service-name-conflict', ocp, serviceNames: conflicts }] : [];
 }

@@ -1,7 +1,8 @@
 /** Finds the fixes that an operator could make to a simulated cluster, in OCP's console or on a host. */
+
 import { getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
 import { isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { ConsoleActionKind } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';
 import { findBackup } from './operations/backups.ts';
@@ -19,13 +20,13 @@ export interface ConsoleFix {
 /** What determines the fixes for a cluster, besides the cluster itself. */
 export interface ConsoleContext {
   readonly ocps: readonly OcpBackend[];
-  /** Moveout's records of moved clusters. Only they tell which backup strategies a cluster has lost. */
-  readonly trackedClusters: readonly TrackedCluster[];
+  /** Moveout's open follow-ups. Only they tell which backup strategies a cluster has lost. */
+  readonly followUps: readonly FollowUp[];
 }
 
 /** Lists the fixes for a cluster in the list of `ocp`. */
 export function listClusterFixes(
-  { ocps, trackedClusters }: ConsoleContext,
+  { ocps, followUps }: ConsoleContext,
   ocp: OcpBackend,
   cluster: SimulatedCluster,
 ): readonly ConsoleFix[] {
@@ -46,7 +47,7 @@ export function listClusterFixes(
     ...(cluster.status === 'OPERATING' ? [{ kind: 'finish-task', ...markRunning } as const] : []),
     ...proxyFixes,
     ...listHostFixes(ocps, cluster, ocp),
-    ...listBackupFixes(ocp, cluster, trackedClusters),
+    ...listBackupFixes(ocp, cluster, followUps),
   ];
 }
 
@@ -117,17 +118,16 @@ export function listHostFixes(
 function listBackupFixes(
   ocp: OcpBackend,
   cluster: SimulatedCluster,
-  trackedClusters: readonly TrackedCluster[],
+  followUps: readonly FollowUp[],
 ): readonly ConsoleFix[] {
   if (cluster.isTakenOver !== true || cluster.status !== 'RUNNING') return [];
   const state = ocp.state();
   const tenants = listClusterTenants(cluster)
     .map(({ name }) => name)
     .filter((name) => name !== 'sys');
-  // During a migration, Moveout is still recreating the strategies.
-  const scopes = trackedClusters
-    .filter((tracked) => getClusterKey(tracked) === getClusterKey(cluster) && !tracked.isMigrating)
-    .flatMap(({ strategies }) => strategies.map(({ scope }) => scope));
+  const scopes = followUps
+    .filter((followUp) => followUp.cluster === getClusterKey(cluster))
+    .flatMap(({ scope }) => scope ?? []);
   const lacksClusterStrategy = scopes.some(isClusterScope) && findBackup(state, cluster) === undefined;
   const lost = tenants.filter(
     (tenant) =>

@@ -1,6 +1,7 @@
 /** Describes the simulated OCPs for the demo's panel, and runs the actions that the panel offers. */
+
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
-import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type {
   ConsoleAction,
   OcpPanelSnapshot,
@@ -15,8 +16,8 @@ import { isAbortedTakeover, isSameDatabase } from './operations/clusters.ts';
 import type { SimulatedCluster } from './state/schemas.ts';
 import type { OcpSimulatorState, SimulatorBehavior } from './state/state.ts';
 
-/** Creates the panel's source, given a function that lists Moveout's records of moved clusters. */
-export type OcpPanelFactory = (listTrackedClusters: () => readonly TrackedCluster[]) => OcpPanelSource;
+/** Creates the panel's source, given a function that loads Moveout's open follow-ups. */
+export type OcpPanelFactory = (loadFollowUps: () => Promise<readonly FollowUp[]>) => OcpPanelSource;
 
 interface DescribedOcp {
   readonly backend: OcpBackend;
@@ -33,10 +34,10 @@ export function createPanelFactory(
   mode: OcpPanelSnapshot['mode'],
   ocps: readonly DescribedOcp[],
 ): OcpPanelFactory {
-  return (listTrackedClusters) => ({
-    getSnapshot: () => ({ mode, ...inspectOcps(ocps, listTrackedClusters()).lists }),
+  return (loadFollowUps) => ({
+    loadSnapshot: async () => ({ mode, ...inspectOcps(ocps, await loadFollowUps()).lists }),
     async runAction(id) {
-      const run = inspectOcps(ocps, listTrackedClusters()).handlers.get(id);
+      const run = inspectOcps(ocps, await loadFollowUps()).handlers.get(id);
       await run?.();
       return run !== undefined;
     },
@@ -47,7 +48,7 @@ export function createPanelFactory(
 }
 
 /** Builds the panel's lists, and collects the handler of each action in them by its ID. */
-function inspectOcps(described: readonly DescribedOcp[], trackedClusters: readonly TrackedCluster[]) {
+function inspectOcps(described: readonly DescribedOcp[], followUps: readonly FollowUp[]) {
   const ocps = described.map(({ backend }) => backend);
   const handlers = new Map<string, () => Promise<unknown>>();
   const offerFixes = (fixes: readonly ConsoleFix[], ...owner: readonly string[]): ConsoleAction[] =>
@@ -68,7 +69,7 @@ function inspectOcps(described: readonly DescribedOcp[], trackedClusters: readon
       name: ocp.name,
       description,
       clusters: sortArrivalsFirst(ocp.state().clusters).map((cluster) => {
-        const fixes = listClusterFixes({ ocps, trackedClusters }, ocp, cluster);
+        const fixes = listClusterFixes({ ocps, followUps }, ocp, cluster);
         const actions = offerFixes(fixes, ocp.name, getClusterKey(cluster));
         return { ...toPanelCluster(cluster, actions), task: findOpenTask(ocp.state(), cluster) };
       }),

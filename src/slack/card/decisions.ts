@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { needsReason } from '../../domain/follow-up/follow-up.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { withRequestId } from '../../lib/request-context.ts';
@@ -16,11 +17,21 @@ import {
 } from '../form/fields/takeover.ts';
 import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
 import { formatDenial } from '../messages/errors.ts';
+import { filterFollowUps } from '../messages/view-context.ts';
 import { type ModalHeader, rejectInputs, renderConfirmationModal } from '../modals/lifecycle.ts';
 import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
-import { getTextValue, type ViewState } from '../modals/view-state.ts';
+import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
+import { recheckFollowUps } from '../request-list.ts';
 import { createRequestView } from '../request-view.ts';
 import { REASON_BLOCK_ID, renderConfirmation } from '../views/confirmation.ts';
+import {
+  CLUSTERS_BLOCK_ID,
+  FOLLOW_UPS_CLOSED,
+  KINDS_BLOCK_ID,
+  NOTHING_SELECTED,
+  OVERRIDE_REASON_REQUIRED,
+  renderClosingInputs,
+} from '../views/follow-up-confirmation.ts';
 
 /** An action that the user `userId` takes on the request `id`. */
 type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
@@ -51,6 +62,44 @@ export async function prepareConfirmation(
   // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
   const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
   return renderPendingConfirmation(slack, { ...pending, ...takeover, decision, body });
+}
+
+/** Builds the Close Follow-Ups modal for all clusters or the one with this key, or returns the denial message. */
+export async function prepareClosing(
+  slack: SlackContext,
+  { header, decision }: PendingConfirmation,
+  clusterKey: string | undefined,
+) {
+  const { id, kind, userId } = decision;
+  // The user may just have fixed something in a console, which can reveal the next follow-up.
+  await recheckFollowUps(slack);
+  const request = await slack.engine.requireRequest(id);
+  const preparation = await slack.engine.prepareAction(request, userId, kind);
+  if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+  const view = filterFollowUps(
+    createRequestView(slack, request),
+    (key) => clusterKey === undefined || key === clusterKey,
+  );
+  if (view.status.followUps.length === 0)
+    return [reportDenial(slack, decision, 'action-unavailable', request)];
+
+  const onSubmit = async (state: ViewState) => {
+    const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
+    const clusters = state[CLUSTERS_BLOCK_ID] && getSelectedValues(state, CLUSTERS_BLOCK_ID);
+    const followUps = view.status.followUps.filter(
+      (followUp) => kinds.includes(followUp.kind) && (clusters?.includes(followUp.cluster) ?? true),
+    );
+    if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
+    const reason = getTextValue(state, REASON_BLOCK_ID).trim();
+    if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec)))
+      return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
+    const denial = await withRequestId(id, () => recordDecision(slack, { ...decision, followUps, reason }));
+    return denial ?? { text: FOLLOW_UPS_CLOSED };
+  };
+  return renderConfirmationModal(header, [...renderConfirmation(kind, view), ...renderClosingInputs(view)], {
+    userId,
+    onSubmit,
+  });
 }
 
 function renderPendingConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {

@@ -1,4 +1,5 @@
 /** Handles clicks on a card or an alert, and the submissions of the modals that they open. */
+
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import { isRequestAction } from '../../domain/request/events.ts';
@@ -9,7 +10,6 @@ import { compact } from '../blocks/mrkdwn.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { handleFollowUpClick, registerFollowUpListeners } from '../follow-up/listeners.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
 import { formatSubmitLabel } from '../messages/actions.ts';
@@ -31,7 +31,7 @@ import {
   parseButtonValue,
   toCardActionId,
 } from '../wire-ids.ts';
-import { prepareConfirmation, recordDecision } from './decisions.ts';
+import { prepareClosing, prepareConfirmation, recordDecision } from './decisions.ts';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
 
@@ -49,8 +49,8 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
       const value = parseButtonValue(
         action.type === 'overflow' ? action.selected_option.value : action.value,
       );
-      // Cards never appear in a modal, so a click from there is ignored.
-      if (value === undefined || body.view !== undefined) return;
+      // Of a card's buttons, only this one also appears in App Home and in the form.
+      if (value === undefined || (body.view !== undefined && value.action !== 'close-follow-ups')) return;
       await withRequestId(value.id, async () => {
         const request = await slack.engine.requireRequest(value.id);
         const isRedirected =
@@ -67,8 +67,6 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
     if (session === undefined || !('onSubmit' in session)) return ack(buildErrorAction(view));
     await handleModalSubmission(slack, { ack, body, view }, session.onSubmit);
   });
-
-  registerFollowUpListeners(app, slack);
 }
 
 async function handleCardClick(
@@ -94,11 +92,6 @@ async function handleCardClick(
       values: toFormValues(spec, view.now),
     });
   }
-  if (action === 'mark-taken-over') {
-    const unmanaged = view.status.followUps.filter(({ followUp }) => followUp.kind === 'unmanaged');
-    const clusterIds = unmanaged.map(({ cluster }) => cluster.id);
-    return handleFollowUpClick(slack, click, { kind: action, requestId: id, clusterIds, detail: '' });
-  }
   const callbackId = toCardActionId(action);
   if (!isRequestAction(action))
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
@@ -106,6 +99,11 @@ async function handleCardClick(
     );
   const header = { title: formatSubmitLabel(action, view.status), callbackId };
   const decision = { userId, id, kind: action, versionToken };
+  const replacedViewId = click.view?.type === 'modal' ? click.view.id : undefined;
+  if (action === 'close-follow-ups')
+    return openModal(slack, triggerId, { ...header, replacedViewId }, () =>
+      prepareClosing(slack, { header, decision }, value.cluster),
+    );
   if (ACTIONS[action].isHarmless?.(request)) {
     const denial = await recordDecision(slack, decision);
     return denial && replyPrivately(slack, click, denial.text);

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
-import { type AuthTestResponse, WebAPIRequestError, WebClient, type WebClientOptions } from '@slack/web-api';
+import { type AuthTestResponse, WebClient, type WebClientOptions } from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import { findRootCause, formatError } from '../../lib/errors.ts';
 import { getErrorCode } from '../../ports/errors.ts';
@@ -48,15 +48,8 @@ export class InterceptedWebClient extends WebClient {
   }
 
   override apiCall(...args: Parameters<WebClient['apiCall']>) {
-    return this.#intercept('slack', args[0], () => super.apiCall(...args).catch(rethrowAsRequestError));
+    return this.#intercept('slack', args[0], () => super.apiCall(...args));
   }
-}
-
-/** The SDK does not wrap a timeout or a broken connection that occurs while it reads the response body. */
-function rethrowAsRequestError(error: unknown): never {
-  const isTransportError =
-    error instanceof DOMException || (error instanceof TypeError && error.cause !== undefined);
-  throw isTransportError ? new WebAPIRequestError(error) : error;
 }
 
 /** Creates the undici dispatcher for an HTTP proxy, or returns `undefined` if none is configured. */

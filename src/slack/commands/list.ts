@@ -1,6 +1,6 @@
 import type { MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
-import { createViewContext } from '../request-view.ts';
+import { loadRequestsWithFollowUps } from '../request-list.ts';
 import { renderClusterList, renderClusterListings } from '../views/commands.ts';
 import { renderFollowUps } from '../views/follow-ups.ts';
 import { explainNoMatch } from './status.ts';
@@ -11,10 +11,6 @@ export async function handleListCommand(slack: SlackContext, query: string): Pro
   const listings = await engine.fetchListings();
   const clusterBlocks = renderClusterListings(listings, query);
   if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
-  if (query !== '') return renderClusterList([], clusterBlocks);
-  const { trackedClusters, credentialImports } = engine.listFollowUps();
-  return renderClusterList(
-    renderFollowUps(trackedClusters, createViewContext(slack), credentialImports),
-    clusterBlocks,
-  );
+  const requests = query === '' ? await loadRequestsWithFollowUps(slack) : [];
+  return renderClusterList(renderFollowUps(requests), clusterBlocks);
 }

@@ -8,8 +8,8 @@ import { renderDecommissionReport } from '../views/decommission.ts';
 /** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
 export async function handleOcpStatusCommand(slack: SlackContext, ocp: string): Promise<MessageContent> {
   const assessment = await slack.engine.assessOcp(ocp);
-  const openRequests = await loadListedRequests(slack, assessment.openRequests);
-  const report = { ...createViewContext(slack), ...assessment, openRequests };
+  const unsettledRequests = await loadListedRequests(slack, assessment.unsettledRequests);
+  const report = { ...createViewContext(slack), ...assessment, unsettledRequests };
   const button = report.eligibleCount === 0 ? undefined : renderSelectAllButton(ocp);
   return renderDecommissionReport(report, button);
 }

@@ -1,18 +1,21 @@
-import pTimeout from 'p-timeout';
-import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
+import { matchesClusterName, type OcpListing, parseClusterKey } from '../../domain/cluster/cluster.ts';
 import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
 import { isUnfinished } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
-import { loadListedRequest, loadListedRequests } from '../request-list.ts';
-import { createViewContext } from '../request-view.ts';
+import { filterFollowUps } from '../messages/view-context.ts';
+import {
+  loadListedRequest,
+  loadListedRequests,
+  loadRequestsWithFollowUps,
+  recheckFollowUps,
+} from '../request-list.ts';
 import {
   renderAmbiguousStatus,
   renderRequestControls,
@@ -25,11 +28,7 @@ import { handleOcpStatusCommand } from './ocp-status.ts';
 
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
 export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
-  // If an OCP is slow, the response uses the last observation and shows its time.
-  const followUpCheck = slack.engine
-    .checkOpenFollowUps()
-    .catch((error: unknown) => reportError(slack, 'follow-up check', error));
-  await pTimeout(followUpCheck, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
+  await recheckFollowUps(slack);
   const openRequests = await slack.engine.loadOpenRequests();
   if (query === '') return loadOverview(slack, openRequests);
   const ocpName = query.toLowerCase().replace(/^ocp /, '');
@@ -71,9 +70,8 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
   const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
   const [lastFinished] = await loadListedRequests(slack, ended);
   return renderStatusOverview({
-    ...createViewContext(slack),
     openRequests: await loadListedRequests(slack, open),
-    ...engine.listFollowUps(),
+    requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
     lastFinished,
   });
 }
@@ -82,12 +80,10 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
 async function loadClusterStatus(slack: SlackContext, query: string): Promise<MessageContent> {
   const { engine } = slack;
   const { text, blocks } = await explainNoMatch(slack, query, await engine.fetchListings());
-  const { trackedClusters, credentialImports } = engine.listFollowUps();
-  const matches = trackedClusters.filter(({ cluster }) => matchesClusterName(query, cluster));
-  const imports = credentialImports.filter(({ clusters }) =>
-    clusters.some((cluster) => matchesClusterName(query, cluster)),
-  );
-  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(slack), imports)] };
+  const requests = (await loadRequestsWithFollowUps(slack))
+    .map((request) => filterFollowUps(request, (key) => matchesClusterName(query, parseClusterKey(key))))
+    .filter(({ status }) => status.followUps.length > 0);
+  return { text, blocks: [...blocks, ...renderFollowUps(requests)] };
 }
 
 /** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */

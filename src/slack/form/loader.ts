@@ -13,18 +13,21 @@ import { findClusterByName, toExcludedClusters } from '../../domain/cluster/clus
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { formatSkippedClusters } from '../messages/findings.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
+import { filterFollowUps } from '../messages/view-context.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
+import { loadListedRequests } from '../request-list.ts';
 import { createRequestView, createViewContext } from '../request-view.ts';
 import { reportAccessDenial } from '../users/view-access.ts';
-import { formatBlockedCluster, formatExistingRequest } from '../views/form/notices.ts';
+import { renderCloseButton } from '../views/follow-ups.ts';
+import { formatBlockedCluster, formatExistingRequest, formatLockedClusters } from '../views/form/notices.ts';
 import { formatSelectionLimit } from '../views/form/preselection.ts';
 import { renderClusterPicker, renderFilledPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
@@ -98,7 +101,6 @@ async function loadForm(
   const form: FormModel = {
     ...createViewContext(slack),
     schedulePolicy,
-    observations: engine.getPastObservations(),
     ...loaded,
     loadedClusters: loaded,
     selection,
@@ -117,7 +119,7 @@ async function loadForm(
 async function loadFilledPicker(slack: SlackContext, ocp: string, draft: FormDraft): Promise<RenderedModal> {
   const preselection = await slack.engine.fetchPreselection(ocp);
   if (preselection.batch.length + preselection.omitted.length === 0)
-    return renderNoticeModal(`OCP ${ocp} has no clusters left, other than any in open requests.`, []);
+    return renderNoticeModal(`OCP ${ocp} has no clusters left.`, []);
   return { ...renderFilledPicker(preselection), session: { ...draft, preselection } };
 }
 
@@ -228,7 +230,7 @@ async function loadClusters(
   slack: SlackContext,
   selection: ClusterSelection,
 ): Promise<LoadedClusters | RenderedModal> {
-  const requests = await slack.engine.loadOpenRequests();
+  const requests = await slack.engine.loadActiveRequests();
   const { ocp, clusters = [], withStandbys = false } = selection;
   const selected = await slack.engine.fetchSelectedFacts(ocp, clusters, withStandbys);
   if ('tooMany' in selected)
@@ -247,6 +249,10 @@ async function loadClusters(
   });
   if (loaded.migrations.length > 0)
     return { ...loaded, hasSourceSshCredential: await slack.engine.hasSshCredential(ocp) };
+  const locking = (await loadListedRequests(slack, [...new Set(compact(migrations.map(findConflict)))]))
+    .map((request) => filterFollowUps(request, (key) => listedKeys.includes(key)))
+    .find(({ status }) => status.followUps.length > 0);
+  if (locking) return renderNoticeModal(formatLockedClusters(locking), [renderCloseButton(locking.status)]);
   const texts = migrations.map((migration) => {
     const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
     const openRequest = findConflict(migration);

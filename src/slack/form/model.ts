@@ -24,7 +24,7 @@ import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
-import type { PastObservations, SchedulePolicy } from '../../domain/status/observations.ts';
+import type { SchedulePolicy } from '../../domain/status/observations.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpDescription } from '../../ports/ocp-client.ts';
 import type { RequestView, ViewContext } from '../messages/view-context.ts';
@@ -109,7 +109,6 @@ export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
   readonly schedulePolicy: SchedulePolicy;
-  readonly observations: PastObservations;
   readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];
@@ -287,7 +286,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
 
 /** Returns the request that submitting the form now would create, for estimates and warnings. */
 export function toRequestPreview(form: FormModel): RequestView {
-  const { now, timezone, observations, schedulePolicy, values } = form;
+  const { now, timezone, schedulePolicy, values } = form;
   // Until the user has picked the time, the preview assumes an immediate start.
   const start: StartPolicy = isStartComplete(values.start) ? values.start : { kind: 'on-approval' };
   const spec = toRequestSpec({ ...form, values: { ...values, start } });
@@ -298,7 +297,7 @@ export function toRequestPreview(form: FormModel): RequestView {
     now,
     timezone,
     spec,
-    status: deriveRequestStatus(request, observations, { ...schedulePolicy, now }),
+    status: deriveRequestStatus(request, {}, { ...schedulePolicy, now }),
   };
 }
 

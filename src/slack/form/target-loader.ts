@@ -21,7 +21,7 @@ export async function loadTargetRequirements(
   target: string,
 ): Promise<FormModel> {
   const { engine } = slack;
-  const requests = await engine.loadOpenRequests();
+  const requests = await engine.loadActiveRequests();
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
     return conflict === undefined

@@ -11,6 +11,7 @@ import {
   listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import {
   escapeText,
   formatPlainName,
@@ -20,7 +21,7 @@ import {
   truncate,
 } from '../blocks/mrkdwn.ts';
 import type { CardAction } from '../wire-ids.ts';
-import { FOLLOW_UP_ACTION_TEXTS } from './follow-up-actions.ts';
+import { FOLLOW_UP_TITLES, formatAffected } from './follow-up-names.ts';
 import { formatSubtaskName, joinItems, selectPlural } from './lists.ts';
 import { hasSeveralMigrations } from './progress-line.ts';
 
@@ -140,13 +141,21 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     namedLabel: (name) => `Stop and Finish ${name} Manually`,
     report: ({ names }) => `chose to finish the migration of ${names} manually.`,
   },
+  'close-follow-ups': {
+    label: 'Close Follow-Ups',
+    report({ followUps = [], detail }, status) {
+      const items = groupBy(followUps, ({ kind }) => kind).map(
+        (group) => `"${FOLLOW_UP_TITLES[group[0].kind]}" for ${formatAffected(group, status)}`,
+      );
+      return `closed ${items.join('; ')}.${detail ? ` Reason: ${escapeText(detail, 500)}` : ''}`;
+    },
+  },
 };
 
 const MODAL_LABELS = {
   task: 'View Task',
   details: 'Details',
   summary: 'Summary',
-  'mark-taken-over': FOLLOW_UP_ACTION_TEXTS['mark-taken-over'].label,
 } as const;
 
 /** Formats the label of any button or menu item on a card, in plain text. */

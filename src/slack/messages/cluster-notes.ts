@@ -1,7 +1,7 @@
 /** Lines about the clusters of a request that are not simply queued, in progress or migrated. */
 import type { Problem } from '../../domain/status/problem.ts';
 import { isRetriedAutomatically } from '../../domain/status/problem-rules.ts';
-import { findMainProblem, isAtDestination } from '../../domain/status/request-status.ts';
+import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
@@ -10,7 +10,6 @@ import {
 } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
-import { formatManagement } from './facts.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
 import { formatProblem, formatWaitingCost } from './problems.ts';
@@ -19,7 +18,7 @@ import type { RequestView } from './view-context.ts';
 /** Clusters with an equal note share a line. */
 interface Note {
   readonly kind: keyof typeof NOTE_OPENINGS;
-  /** The OCP, user or request that the opening names, formatted. */
+  /** The OCP or user that the opening names, formatted. */
   readonly party?: string;
   readonly detail?: string | undefined;
 }
@@ -30,38 +29,25 @@ const NOTE_OPENINGS = {
   'not-migrated': (names) => `Not migrated: ${names}.`,
   'rolled-back': (names, ocp) => `Rolled back to ${ocp}: ${names}.`,
   'last-problem': () => '*Last problem:*',
-  'finishing-manually': (names, user) => `${user} is finishing the migration of ${names} manually.`,
-  'finished-manually': (names, user) => `${user} finished the migration of ${names} manually.`,
-  'later-request': (names, requestId) => `Request ${requestId} later moved ${names} again.`,
-  'possibly-moved': (names) => `Someone may have moved ${names} in an OCP console. Moveout is checking.`,
-  'moved-in-console': (names) => `Someone later moved ${names} in an OCP console.`,
-  'taken-over': (names, manager) => `Another OCP took over ${names}. Managed by: ${manager}.`,
+  'handed-off': (names, user) => `${user} chose to finish the migration of ${names} manually.`,
 } satisfies Record<string, (names: string, party: string) => string>;
 
 const MAX_NOTES = 5;
 
 /** Formats one line per kind of note, and leaves out whatever the headline already says. */
 export function formatClusterNotes(view: RequestView): string[] {
-  const entries = view.status.clusters.flatMap((cluster) =>
-    compact([describePhase(cluster, view), describeExternalChange(cluster)]).map((note) => ({
-      note,
-      cluster,
-    })),
-  );
-  const all = groupBy(entries, ({ note }) => note).map((group) => ({
-    note: group[0].note,
-    clusters: group.map(({ cluster }) => cluster),
-  }));
-  const hidden = new Set(all.slice(MAX_NOTES).flatMap(({ clusters }) => clusters));
+  const entries = view.status.clusters.flatMap((cluster) => {
+    const note = describePhase(cluster, view);
+    return note ? { ...cluster, note } : [];
+  });
+  const groups = groupBy(entries, ({ note }) => note);
+  const hiddenCount = groups.slice(MAX_NOTES).flat().length;
   return compact([
-    ...all
-      .slice(0, MAX_NOTES)
-      .map(({ note, clusters }) =>
-        compact([NOTE_OPENINGS[note.kind](formatClusters(clusters), note.party ?? ''), note.detail]).join(
-          ' ',
-        ),
-      ),
-    hidden.size > 0 && `See the thread for ${formatCount(hidden.size, 'more cluster')}.`,
+    ...groups.slice(0, MAX_NOTES).map((clusters) => {
+      const { kind, party = '', detail } = clusters[0].note;
+      return compact([NOTE_OPENINGS[kind](formatClusters(clusters), party), detail]).join(' ');
+    }),
+    hiddenCount > 0 && `See the thread for ${formatCount(hiddenCount, 'more cluster')}.`,
   ]);
 }
 
@@ -83,7 +69,9 @@ function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefi
       return detail === undefined ? undefined : { kind: 'last-problem', detail };
     return { kind: 'rolled-back', party: `OCP ${status.source}`, detail };
   }
-  return phase === 'handed-off' ? describeHandOff(cluster, status) : undefined;
+  // For an unsettled cluster, the next step already says who is finishing the migration.
+  if (phase !== 'handed-off' || listUnsettledClusters(status).includes(cluster)) return undefined;
+  return { kind: phase, party: formatMention(cluster.handedOffBy ?? '') };
 }
 
 /** Says that an aborted move-out has left a cluster stuck in its source; `undefined` if it has not. */
@@ -114,28 +102,6 @@ function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): 
   return status.clusters.every(({ phase }) => phase === 'not-migrated')
     ? undefined
     : { kind: 'not-migrated' };
-}
-
-function describeHandOff(cluster: ClusterStatus, status: RequestStatus): Note | undefined {
-  // The next step already says who is finishing the migration.
-  const hasFollowUp = listUnsettledClusters(status).includes(cluster);
-  if (hasFollowUp) return undefined;
-  return {
-    kind: isAtDestination(cluster, status) ? 'finished-manually' : 'finishing-manually',
-    party: formatMention(cluster.handedOffBy ?? ''),
-  };
-}
-
-function describeExternalChange(cluster: ClusterStatus): Note | undefined {
-  const { externalChange, management } = cluster;
-  if (externalChange?.kind === 'later-request')
-    return { kind: 'later-request', party: externalChange.requestId };
-  if (externalChange?.kind === 'unconfirmed') return { kind: 'possibly-moved' };
-  if (externalChange?.kind === 'moved-in-console')
-    return { kind: 'moved-in-console', detail: `Managed by: ${formatManagement(cluster)}.` };
-  return management.kind === 'elsewhere' && management.reportedBy !== undefined
-    ? { kind: 'taken-over', party: formatManagement(cluster) }
-    : undefined;
 }
 
 /** Says who closed a request, or why it expired; `undefined` if it was not closed. */

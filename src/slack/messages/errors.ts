@@ -62,6 +62,8 @@ function formatLateClick(
   kind: ActionKind,
   { id, closed, endedAt, approvedBy, phase }: RequestStatus,
 ): string {
+  if (kind === 'close-follow-ups')
+    return 'These follow-ups are no longer open. Run `/moveout status` to see what is.';
   if (endedAt !== undefined && closed !== undefined)
     return closed.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'

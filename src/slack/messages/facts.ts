@@ -1,11 +1,10 @@
 import type { RequestSpec } from '../../domain/request/events.ts';
-import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
-import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import type { ClusterStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention, truncate } from '../blocks/mrkdwn.ts';
-import { formatEstimatedDuration, formatTimeAgo } from './dates.ts';
+import { formatEstimatedDuration, formatEstimatedTime, formatTimeAgo } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
-import type { ViewContext } from './view-context.ts';
+import type { RequestView, ViewContext } from './view-context.ts';
 
 /** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
 export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
@@ -26,12 +25,10 @@ export function formatManagement({ management }: Pick<ClusterStatus, 'management
   switch (management.kind) {
     case 'managed':
       return formatOcps(management.ocps);
-    case 'elsewhere': {
-      const { ocp, reportedBy } = management;
-      if (reportedBy !== undefined)
-        return `${escapeText(ocp ?? 'Another OCP', 100)}, according to ${formatMention(reportedBy)}`;
-      return ocp === undefined ? 'Another OCP' : `OCP ${ocp}`;
-    }
+    case 'elsewhere':
+      return management.ocp === undefined ? 'Another OCP' : `OCP ${management.ocp}`;
+    case 'unwatched':
+      return 'No longer checked';
     case 'unmanaged':
       return 'No OCP';
     case 'unknown':
@@ -82,14 +79,15 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
     : `${database} Monitoring and backups pause until the takeover.`;
 }
 
-/** Advises how much time to allow if no migration has been timed, and returns `undefined` otherwise. */
-export function formatRoughDuration({ roughDurationMs }: RequestStatus): string | undefined {
-  if (roughDurationMs === undefined) return undefined;
-  const total =
-    roughDurationMs > ROUGH_CLUSTER_DURATION_MS
-      ? ` per cluster, or ${formatEstimatedDuration(roughDurationMs)} in total`
-      : '';
-  return `Allow about ${formatEstimatedDuration(ROUGH_CLUSTER_DURATION_MS)}${total}. No migration like this one has been timed yet.`;
+/** Formats the estimate. The end is given only if breaks postpone it, because two rounded values could disagree. */
+export function formatExpectedDuration(view: RequestView): string | undefined {
+  if (view.status.estimate === undefined) return undefined;
+  const { durationMs, nights, endsAt, isGuess } = view.status.estimate;
+  return compact([
+    `*Duration:* About ${formatEstimatedDuration(durationMs)}`,
+    nights.length > 1 && `over ${nights.length} nights, ending ${formatEstimatedTime(endsAt, view)}`,
+    isGuess && '(a guess)',
+  ]).join(' ');
 }
 
 /** Formats the requester's answer on how applications connect; `undefined` if the form did not ask. */

@@ -38,7 +38,6 @@ export function formatTargetRejection(source: string, failure: Failure = {}): st
 }
 
 const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
-  'metadata-cluster': "stores OCP's own data",
   'other-task-running': 'another OCP task is running',
   'other-task-failed': 'another OCP task has failed',
   'start-missed': 'the start time was missed',
@@ -46,7 +45,8 @@ const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
 
 /** Formats a failure as a short phrase to put in parentheses; `undefined` if it needs whole sentences. */
 export function formatFailureSummary({ cause }: Failure): string | undefined {
-  if (cause?.code === 'already-requested') return `already in request ${cause.requestId}`;
+  if (cause?.code === 'already-requested')
+    return `request ${cause.requestId} or its follow-ups are still open`;
   if (cause?.code === 'not-listed') return `no longer listed in OCP ${cause.ocp}`;
   return cause && SUMMARIES[cause.code];
 }

@@ -15,14 +15,13 @@ import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts } from './links.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
-import { formatClockCheckRisk } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
 /** The warning for a start time that may be outside the configured off-peak hours. */
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';
 
 /** Formats all warnings about a request as mrkdwn lines with their icon. Clusters with the same warning share a line. */
-export function formatWarnings({ spec, status }: RequestView, maxNames?: number): string[] {
+export function formatWarnings({ spec }: RequestView, maxNames?: number): string[] {
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
   const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
@@ -31,7 +30,7 @@ export function formatWarnings({ spec, status }: RequestView, maxNames?: number)
     return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters, maxNames)}: ${text}`;
   });
   const emptyTarget = spec.isTargetEmpty && spec.target;
-  const lines = compact([
+  return compact([
     spec.keepClusterInfo !== true && formatProxyWarning(clusters),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
     emptyTarget &&
@@ -40,7 +39,6 @@ export function formatWarnings({ spec, status }: RequestView, maxNames?: number)
       `Moveout cannot test whether OCP ${spec.target} can add the hosts (SSH credential, \`ocp.site.url\`, clock check). To test that first, add a spare host there.`,
     ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
-  return compact([...lines, formatClockCheckRisk(status)]);
 }
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
@@ -97,12 +95,6 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
       return `OCP ${warning.ocp} already uses the ${selectPlural(warning.serviceNames.length, 'service name', 'service names')} ${formatNames(warning.serviceNames)}. Applications that connect by service name will lose their connection.`;
     case 'rollback-needs-credential':
       return `A rollback needs an SSH credential to add the hosts to OCP ${warning.ocp} again, but that OCP listed none. Before the migration, open Credential Management in OCP ${warning.ocp}, and add one that Moveout's OCP user can see.`;
-    case 'ssh-credential-failed':
-      return compact([
-        `An earlier takeover in OCP ${warning.ocp} failed with this SSH credential.`,
-        formatFailure(warning.failure),
-        'Fix the credential first, or this cluster may be left unmanaged.',
-      ]).join(' ');
   }
 }
 

@@ -1,21 +1,23 @@
 /** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
 
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type {
-  BackupObstacle,
-  TrackedCluster,
-  TrackedStrategy,
-} from '../../domain/follow-up/cluster-record.ts';
-import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
-import { areBackupsOff, type FollowUp, isBackupPending, isChore } from '../../domain/follow-up/follow-up.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
+import type { BackupObstacle } from '../../domain/follow-up/backup-obstacle.ts';
+import type { FollowUpKind } from '../../domain/follow-up/follow-up.ts';
+import {
+  areBackupsOff,
+  type FollowUp,
+  includesFollowUp,
+  isRoutine,
+  needsReason,
+} from '../../domain/follow-up/follow-up.ts';
+import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
-import type { NamedCluster } from '../../domain/status/cluster-status.ts';
-import { getClusterLabel } from '../../domain/status/cluster-status.ts';
-import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
-import { isAtRisk, listUnsettledClusters } from '../../domain/status/status.ts';
+import type { ClusterStatus } from '../../domain/status/status.ts';
+import {
+  listAffectedClusters,
+  listUnsettledClusters,
+  listUnsettledFollowUps,
+} from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import {
   compact,
@@ -25,14 +27,15 @@ import {
   formatPlainName,
   type TextParts,
 } from '../blocks/mrkdwn.ts';
+import { formatButtonReference } from './actions.ts';
 import { formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
-import { FOLLOW_UP_ACTION_TEXTS, formatScopeOf } from './follow-up-actions.ts';
+import { formatAffected, formatBackupScope } from './follow-up-names.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
-import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
+import { formatHosts, formatOcpLink } from './links.ts';
 import {
+  formatClusters,
   formatCount,
-  formatNameOrCount,
   formatNames,
   formatOcps,
   joinItems,
@@ -50,148 +53,88 @@ import {
 } from './next-step.ts';
 import { formatProblemEnd } from './problems.ts';
 import type { Reply } from './reply.ts';
-import type { RequestView, ViewContext } from './view-context.ts';
-
-/** With a `spec`, clusters are named as on that request's card. Without one, they are named by their keys. */
-export type FollowUpContext = ViewContext & { readonly spec?: RequestSpec };
+import type { RequestView } from './view-context.ts';
 
 /** Follow-ups of one kind that share their next step, and therefore their line. */
-export type FollowUpGroup = readonly [OpenFollowUp, ...OpenFollowUp[]];
-
-type Kind = FollowUp['kind'];
+type FollowUpGroup = readonly [FollowUp, ...FollowUp[]];
 
 /** What the catalog needs to know about a group. */
-interface GroupFacts<K extends Kind> {
-  /** The group's first follow-up and its cluster. */
-  readonly followUp: FollowUp & { readonly kind: K };
-  readonly cluster: TrackedCluster;
-  /** The names of the group's clusters, formatted, and their number. */
+interface GroupFacts {
+  readonly clusters: readonly ClusterStatus[];
+  /** The clusters or tenants that it concerns, formatted. */
   readonly names: string;
-  readonly count: number;
-  /** The tenants or clusters whose backups it concerns, formatted. */
-  readonly scopes: string;
-  /** The managing OCP, formatted. */
+  /** The managing OCPs, and a link if there is exactly one. */
+  readonly ocps: readonly string[];
   readonly ocp: string;
-  readonly context: FollowUpContext;
+  readonly view: RequestView;
 }
 
-const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
-  'managed-twice': ({ followUp, names, count, context }) =>
-    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}.\n${DELETE_WARNING}\n${formatSteps(listReleaseSteps(followUp.ocps, context))}`,
-  unmanaged({ cluster: { leftAt }, names, count, context }) {
-    const impact =
-      count === 1 && leftAt !== undefined
-        ? `has had no monitoring or backups since ${formatTimeAgo(leftAt, context)}`
-        : `${selectPlural(count, 'has', 'have')} no monitoring or backups`;
-    return `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(context.spec?.target, context)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take over Cluster.\n${DELETE_WARNING}`;
+const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
+  'managed-twice': ({ ocps, names, clusters, view }) =>
+    `${names} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps(ocps)}.\n${DELETE_WARNING}\n${formatSteps(listReleaseSteps(ocps, view))}`,
+  unmanaged({ names, clusters, view }) {
+    const { target, requester } = view.spec;
+    const management = clusters[0]?.management;
+    const since = clusters.length === 1 && management?.kind === 'unmanaged' && management.since;
+    const impact = since
+      ? `has had no monitoring or backups since ${formatTimeAgo(since, view)}`
+      : `${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups`;
+    return [
+      `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take over Cluster.`,
+      DELETE_WARNING,
+      `Ask ${formatMention(requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
+    ].join('\n');
   },
-  'handoff-task-failed': ({ cluster: { handoff, source }, names, context }) =>
-    handoff?.task === undefined
-      ? `The move-out of ${names} may still be running, and would leave it without an OCP. Check ${formatTaskLink({ ocp: source }, context)}, and take the cluster over once that has finished.`
-      : `A failed task still blocks ${names}. Retry or roll back ${formatTaskLink({ ocp: source, id: handoff.task }, context)}.`,
-  'location-unknown'({ names, context }) {
-    const links = Object.keys(context.consoles ?? {}).map((ocp) => formatOcpLink(ocp, context));
-    return `Moveout cannot tell whether an OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
+  'location-unknown'({ names, view }) {
+    const links = Object.keys(view.consoles ?? {}).map((ocp) => formatOcpLink(ocp, view));
+    return `Moveout cannot tell whether exactly one OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
   },
-  'backups-off': ({ scopes, ocp }) =>
-    `Backups are off for ${scopes}. Set them up in ${ocp} under Backup & Recovery.`,
-  'shared-host': ({ followUp, cluster, names, context }) => {
-    const neighbor = formatCode(findNeighborLabel(followUp.neighbor, context));
-    return `${neighbor} shares a host with ${names}, so two OCPs now manage that host. Migrate ${neighbor} out of OCP ${cluster.source} next.`;
-  },
-  'backups-unknown': ({ scopes, ocp }) =>
-    `Moveout cannot tell whether backups are on for ${scopes}. Check them in ${ocp} under Backup & Recovery.`,
-  'first-backup': ({ scopes, ocp }) =>
-    `A first backup is needed for ${scopes} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
-  'backup-pending': ({ scopes, ocp }) =>
-    `Moveout is waiting for ${ocp} to finish the first backup of ${scopes}. This needs no action.`,
+  'backups-off': ({ names, ocp }) =>
+    `Backups are off for ${names}. Set them up in ${ocp} under Backup & Recovery.`,
+  'first-backup': ({ names, ocp }) =>
+    `A first backup is needed for ${names} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+  'backups-unknown': ({ names, ocp }) =>
+    `Moveout cannot tell whether backups are on for ${names}. Check them in ${ocp} under Backup & Recovery.`,
+  'hand-off': ({ names, ocps, ocp, view }) =>
+    ocps.join() === view.spec.source
+      ? `In the Task Center of ${ocp}, finish or roll back any move-out of ${names}. One that finishes leaves the cluster without an OCP until its takeover.`
+      : `Confirm that the manual migration of ${names} is finished.`,
+  'credential-import': ({ names, ocp }) =>
+    `Import the credentials of ${names} into ${ocp} under Credential Management.`,
+  'backup-pending': ({ names, ocp }) =>
+    `Moveout is waiting for ${ocp} to finish the first backup of ${names}. This needs no action.`,
 };
 
 /** Groups follow-ups that can share a line, keeping their order. */
-export function groupFollowUps(followUps: readonly OpenFollowUp[]): FollowUpGroup[] {
-  return groupBy(followUps, (item) => [item.followUp.kind, getGroupDiscriminator(item)]);
+export function groupFollowUps(followUps: readonly FollowUp[]): FollowUpGroup[] {
+  return groupBy(followUps, ({ kind, ocps }) => [kind, ocps]);
 }
 
-function getGroupDiscriminator({ cluster, ocp, followUp }: OpenFollowUp): unknown {
-  if (followUp.kind === 'managed-twice') return followUp.ocps;
-  if (followUp.kind === 'shared-host') return [followUp.neighbor, cluster.source];
-  return followUp.kind === 'handoff-task-failed' ? cluster.id : ocp;
-}
-
-/** Formats a group as one line without a bullet: what is missing, and what to do about it. */
-export function formatFollowUpGroup(
-  group: FollowUpGroup,
-  context: FollowUpContext,
-  maxNames = MAX_LIST_LENGTH,
-): string {
-  const [{ followUp, cluster, ocp }] = group;
-  const labels = [...new Set(group.map((item) => getLabel(item.cluster, context)))];
-  const names = formatNames(labels, maxNames);
-  const line = applyCatalog(followUp.kind, {
-    followUp,
-    cluster,
-    names,
-    count: labels.length,
-    scopes: formatGroupScopes(group, names, context),
-    ocp: ocp === undefined ? 'the managing OCP' : formatOcpLink(ocp, context),
-    context,
+/** Formats a group without a bullet: what is missing, and what to do about it. */
+function formatFollowUpGroup(group: FollowUpGroup, view: RequestView, maxNames = MAX_LIST_LENGTH): string {
+  const [{ kind, ocps }] = group;
+  return CATALOG[kind]({
+    clusters: listAffectedClusters(view.status, group),
+    names: formatAffected(group, view.status, maxNames),
+    ocps,
+    ocp: formatOcpLink(ocps.length === 1 ? ocps[0] : undefined, view),
+    view,
   });
-  // A request's own messages name the owner in their next step.
-  const owner = context.spec === undefined && group.length === 1 && !isChore(followUp) && cluster.handoff?.by;
-  return owner
-    ? `${formatMention(owner)} is finishing this migration manually, so ask them first. ${line}`
-    : line;
 }
 
-function applyCatalog<K extends Kind>(kind: K, facts: GroupFacts<K>): string {
-  return CATALOG[kind](facts);
+/** Formats a group with a checkbox, unless it asks nothing of anyone. */
+export function formatFollowUpItem(group: FollowUpGroup, view: RequestView, maxNames?: number): string {
+  return `${group[0].kind === 'backup-pending' ? PHASE_ICONS.running : '☐'} ${formatFollowUpGroup(group, view, maxNames)}`;
 }
 
-/** Formats follow-ups in their given order, one line per group and without bullets. */
-export function formatFollowUpLines(followUps: readonly OpenFollowUp[], context: FollowUpContext): string[] {
-  return groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, context));
+/** Formats all open follow-ups with all of their names. */
+export function formatFollowUpItems(view: RequestView): string[] {
+  return groupFollowUps(view.status.followUps).map((group) => formatFollowUpItem(group, view, group.length));
 }
 
-/** Formats a request's pending first backups as lines with their icon. */
-export function formatPendingBackups(view: RequestView): string[] {
-  return formatFollowUpLines(view.status.pendingBackups, view).map(
-    (line) => `${PHASE_ICONS.running} ${line}`,
-  );
-}
-
-export function getFollowUpIcon({ followUp }: OpenFollowUp): string {
-  if (isBackupPending(followUp)) return PHASE_ICONS.running;
-  return SEVERITY_ICONS[followUp.kind === 'managed-twice' ? 'critical' : 'warning'];
-}
-
-function getLabel(cluster: NamedCluster, { spec }: Pick<FollowUpContext, 'spec'>): string {
-  return spec === undefined ? getClusterKey(cluster) : getClusterLabel(spec, cluster);
-}
-
-function findNeighborLabel(key: string, context: FollowUpContext): string {
-  const neighbor = context.spec?.migrations.flat().find((cluster) => getClusterKey(cluster) === key);
-  return neighbor === undefined ? key : getLabel(neighbor, context);
-}
-
-/** A line names this many tenants. It counts them if there are more. */
-const MAX_NAMED_TENANTS = 2;
-
-function formatGroupScopes(group: FollowUpGroup, clusterNames: string, context: FollowUpContext): string {
-  const items = group.flatMap(({ cluster, followUp }) =>
-    'strategy' in followUp ? { cluster, key: followUp.strategy.scope } : [],
-  );
-  if (items.length > MAX_NAMED_TENANTS && items.every(({ key }) => parseBackupScope(key).kind === 'tenant'))
-    return `${formatCount(items.length, 'tenant')} of ${clusterNames}`;
-  return joinItems(items.map(({ cluster, key }) => formatBackupScope(cluster, key, context)));
-}
-
-/** Names what a backup strategy applies to, such as ``tenant `points` of `loyalty` ``. */
-export function formatBackupScope(
-  cluster: NamedCluster,
-  scopeKey: string,
-  context: Pick<FollowUpContext, 'spec'> = {},
-): string {
-  return formatScopeOf(getLabel(cluster, context), scopeKey);
+export function getFollowUpIcon(followUps: readonly FollowUp[]): string | undefined {
+  if (followUps.every(isRoutine)) return undefined;
+  return SEVERITY_ICONS[followUps[0]?.kind === 'managed-twice' ? 'critical' : 'warning'];
 }
 
 const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
@@ -201,13 +144,36 @@ const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
   'not-ready': 'OCP was not ready when Moveout tried to recreate this strategy.',
 };
 
-/** Describes the backup strategy that a cluster or tenant had, and why the new OCP rejected it if it did. */
-export function formatPreviousStrategy(
-  cluster: NamedCluster,
-  { scope, summary, rejection, obstacle }: TrackedStrategy,
-  context: Pick<FollowUpContext, 'spec'> = {},
-): string {
-  const subject = formatBackupScope(cluster, scope, context);
+/** Formats the open follow-ups with their details on further lines, such as the previous backup strategies. */
+export function formatChecklistLines(view: RequestView): string[] {
+  return groupFollowUps(view.status.followUps).flatMap((group) => [
+    formatFollowUpItem(group, view, group.length),
+    ...listGroupDetails(group, view).map((detail) => `      • ${detail}`),
+  ]);
+}
+
+function listGroupDetails(group: FollowUpGroup, { status, spec }: RequestView): string[] {
+  const [{ kind }] = group;
+  const clusters = listAffectedClusters(status, group);
+  if (kind === 'credential-import') {
+    const requester = formatMention(spec.requester);
+    const files = clusters.flatMap(({ credentialFile }) => credentialFile ?? []);
+    return compact([
+      spec.exportedInConsole && `${requester} exported them in OCP ${spec.source}'s console.`,
+      files.length > 0 &&
+        `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
+    ]);
+  }
+  if (kind === 'backup-pending') return [];
+  const format = kind === 'first-backup' ? formatFirstBackup : formatPreviousStrategy;
+  return clusters.flatMap(({ key, label, strategies }) =>
+    strategies
+      .filter(({ scope }) => kind === 'unmanaged' || includesFollowUp(group, { kind, cluster: key, scope }))
+      .map((strategy) => format(formatBackupScope(label, strategy.scope), strategy)),
+  );
+}
+
+function formatPreviousStrategy(subject: string, { summary, rejection, obstacle }: PreviousStrategy): string {
   return compact([
     summary === undefined
       ? `Moveout could not read the previous backup strategy for ${subject}.`
@@ -217,42 +183,18 @@ export function formatPreviousStrategy(
   ]).join(' ');
 }
 
-/**
- * Formats the full checklist of a request: the follow-ups, the manual steps, and then the pending backups.
- * Items have no bullet. An item's details, such as previous backup strategies, follow it on further lines.
- */
-export function formatChecklistLines(view: RequestView): string[] {
-  const { followUps, pendingBackups, credentialImports, manualSteps } = view.status;
-  return [
-    ...groupFollowUps(followUps).map((group) => formatChecklistItem(group, view)),
-    ...credentialImports.map((item) => formatImportItem(item, view)),
-    ...manualSteps.map((step) => formatManualStep(step, view)),
-    ...formatFollowUpLines(pendingBackups, view),
-  ];
+function formatFirstBackup(tenant: string, { firstBackup }: PreviousStrategy): string {
+  if (firstBackup === undefined) return `Back up ${tenant}.`;
+  const result =
+    formatFailure(firstBackup.rejection) ||
+    'OCP lists no running backup, and no successful one since the move-out.';
+  return `Moveout tried to start a backup of ${tenant}. ${result}`;
 }
 
-/** Formats a group with all of its names, followed by its details on further lines. */
-export function formatChecklistItem(group: FollowUpGroup, context: FollowUpContext): string {
-  return appendDetails(formatFollowUpGroup(group, context, group.length), listGroupDetails(group, context));
-}
-
-const appendDetails = (line: string, details: readonly string[]) =>
-  [line, ...details.map((detail) => `      • ${detail}`)].join('\n');
-
-function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): string[] {
-  return group.flatMap(({ cluster, followUp }) => {
-    if (followUp.kind === 'unmanaged')
-      return cluster.strategies.map((strategy) => formatPreviousStrategy(cluster, strategy, context));
-    if (!('strategy' in followUp)) return [];
-    if (followUp.kind !== 'first-backup') return formatPreviousStrategy(cluster, followUp.strategy, context);
-    const { scope, firstBackup } = followUp.strategy;
-    const tenant = formatBackupScope(cluster, scope, context);
-    if (firstBackup === undefined) return group.length > MAX_NAMED_TENANTS ? `Back up ${tenant}.` : [];
-    const result =
-      formatFailure(firstBackup.rejection) ||
-      'OCP lists no running backup, and no successful one since the move-out.';
-    return `Moveout tried to start a backup of ${tenant}. ${result}`;
-  });
+/** Formats the manual steps under their own heading; empty if there are none. */
+export function formatAdviceLines(view: RequestView): string[] {
+  const steps = view.status.manualSteps.map((step) => `• ${formatManualStep(step, view)}`);
+  return steps.length === 0 ? [] : ['\n*Advice*', ...steps];
 }
 
 function formatManualStep(step: ManualStep, view: RequestView): string {
@@ -261,11 +203,8 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
   const nameHosts = (hosts: readonly string[]) =>
     `${selectPlural(hosts.length, 'host', 'hosts')} ${formatHosts(hosts, view.spec.migrations.flat())}`;
   switch (step.kind) {
-    case 'verify-backup-storage':
-      return appendDetails(
-        `Some backup strategies were restored from an earlier migration. In ${target}, open Backup & Recovery and check that they still use the right storage.`,
-        step.strategies.map(({ cluster, strategy }) => formatPreviousStrategy(cluster, strategy, view)),
-      );
+    case 'migrate-neighbors':
+      return `Migrate ${formatNames(step.neighbors)} out of ${source} too. Until then, two OCPs manage a shared host.`;
     case 'move-obproxies':
       return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections. First check ${formatCode(`/moveout status ${view.status.source}`)} for other clusters that must move at the same time.`;
     case 'stale-record':
@@ -284,64 +223,44 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
   return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Ask OceanBase support how to clear it.\n${OLD_RECORD_WARNING}`;
 }
 
-/** Opens the next step for a request's follow-ups: who must act, and when. */
-export function formatFollowUpOpening(view: RequestView): string {
+/** Opens the next step for a request's follow-ups with who must act, and when. Routine work has no such opening. */
+export function formatFollowUpOpening(view: RequestView): string | undefined {
+  const { followUps } = view.status;
   const unsettled = listUnsettledClusters(view.status);
-  const mayBeMovingOut = view.status.followUps.some(
-    ({ cluster, followUp }) => followUp.kind === 'handoff-task-failed' && cluster.handoff?.task === undefined,
-  );
-  const isUrgent = mayBeMovingOut || unsettled.some(isAtRisk);
   const owner = formatManualOwner(unsettled, view);
   if (owner !== undefined)
-    return `${owner} ${isUrgent ? `*Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.` : 'This *can wait* for them.'}`;
-  if (isUrgent) return formatActNow(view);
-  return formatCanWait(view, formatChoreCost(view));
+    return `*Next step:* ${owner} *Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.`;
+  if (unsettled.length > 0) return `*Next step:* ${formatActNow(view)}`;
+  if (followUps.every(isRoutine)) return undefined;
+  const cost = followUps.some(areBackupsOff)
+    ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
+    : 'Until then, these backups may be off.';
+  return `*Next step:* ${formatCanWait(view, cost)}`;
 }
 
-function formatChoreCost({ status: { followUps } }: RequestView): string {
-  if (followUps.some(({ followUp }) => areBackupsOff(followUp)))
-    return 'Until then, *these backups do not run*, so do not wait past the next morning.';
-  if (followUps.some(({ followUp }) => 'strategy' in followUp))
-    return 'Until then, these backups may be off.';
-  return followUps.length > 0
-    ? 'Until then, two OCPs share a host.'
-    : 'Until then, OCP lacks the exported passwords.';
-}
-
-/** Formats the next step for the clusters that are not safely in one OCP after their migration; empty if all are. */
-export function formatUnsettledLines(view: RequestView): string[] {
-  const followUps = view.status.followUps.filter(({ followUp }) => !isChore(followUp));
-  return followUps.length === 0
-    ? []
-    : [
-        `*Next step:* ${formatFollowUpOpening(view)}`,
-        ...formatFollowUpLines(followUps, view),
-        ...formatTakeoverNeeds(view),
-      ];
-}
-
-/** The consequence of the red button next to an unmanaged cluster. */
-export const TAKEN_OVER_WARNING = `${SEVERITY_ICONS.warning} *The red button does not fix this.* It only stops all reminders. Click it only after a takeover in an OCP that Moveout cannot see.`;
-
-/** Says who has what a takeover in the console needs; empty if no cluster awaits one. */
-export function formatTakeoverNeeds({ status, spec }: RequestView): string[] {
-  if (!status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged')) return [];
-  const ocp = status.target === undefined ? ', and for the new OCP. Do not guess the OCP' : '';
-  return [`Ask ${formatMention(spec.requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${ocp}.`];
+/** Formats the next step for some follow-ups, by default those of the clusters that are not safely in one OCP. Empty if there are none. */
+export function formatUnsettledLines(
+  view: RequestView,
+  followUps = listUnsettledFollowUps(view.status),
+): string[] {
+  return compact([
+    formatFollowUpOpening({ ...view, status: { ...view.status, followUps } }),
+    ...groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, view)),
+  ]);
 }
 
 /** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */
 function formatFollowUpAlert(
-  followUps: readonly OpenFollowUp[],
+  followUps: readonly FollowUp[],
   view: RequestView,
-  { prefix, impact, remarks = [] }: { prefix: string; impact: string; remarks?: TextParts },
+  { mentions, impact, remarks = [] }: { mentions: string; impact: string; remarks?: TextParts },
 ): Reply {
-  const labels = [...new Set(followUps.map(({ cluster }) => getLabel(cluster, view)))];
+  const prefix = `${getFollowUpIcon(followUps)} ${mentions}`;
+  const labels = listAffectedClusters(view.status, followUps).map(({ label }) => label);
   return {
     text: compact([
       `${prefix} *${impact} ${formatNames(labels, 3)}*`,
-      `*Next step:* ${formatFollowUpOpening({ ...view, status: { ...view.status, followUps } })}`,
-      ...formatFollowUpLines(followUps, view),
+      ...formatUnsettledLines(view, followUps),
       ...remarks,
     ]).join('\n'),
     notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
@@ -350,101 +269,43 @@ function formatFollowUpAlert(
 
 /** Formats the alert about `managed-twice` follow-ups, addressed to the formatted `mentions`. */
 export function formatManagedTwiceAlert(
-  followUps: readonly OpenFollowUp[],
+  followUps: readonly FollowUp[],
   view: RequestView,
   mentions: string,
 ): Reply {
-  return formatFollowUpAlert(followUps, view, {
-    prefix: `${SEVERITY_ICONS.critical} ${mentions}`,
-    impact: 'Two OCPs manage',
-  });
+  return formatFollowUpAlert(followUps, view, { mentions, impact: 'Two OCPs manage' });
 }
 
 /** Formats the all-clear for {@link formatManagedTwiceAlert}. */
-export function formatManagedTwiceEnd(clusters: readonly NamedCluster[], view: RequestView): string {
-  const names = formatNames(clusters.map((cluster) => getLabel(cluster, view)));
-  return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, names)}`;
+export function formatManagedTwiceEnd(clusters: readonly ClusterStatus[]): string {
+  return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, formatClusters(clusters))}`;
 }
 
 /** Formats the mention about the clusters whose backups are off. */
 export function formatBackupsOffAlert(view: RequestView, mentions: string, quietHours: number): Reply {
-  const { followUps, pendingBackups, endedAt } = view.status;
-  const affected = followUps.filter(({ followUp }) => areBackupsOff(followUp));
-  const mayFindMore = endedAt === undefined || pendingBackups.length > 0;
-  return formatFollowUpAlert(affected, view, {
-    prefix: `${SEVERITY_ICONS.warning} ${mentions}`,
+  const { followUps, endedAt } = view.status;
+  return formatFollowUpAlert(followUps.filter(areBackupsOff), view, {
+    mentions,
     impact: 'Backups are off in',
     remarks: [
       'The details are under *Follow-ups* in this thread.',
-      mayFindMore &&
+      endedAt === undefined &&
         `For the next ${quietHours} hours, Moveout adds further clusters there without notifying you.`,
     ],
   });
 }
 
-/** The most lines that a reminder repeats. The checklist in the same thread has all of them. */
-const MAX_REMINDER_LINES = 3;
-
-/** Formats the daily reminder about a request's open follow-ups and `imports`, addressed to the formatted `mentions`. */
-export function formatDailyReminder(
-  view: RequestView,
-  mentions: string,
-  imports: readonly CredentialImport[] = [],
-): Reply {
-  const { followUps, severity } = view.status;
-  const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
-  const lines = [
-    ...formatFollowUpLines(followUps, view),
-    ...imports.map((item) => formatImportInstruction(item, view)),
-  ];
-  const count = followUps.length + imports.length;
-  const notification = `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`;
+/** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */
+export function formatDailyReminder(view: RequestView, mentions: string): Reply {
+  const { followUps } = view.status;
+  const headline = `Reminder: ${formatCount(followUps.length, 'follow-up')} ${selectPlural(followUps.length, 'is', 'are')} still open.`;
+  const notification = compact([getFollowUpIcon(followUps), mentions, headline]).join(' ');
   const text = compact([
     notification,
-    `*Next step:* ${formatFollowUpOpening(view)}`,
-    ...lines.slice(0, MAX_REMINDER_LINES).map((line) => `☐ ${line}`),
-    lines.length > MAX_REMINDER_LINES && 'Run `/moveout status` to see the rest.',
+    listUnsettledFollowUps(view.status).length > 0 && formatFollowUpOpening(view),
+    ...formatFollowUpItems(view),
+    !followUps.every((followUp) => needsReason(followUp, view.spec)) &&
+      `Afterward, click ${formatButtonReference('close-follow-ups', view.status)} on the card or in \`/moveout status\`.`,
   ]).join('\n');
-  return { text, notification };
-}
-
-/** Formats the only reminder about a request's credential imports, for when nothing else is open. */
-export function formatImportReminder(view: RequestView): Reply {
-  const notification = `${formatMention(view.spec.requester)} Only the credential import is left.`;
-  const text = [
-    `${notification} When you have finished it, click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}* on the card. This is the only reminder.`,
-    ...view.status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, view)}`),
-  ].join('\n');
-  return { text, notification };
-}
-
-/** Formats the all-clear that ends the daily reminders. A credential import may still be open. */
-export function formatFollowUpsResolved(clusters: readonly NamedCluster[], view: RequestView): string {
-  const allClear = view.status.credentialImports.length === 0 ? 'No follow-ups are open. ' : '';
-  const names = formatNames(clusters.map((cluster) => getLabel(cluster, view)));
-  return `${PHASE_ICONS.completed} ${allClear}${names} ${selectPlural(clusters.length, 'is', 'are')} monitored and backed up as before.`;
-}
-
-/** Formats the instruction for a credential import in one sentence. */
-export function formatImportInstruction(
-  { clusters, ocp }: CredentialImport,
-  context: Pick<FollowUpContext, 'spec' | 'consoles'> = {},
-): string {
-  const names = formatNameOrCount(clusters.map((cluster) => getLabel(cluster, context)));
-  return `Import the credentials of ${names} into ${formatOcpLink(ocp, context)} under Credential Management.`;
-}
-
-/** Formats the instruction for a credential import, and says who has the files. */
-export function formatImportItem(
-  item: CredentialImport,
-  context: Pick<FollowUpContext, 'spec' | 'consoles'> = {},
-): string {
-  const requester = formatMention(item.requester);
-  const { files, isExportedInConsole, source } = item;
-  return compact([
-    formatImportInstruction(item, context),
-    isExportedInConsole && `${requester} exported them in OCP ${source}'s console.`,
-    files.length > 0 &&
-      `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
-  ]).join(' ');
+  return { text, notification, topic: { kind: 'daily-reminder' } };
 }

@@ -1,5 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
 import { describeProblemClusters, getUrgency } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
@@ -124,15 +125,14 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
 
 function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   const outcome = formatOutcome(view, name);
-  const { followUps, credentialImports, clusters } = view.status;
+  const { followUps } = view.status;
+  const serious = followUps.filter((followUp) => !isRoutine(followUp));
   // Then the outcome already says that the takeover is open.
   const isAwaitingTakeover =
-    clusters.some(isUnmanaged) && followUps.every(({ followUp }) => followUp.kind === 'unmanaged');
-  const isTakeoverManual =
-    view.status.target === undefined ||
-    clusters.some((cluster) => cluster.phase === 'handed-off' && isUnmanaged(cluster));
-  if (followUps.length === 0 || (isAwaitingTakeover && isTakeoverManual)) return outcome;
-  return `${outcome} · ${formatCount(followUps.length + credentialImports.length, 'follow-up')} open`;
+    serious.every(({ kind }) => kind === 'unmanaged') &&
+    listClustersInPhase(view.status, 'moved-out', 'handed-off').some(isUnmanaged);
+  if (serious.length === 0 || isAwaitingTakeover) return outcome;
+  return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
@@ -141,10 +141,8 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
   const destination = target === undefined ? `moved out of OCP ${source}` : `migrated to OCP ${target}`;
   const unmanaged = clusters.filter(isUnmanaged);
   if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
-    const count = unmanaged.length;
-    return count === clusters.length
-      ? `${all} ${destination} and ${selectPlural(count, 'is', 'are')} waiting for your takeover`
-      : `${all} ${destination} · ${name(unmanaged)} ${selectPlural(count, 'is', 'are')} waiting for your takeover`;
+    const subject = unmanaged.length === clusters.length ? 'and' : `· ${name(unmanaged)}`;
+    return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'is', 'are')} waiting for your takeover`;
   }
   if (phase === 'completed') return `${all} ${destination}`;
   const notMigrated = `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;

@@ -34,11 +34,6 @@ export function formatNames(names: readonly string[], max = MAX_LIST_LENGTH): st
   );
 }
 
-/** Names one cluster, or counts several. */
-export function formatNameOrCount(names: readonly string[]): string {
-  return names.length === 1 ? formatNames(names) : formatCount(names.length, 'cluster');
-}
-
 /** Joins the names of clusters, each as code. */
 export function formatClusters(
   clusters: readonly Pick<ClusterStatus, 'label'>[],

@@ -14,7 +14,7 @@ import {
   listUnsettledClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { compact, formatCode, type TextParts } from '../blocks/mrkdwn.ts';
+import { compact, type TextParts } from '../blocks/mrkdwn.ts';
 import { ACTION_TEXTS, formatButtonReference } from './actions.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
@@ -352,17 +352,6 @@ export function formatProblemEnd(
 /** Formats the instruction for an OCP whose clock check fails although the clocks agree. */
 function formatClockCheckAdvice(ocp: string): string {
   return `If the clocks are correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`;
-}
-
-/** Warns that the target's clock check will probably fail again; `undefined` if there is no such risk. */
-export function formatClockCheckRisk({
-  clockCheckRisk,
-  source,
-  target = source,
-}: RequestStatus): string | undefined {
-  if (clockCheckRisk === undefined) return undefined;
-  const { failedFor, next } = clockCheckRisk;
-  return `${SEVERITY_ICONS.warning} OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
 }
 
 /** Creates the parts that the wordings share. One that refers to a button is `false` if the migration does not have it. */

@@ -1,10 +1,10 @@
 /** Formats requests for lists, such as command responses and App Home. */
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
+
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import { findMainProblem, SEVERITY_RANK } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
-  isManagedTwice,
+  isWatchedCluster,
   listClustersInPhase,
   type RequestStatus,
 } from '../../domain/status/status.ts';
@@ -13,8 +13,9 @@ import { formatLink } from '../blocks/builders.ts';
 import { compact, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
+import { getFollowUpIcon } from './follow-ups.ts';
 import { formatHeadline } from './headline.ts';
-import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
+import { getStatusIcon, PHASE_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
 import { formatProblem } from './problems.ts';
 import { formatProgressCount } from './progress-line.ts';
@@ -47,36 +48,32 @@ export function formatListLine(request: ListedRequest, clusterKey?: string): str
 function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
   const outcome = describeOutcome(cluster, status);
   if (outcome === undefined) return undefined;
-  const { management } = cluster;
-  const isWhereExpected =
-    management.kind === 'managed' && management.ocps.every((ocp) => ocp === outcome.expectedOcp);
-  const hasFollowUps = status.followUps.some((item) => getClusterKey(item.cluster) === cluster.key);
-  const icon = hasFollowUps ? SEVERITY_ICONS.warning : outcome.icon;
+  const icon = getFollowUpIcon(status.followUps.filter((followUp) => followUp.cluster === cluster.key));
   return compact([
-    `${isManagedTwice(cluster) ? SEVERITY_ICONS.critical : icon} ${outcome.text}`,
-    !isWhereExpected && `Managed by: ${formatManagement(cluster)}`,
+    `${icon ?? outcome.icon} ${outcome.text}`,
+    isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
   ]).join(' · ');
 }
 
 function describeOutcome(
   { key, phase }: ClusterStatus,
   { source, target, closed }: RequestStatus,
-): { icon: string; text: string; expectedOcp?: string | undefined } | undefined {
+): { icon: string; text: string } | undefined {
   const name = formatCode(key);
   switch (phase) {
     case 'migrated': {
       const text = `${name} migrated from OCP ${source} to OCP ${target}`;
-      return { icon: PHASE_ICONS.completed, text, expectedOcp: target };
+      return { icon: PHASE_ICONS.completed, text };
     }
     case 'moved-out':
       return { icon: PHASE_ICONS.completed, text: `${name} moved out of OCP ${source}` };
     case 'rolled-back': {
       const text = `Migration of ${name} rolled back to OCP ${source}`;
-      return { icon: PHASE_ICONS['rolled-back'], text, expectedOcp: source };
+      return { icon: PHASE_ICONS['rolled-back'], text };
     }
     case 'not-migrated': {
       const icon = PHASE_ICONS[closed?.outcome ?? 'incomplete'];
-      return { icon, text: `${name} was not migrated`, expectedOcp: source };
+      return { icon, text: `${name} was not migrated` };
     }
     case 'handed-off':
       return { icon: PHASE_ICONS.incomplete, text: `Migration of ${name} was left to be finished manually` };

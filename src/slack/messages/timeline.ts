@@ -1,16 +1,19 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
+
 import {
   type ClusterStatus,
   findSetbackIndex,
+  isWatchedCluster,
   listClustersInPhase,
   listMigrationClusters,
+  listUnsettledClusters,
 } from '../../domain/status/status.ts';
 import { compact, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatAbortedMoveOut } from './cluster-notes.ts';
 import { formatElapsed, formatTime } from './dates.ts';
 import { formatDecision } from './decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
-import { formatChecklistLines, formatUnsettledLines } from './follow-ups.ts';
+import { formatAdviceLines, formatChecklistLines, formatUnsettledLines } from './follow-ups.ts';
 import { formatHeadline } from './headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from './lists.ts';
@@ -112,7 +115,7 @@ export function formatRetainedHosts(
 export function formatPauseNotice(view: RequestView, mentions = formatOperatorMentions(view)): Reply {
   const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
   const reply = formatHeadlineReply(view, mentions, [
-    ...(clusters.length > 0 ? formatFactLines(clusters, view) : []),
+    ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters, view) : []),
     formatPauseText(view),
   ]);
   return { ...reply, alert: { view, mentions } };
@@ -125,10 +128,7 @@ export function formatFinalMessage(view: RequestView): Reply {
   const decision = status.decisions.findLast(({ at }) => at === endedAt);
   const notMigrated = listClustersInPhase(status, 'not-migrated');
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
-  const unsettled = clusters.filter(
-    ({ management, externalChange, phase }) =>
-      management.kind !== 'managed' || externalChange !== undefined || phase === 'handed-off',
-  );
+  const unsettled = listUnsettledClusters(status);
   return formatHeadlineReply(view, formatOperatorMentions(view), [
     decision && formatDecision(decision, status),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
@@ -145,15 +145,17 @@ export function formatFinalMessage(view: RequestView): Reply {
   ]);
 }
 
-/** Formats the checklist message, which is edited as its items are resolved. */
+/** Formats the checklist message, which is edited as its items are fixed or closed. */
 export function formatChecklist(view: RequestView): Reply {
   const lines = formatChecklistLines(view);
-  const topic = { kind: 'checklist' } as const;
-  if (lines.length === 0) return { text: `${PHASE_ICONS.completed} All follow-ups are resolved.`, topic };
   return {
-    text: ['*Follow-ups*', ...lines.map((line) => `☐ ${line}`)].join('\n'),
+    text: [
+      lines.length === 0 ? 'No follow-ups are open.' : '*Follow-ups*',
+      ...lines,
+      ...formatAdviceLines(view),
+    ].join('\n'),
     notification: `Follow-ups for ${view.status.id}`,
-    topic,
+    topic: { kind: 'checklist' },
   };
 }
 

@@ -17,3 +17,12 @@ export interface RequestView extends ViewContext {
   readonly spec: RequestSpec;
   readonly status: RequestStatus;
 }
+
+/** Returns a view that shows only the follow-ups of the clusters whose keys match. */
+export function filterFollowUps<View extends RequestView>(
+  view: View,
+  isShown: (key: string) => boolean,
+): View {
+  const followUps = view.status.followUps.filter(({ cluster }) => isShown(cluster));
+  return { ...view, status: { ...view.status, followUps } };
+}

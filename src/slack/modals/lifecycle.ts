@@ -23,10 +23,10 @@ import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-
 export interface ModalHeader {
   readonly title: string;
   readonly callbackId: string;
-  /** The label of the submit button. Defaults to the title. */
-  readonly submit?: string;
   /** The placeholder that is shown while the content loads. */
   readonly loadingText?: string | undefined;
+  /** The ID of the modal in which the user has clicked, and whose place this one takes. */
+  readonly replacedViewId?: string | undefined;
 }
 
 function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly string[]): ModalView {
@@ -45,11 +45,11 @@ export async function openModal(
   header: ModalHeader,
   loadContent: () => Promise<RenderedModal | readonly string[]>,
 ): Promise<void> {
-  const openArgs = {
-    trigger_id: triggerId,
-    view: renderTextModal(header, header.loadingText ?? 'Loading…'),
-  };
-  const { view } = await slack.clients.interactive.views.open(openArgs);
+  const { views } = slack.clients.interactive;
+  const placeholder = renderTextModal(header, header.loadingText ?? 'Loading…');
+  const { view } = await (header.replacedViewId === undefined
+    ? views.open({ trigger_id: triggerId, view: placeholder })
+    : views.update({ view_id: header.replacedViewId, view: placeholder }));
   if (view?.id === undefined) return;
   const content = await loadContent().catch((error: unknown) => [
     escapeText(reportError(slack, 'modal', error)),
@@ -95,11 +95,11 @@ export function renderConfirmationModal(
   blocks: KnownBlock[],
   session: ConfirmationSession,
 ): RenderedModal {
-  const { title, submit = title, callbackId } = header;
+  const { title, callbackId } = header;
   return {
     view: buildModal({
       title,
-      submit,
+      submit: title,
       callbackId,
       close: CONFIRMATION_CLOSE_LABEL,
       notifyOnClose: true,

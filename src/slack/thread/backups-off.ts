@@ -15,9 +15,8 @@ export function planBackupsOffReplies(
   reported: Cursor['backupsOff'],
 ): { readonly replies: readonly Reply[]; readonly cursor: Pick<Cursor, 'backupsOff'> } {
   const found = view.status.followUps
-    .flatMap(({ cluster, followUp }) =>
-      areBackupsOff(followUp) ? `${cluster.id} ${followUp.strategy.scope}` : [],
-    )
+    .filter(areBackupsOff)
+    .map(({ cluster, scope }) => `${cluster} ${scope}`)
     .filter((key) => !reported?.strategies.includes(key));
   if (found.length === 0) return { replies: [], cursor: {} };
   const strategies = [...(reported?.strategies ?? []), ...found];

@@ -29,6 +29,6 @@ export function addContentFallback(queue: MessageQueue, onRejection: (error: unk
 
 function shorten(message: MessageContent): MessageContent {
   const text = formatRejectedMessage(message.text);
-  const controls = message.blocks.filter((block) => block.type === 'actions' || 'accessory' in block);
+  const controls = message.blocks.filter((block) => block.type === 'actions');
   return { ...message, text, blocks: [buildSection(text), ...controls] };
 }

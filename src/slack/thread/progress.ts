@@ -1,6 +1,5 @@
 /** Keeps the thread's progress messages up to date, so that each result is listed once and the newest is last. */
 
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import {
   listClustersWithBackupsOff,
   listMigrationClusters,
@@ -57,14 +56,7 @@ export async function syncProgress(thread: Thread, view: RequestView): Promise<v
 export async function syncResults(thread: Thread, view: RequestView): Promise<void> {
   const { progressTs, progress } = thread.getCursor();
   if (progress === undefined) return;
-  // A failed read is no reason to take the remark back.
-  const isUnknown = (key: string) =>
-    view.status.followUps.some(
-      ({ cluster, followUp }) => followUp.kind === 'backups-unknown' && getClusterKey(cluster) === key,
-    );
-  const backupsOff = [
-    ...new Set([...listClustersWithBackupsOff(view.status), ...progress.backupsOff.filter(isUnknown)]),
-  ];
+  const backupsOff = listClustersWithBackupsOff(view.status);
   const changed = view.status.clusters.filter(
     ({ key }) => backupsOff.includes(key) !== progress.backupsOff.includes(key),
   );

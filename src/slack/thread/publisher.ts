@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
-import { canHaveFollowUps } from '../../domain/status/follow-up-status.ts';
 import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import type { MessageContent } from '../blocks/builders.ts';
@@ -11,7 +10,6 @@ import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../
 import type { MessageQueue } from '../client/rate-limiter.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { formatChecklistLines } from '../messages/follow-ups.ts';
 import {
   formatChecklist,
   formatMentions,
@@ -24,15 +22,10 @@ import { renderReply } from '../views/reply.ts';
 import { ALL_CLEAR_DELAY_MS } from './alerts.ts';
 import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
-import { planDailyReminder } from './daily-reminder.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
-import { syncAlerts } from './open-alerts.ts';
 import { postAndTrackReply, syncReplies } from './replies.ts';
 import type { EditResult, Thread } from './thread.ts';
 import { planTimeline } from './timeline.ts';
-
-/** After this long, the closing message is posted even if a location is still unconfirmed. */
-const MAX_CONFIRMATION_MS = 10 * 60_000;
 
 type MessageRef = NonNullable<Cursor['card']>;
 
@@ -73,11 +66,7 @@ export function createPublisher(
   };
   const createView = (request: MigrationRequest) => createRequestView(slack, request);
   const planReplies = (stored: StoredRequest, cursor: Cursor) =>
-    planTimeline(stored, cursor, {
-      createView,
-      trackedClusters: engine.listFollowUps().trackedClusters,
-      admins,
-    });
+    planTimeline(stored, cursor, { createView, admins });
   const mentionEveryone = ({ spec, approvals }: MigrationRequest) =>
     formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...admins]);
 
@@ -91,7 +80,6 @@ export function createPublisher(
     if (stored === undefined) return undefined;
     const { request } = stored;
     try {
-      if (await isLocationUnconfirmed(stored)) return getTimeAfter(intervals.debounceMs);
       await syncThread(stored);
     } catch (error) {
       if (isPermanentSlackError(error)) await fallBackToDirectMessages(stored, error);
@@ -151,27 +139,6 @@ export function createPublisher(
     failureTimes.delete(request.id);
   }
 
-  /** The closing message of a canceled or expired request names locations, so it waits until they are confirmed. */
-  async function isLocationUnconfirmed(stored: StoredRequest): Promise<boolean> {
-    const { request } = stored;
-    if (request.closed === undefined || request.endedAt === undefined) return false;
-    const cursor = await loadCursor(request.id);
-    const isOverdue = clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
-    if (cursor.postedSeq >= request.seq || isOverdue) return false;
-    // The buttons must go without waiting for an OCP.
-    await syncButtons(stored);
-    if ((await engine.checkLocations(request)) === 'checked') return false;
-    await syncButtons(stored);
-    return true;
-  }
-
-  /** Updates the card and the open alerts, and posts no reply. */
-  async function syncButtons(stored: StoredRequest): Promise<void> {
-    const { request } = stored;
-    const cursor = await syncCard(stored, await loadCursor(request.id));
-    if (cursor.card) await syncAlerts(openThread(request, cursor.card, cursor), createView(request));
-  }
-
   /** Updates the card, and then the replies. */
   async function syncThread(stored: StoredRequest): Promise<void> {
     const { request } = stored;
@@ -181,7 +148,6 @@ export function createPublisher(
     const thread = openThread(request, card, cursor);
     await syncReplies(thread, planReplies(stored, cursor), () => createView(request));
     await clearInternalError(request, thread);
-    if (hasEnded(request)) await postDailyReminder(request, thread);
     await thread.save({ isRedirected: undefined });
     if (!hasEnded(request)) return;
     const { progressTs = '', checklistTs = '', progress } = thread.getCursor();
@@ -210,19 +176,6 @@ export function createPublisher(
         ),
       edit: (ts, reply) => editMessage(request, { ...card, ts }, () => renderReply(reply)),
     };
-  }
-
-  async function postDailyReminder(request: MigrationRequest, thread: Thread): Promise<void> {
-    const { reminderCheckedAt: lastCheckedAt = request.endedAt, areRemindersDone } = thread.getCursor();
-    if (areRemindersDone || lastCheckedAt === undefined) return;
-    const { trackedClusters } = engine.listFollowUps();
-    if (!canHaveFollowUps(request, trackedClusters)) return;
-    const view = createView(request);
-    const reminder = planDailyReminder(view, trackedClusters, { lastCheckedAt, admins });
-    if (reminder === undefined) return;
-    if (reminder.reply !== undefined)
-      await thread.post({ ...reminder.reply, topic: { kind: 'daily-reminder' } });
-    await thread.save({ reminderCheckedAt: view.now.toISOString(), areRemindersDone: reminder.isLast });
   }
 
   /** Edits a message unless it is up to date. */
@@ -292,15 +245,9 @@ export function createPublisher(
     // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
     const isFirstNotice = !cursor.isRedirected && !hasEnded(request);
     if (texts.length > 0 || isFirstNotice) {
-      const view = createView(request);
       // The final message relies on the checklist, which cannot be posted either.
-      const hasChecklist = hasEnded(request) && formatChecklistLines(view).length > 0;
-      await notifyByDirectMessage(
-        slack,
-        request,
-        hasChecklist ? [...texts, formatChecklist(view).text] : texts,
-        channelError,
-      );
+      if (hasEnded(request)) texts.push(formatChecklist(createView(request)).text);
+      await notifyByDirectMessage(slack, request, texts, channelError);
     }
     const next: Cursor = Object.assign(
       { ...cursor, isRedirected: true },

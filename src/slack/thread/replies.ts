@@ -1,4 +1,5 @@
 /** Brings a thread's replies up to date: the timeline, the checklist and the progress message. */
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import type { Reply } from '../messages/reply.ts';
 import { formatChecklist } from '../messages/timeline.ts';
@@ -53,9 +54,8 @@ async function syncChecklist(thread: Thread, view: RequestView): Promise<void> {
     await thread.save({ checklistTs: await postAndTrackReply(thread, formatChecklist(view)) });
 }
 
-/** The credential import alone needs no checklist, because the card shows it with its button. */
-function needsChecklist({ status }: RequestView): boolean {
-  const { followUps, manualSteps, endedAt, steps } = status;
-  if (endedAt === undefined) return steps.length > 1 && followUps.length > 0;
-  return followUps.length > 0 || manualSteps.length > 0;
+/** An import and a running backup need no checklist, because the card shows them. */
+function needsChecklist({ status: { followUps, manualSteps, endedAt } }: RequestView): boolean {
+  const hasWork = followUps.some((followUp) => !isRoutine(followUp) || followUp.kind === 'hand-off');
+  return hasWork || (endedAt !== undefined && manualSteps.length > 0);
 }

@@ -1,7 +1,7 @@
 /** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
+
 import type { RequestEvent } from '../../domain/request/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
-import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/reply.ts';
@@ -23,6 +23,7 @@ import {
   planStallAlert,
 } from './alerts.ts';
 import { planBackupsOffReplies } from './backups-off.ts';
+import { planDailyReminder } from './daily-reminder.ts';
 import { planManagedTwiceReplies } from './managed-twice.ts';
 
 /** One step of a thread: replies to post, and what to record in the cursor afterward. */
@@ -31,7 +32,7 @@ export interface TimelineEntry {
   readonly progress?: RequestView | undefined;
   readonly replies: readonly Reply[];
   readonly cursor: Partial<
-    Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice' | 'backupsOff'>
+    Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice' | 'backupsOff' | 'lastMorning'>
   >;
 }
 
@@ -39,7 +40,6 @@ export interface TimelineEntry {
 export interface TimelineContext {
   /** Returns the view of a request, which may be in an earlier state. */
   readonly createView: (request: MigrationRequest) => RequestView;
-  readonly trackedClusters: readonly ClusterFollowUps[];
   readonly admins: readonly string[];
 }
 
@@ -49,7 +49,10 @@ const ROUTINE_TYPES = [
   'closed',
   'resumed',
   'recovery-chosen',
-  'follow-up-decided',
+  'follow-ups-closed',
+  'cluster-checked',
+  'strategies-read',
+  'strategy-updated',
   'started',
   'credentials-delivered',
   'operation-intended',
@@ -69,7 +72,7 @@ const ROUTINE_TYPES = [
   'stall-cleared',
 ] as const;
 
-function isRoutine(
+function isRoutineEvent(
   event: RequestEvent,
 ): event is Extract<RequestEvent, { type: (typeof ROUTINE_TYPES)[number] }> {
   return ROUTINE_TYPES.some((type) => type === event.type);
@@ -79,7 +82,7 @@ function isRoutine(
 export function planTimeline(
   { request, events }: StoredRequest,
   cursor: Cursor,
-  { createView, trackedClusters, admins }: TimelineContext,
+  { createView, admins }: TimelineContext,
 ): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   let { episodes = [] } = cursor;
@@ -107,7 +110,7 @@ export function planTimeline(
     const seq = index + 1;
     // Most events need no reply, and so no view, which is expensive.
     if (
-      isRoutine(event) &&
+      isRoutineEvent(event) &&
       event.action === undefined &&
       episodes.length === 0 &&
       after.endedAt === undefined
@@ -130,12 +133,14 @@ export function planTimeline(
   add(planObservedAlerts(view, episodes, admins));
   const reminder = planReminder(view, { ...cursor, episodes }, admins);
   if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
-  entries.push(planManagedTwiceReplies(view, trackedClusters, { alertedIds: cursor.managedTwice, admins }));
+  entries.push(planManagedTwiceReplies(view, cursor, admins), planDailyReminder(view, cursor, admins));
   return entries;
 }
 
 function endsRequest(event: RequestEvent, { status }: RequestView): boolean {
-  return status.endedAt === event.at && event.type !== 'follow-up-decided';
+  return (
+    status.endedAt === event.at && event.type !== 'follow-ups-closed' && event.type !== 'cluster-checked'
+  );
 }
 
 function isStall(event: RequestEvent): boolean {
@@ -166,7 +171,7 @@ function planEvent(
 
 /** Lists the replies for an event that is neither a stall nor the end. */
 function listEventReplies(event: RequestEvent, view: RequestView): Reply[] {
-  if (isRoutine(event)) return [];
+  if (isRoutineEvent(event)) return [];
   switch (event.type) {
     case 'requested':
     case 'reminded':

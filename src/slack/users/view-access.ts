@@ -48,5 +48,7 @@ async function findViewDenial({ engine, users, admins }: SlackContext, userId: s
   // `doctor` must still work when the user lookup fails, because it diagnoses that failure.
   const hasLookupFailed = denial === 'unknown' || denial === 'slack-app-misconfigured';
   if (denial === undefined || (role === 'member' && hasLookupFailed)) return undefined;
-  return (await engine.hasActiveRequest(userId)) ? undefined : denial;
+  return (await engine.loadActiveRequests()).some(({ spec }) => spec.requester === userId)
+    ? undefined
+    : denial;
 }

@@ -1,7 +1,5 @@
 /** The App Home tab. It has no Approve button, because approval happens only on the card. */
 import type { Button, HomeView } from '@slack/types';
-import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
-import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildButtonRow, buildSection } from '../blocks/builders.ts';
 import {
   formatListEntry,
@@ -9,7 +7,6 @@ import {
   type ListedRequest,
   splitByActivity,
 } from '../messages/request-list.ts';
-import type { ViewContext } from '../messages/view-context.ts';
 import { renderAttentionList, renderTitledList, SKIPPED_RECORDS_WARNING } from './commands.ts';
 import { renderFollowUps } from './follow-ups.ts';
 
@@ -17,27 +14,26 @@ import { renderFollowUps } from './follow-ups.ts';
 export const NEW_REQUEST_LABEL = 'Request a Migration';
 
 /** What one user sees in App Home. */
-export interface HomeContent extends ViewContext {
+export interface HomeContent {
   /** The requests that this user can approve. */
   readonly approvable: readonly ListedRequest[];
   /** All other open requests. */
   readonly openRequests: readonly ListedRequest[];
   /** The user's own finished requests, the newest first. */
   readonly recentRequests: readonly ListedRequest[];
-  readonly trackedClusters: readonly ClusterFollowUps[];
-  readonly credentialImports: readonly CredentialImport[];
+  readonly requestsWithFollowUps: readonly ListedRequest[];
   readonly hasSkippedRecords?: boolean;
 }
 
 /** Renders App Home, the most urgent content first. */
 export function renderHome(content: HomeContent, newRequestButton: Button): HomeView {
-  const { approvable, openRequests, recentRequests, trackedClusters } = content;
+  const { approvable, openRequests, recentRequests, requestsWithFollowUps } = content;
   const { running, waiting } = splitByActivity(openRequests);
   const toLine = (request: ListedRequest) => formatListLine(request);
   const blocks = [
     ...(content.hasSkippedRecords ? [buildSection(SKIPPED_RECORDS_WARNING)] : []),
     ...renderAttentionList(openRequests),
-    ...renderFollowUps(trackedClusters, content, content.credentialImports),
+    ...renderFollowUps(requestsWithFollowUps),
     ...renderTitledList('Awaiting your approval', approvable.map(toLine)),
     ...renderTitledList('Running', running.map(formatListEntry)),
     ...renderTitledList('Waiting', waiting.map(toLine)),

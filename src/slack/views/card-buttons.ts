@@ -15,7 +15,14 @@ import { type CardAction, encodeButtonValue, toCardActionId } from '../wire-ids.
 /** Slack's limit for an overflow menu. */
 const MAX_MENU_ITEMS = 5;
 /** The actions that are dropped, in this order, if the menu is too long. */
-const DROPPABLE_ACTIONS: readonly CardAction[] = ['details', 'pause', 'retry-blocked', 'task', 'skip'];
+const DROPPABLE_ACTIONS: readonly CardAction[] = [
+  'close-follow-ups',
+  'details',
+  'pause',
+  'retry-blocked',
+  'task',
+  'skip',
+];
 
 /**
  * Renders a card's actions: the recommended one in green, the other likely ones (overrides in red), and a menu with the rest.
@@ -46,8 +53,7 @@ function renderButtonRow(
 ): ActionsBlock {
   const primary = actions.find((action) => action === status.recommendedAction);
   const others = actions.filter((action) => action !== primary);
-  const isRed = (action: CardAction) =>
-    isRequestAction(action) ? isOverride(action, status) : action === 'mark-taken-over';
+  const isRed = (action: CardAction) => isRequestAction(action) && isOverride(action, status);
   const toValue = (action: CardAction) =>
     encodeButtonValue({
       action,
@@ -78,7 +84,6 @@ function listCardActions(status: RequestStatus): CardAction[] {
     status.hasTask && 'task',
     ...sortBy(status.actions, ({ kind }) => order.indexOf(kind)).map(({ kind }) => kind),
     hasEnded && status.requestableClusters.length > 0 && 'request-again',
-    hasEnded && status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged') && 'mark-taken-over',
     hasEnded && status.startedAt !== undefined && 'summary',
     'details',
   ]);
@@ -87,7 +92,7 @@ function listCardActions(status: RequestStatus): CardAction[] {
 /** Lists the actions that get a button of their own, if the request offers them. */
 function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   const { phase, pause, endedAt, hasTask, activeMigrationIndex } = status;
-  if (endedAt !== undefined) return ['request-again', 'mark-taken-over', 'summary'];
+  if (endedAt !== undefined) return ['request-again', 'close-follow-ups', 'summary'];
   const stall = findActiveStall(status);
   if (stall !== undefined) return PROBLEMS[stall.code].likely;
   if (phase === 'awaiting-approval') return ['approve', 'reject'];

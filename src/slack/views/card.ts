@@ -2,7 +2,7 @@
 
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
-import { isChore } from '../../domain/follow-up/follow-up.ts';
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
@@ -10,19 +10,22 @@ import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
-  isAtRisk,
   isManagedTwice,
   isUnmanaged,
+  isWatchedCluster,
+  listAffectedClusters,
   listClustersInPhase,
   listMigrationClusters,
   listUnsettledClusters,
+  listUnsettledFollowUps,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
-import { formatTime } from '../messages/dates.ts';
+import { formatFullTime, formatTime } from '../messages/dates.ts';
+import { formatDecision } from '../messages/decisions.ts';
 import {
   formatConnectionMode,
   formatDatabases,
@@ -32,24 +35,19 @@ import {
 } from '../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import {
-  formatFollowUpGroup,
+  formatFollowUpItem,
   formatFollowUpOpening,
-  formatPendingBackups,
-  formatTakeoverNeeds,
   formatUnsettledLines,
-  getFollowUpIcon,
   groupFollowUps,
-  TAKEN_OVER_WARNING,
 } from '../messages/follow-ups.ts';
 import { formatHeadline } from '../messages/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatPauseText, formatUpcomingPause } from '../messages/pause.ts';
-import { formatClockCheckRisk, formatProblem } from '../messages/problems.ts';
+import { formatProblem } from '../messages/problems.ts';
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { renderCardButtons } from './card-buttons.ts';
-import { renderCardImports } from './follow-ups.ts';
 
 /** What a card depends on besides its request. */
 export interface CardOptions {
@@ -66,7 +64,6 @@ interface CardBody {
   readonly quote?: string;
   readonly fields?: readonly Field[];
   readonly lines?: TextParts;
-  readonly imports?: readonly KnownBlock[];
   readonly remarks?: TextParts;
   readonly notes?: TextParts;
 }
@@ -76,17 +73,15 @@ const MAX_FOLLOW_UPS = 3;
 const TEXT_LIMIT = { maxBlocks: 10 };
 
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
-  const { quote, fields = [], lines = [], imports = [], remarks = [], notes = [] } = describeRequest(view);
+  const { quote, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);
   const blocks: KnownBlock[] = [
     buildSection(compact([`${icon} *${formatHeadline(view)}*`, quote && `> ${quote}`]).join('\n')),
     ...renderFields(fields),
     ...buildSections(compact(lines), TEXT_LIMIT),
-    ...imports,
     ...buildSections(compact(remarks), TEXT_LIMIT),
     renderCardButtons(view.status, options.isPrivate),
     ...buildSections(compact(notes), TEXT_LIMIT),
-    ...(view.status.endedAt === undefined && showsChores(view.status) ? renderCardImports(view) : []),
     buildContextBlock(formatFooter(view, options)),
   ];
   return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
@@ -95,9 +90,7 @@ export function renderCard(view: RequestView, options: CardOptions = {}): Messag
 /** Chores stay off a card that is running, or that has something more urgent to say. */
 function showsChores(status: RequestStatus): boolean {
   return (
-    status.phase !== 'running' &&
-    status.problems.length === 0 &&
-    !listUnsettledClusters(status).some(isAtRisk)
+    status.phase !== 'running' && status.problems.length === 0 && listUnsettledClusters(status).length === 0
   );
 }
 
@@ -129,7 +122,7 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
 
 /** Lists the Database and Managed by fields. `unmanagedText` replaces the plain `No OCP`. */
 function listFacts(clusters: readonly ClusterStatus[], view: RequestView, unmanagedText?: string): Field[] {
-  if (clusters.length === 0) return [];
+  if (!clusters.some(isWatchedCluster)) return [];
   const formatManager = (cluster: ClusterStatus) =>
     (isUnmanaged(cluster) && unmanagedText) || formatManagement(cluster);
   return [
@@ -223,7 +216,7 @@ function describePause(view: RequestView): CardBody {
       queued.length > 0 && [`Queued, still in OCP ${source}`, formatClusters(queued)],
     ]),
     lines,
-    notes: [...formatOpenNotes(view), ...formatPendingBackups(view)],
+    notes: formatOpenNotes(view),
   };
 }
 
@@ -232,8 +225,6 @@ function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findMainProblem(status);
   const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
-  const chores = status.followUps.filter(({ followUp }) => isChore(followUp));
-  const [group] = showsChores(status) ? groupFollowUps(chores) : [];
   // The next step of a pause already has these.
   const unsettled = status.phase === 'paused' && mainProblem === undefined ? [] : formatUnsettledLines(view);
   return [
@@ -242,9 +233,7 @@ function formatOpenNotes(view: RequestView): TextParts {
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
-    formatClockCheckRisk(status),
-    group && `${getFollowUpIcon(group[0])} ${formatFollowUpGroup(group, view)}`,
-    group && formatHiddenFollowUps(chores.length - group.length),
+    ...(showsChores(status) ? formatTopFollowUps(view) : []),
   ];
 }
 
@@ -256,18 +245,24 @@ function formatOtherProblem(problem: Problem, view: RequestView): string {
   return `The migration of ${names} also needs attention. ${text.problem} ${text.nextStep}`;
 }
 
-function formatHiddenFollowUps(count: number): string | false {
-  return (
-    count > 0 && `${formatCount(count, 'more follow-up')} ${selectPlural(count, 'is', 'are')} in the thread.`
-  );
+function formatTopFollowUps(view: RequestView): TextParts {
+  const { followUps } = view.status;
+  const unsettled = listUnsettledFollowUps(view.status);
+  const groups = groupFollowUps(unsettled.length > 0 ? unsettled : followUps).slice(0, MAX_FOLLOW_UPS);
+  const hiddenCount = followUps.length - groups.flat().length;
+  return [
+    ...groups.map((group) => formatFollowUpItem(group, view)),
+    hiddenCount > 0 &&
+      `${formatCount(hiddenCount, 'more follow-up')} ${selectPlural(hiddenCount, 'is', 'are')} in the thread.`,
+  ];
 }
 
 function describeEnded(view: RequestView): CardBody {
+  const overrides = view.status.decisions.filter(({ followUps, detail }) => followUps && detail);
   return {
     ...describeOpenWork(view),
-    imports: showsChores(view.status) ? renderCardImports(view) : [],
     remarks: [
-      ...formatPendingBackups(view),
+      ...overrides.slice(-MAX_FOLLOW_UPS).map((decision) => formatDecision(decision, view.status)),
       ...formatClusterNotes(view),
       formatClosure(view),
       ...formatSkippedClusters(view.spec),
@@ -275,32 +270,18 @@ function describeEnded(view: RequestView): CardBody {
   };
 }
 
-/** Describes the follow-ups, with the facts about the clusters that are not safely in their new OCP. */
+/** Describes the follow-ups, with the facts about the clusters that need more than routine work. */
 function describeOpenWork(view: RequestView): CardBody {
   const { status } = view;
-  const groups = groupFollowUps(status.followUps);
-  const fields = listFacts(listClustersOfConcern(status), view, NO_MONITORING);
-  const needs = formatTakeoverNeeds(view);
-  const bullet = groups.length === 1 && listUnsettledClusters(status).length > 0 ? '' : '☐ ';
+  const unsettled = listUnsettledClusters(status);
+  const affected = listAffectedClusters(
+    status,
+    status.followUps.filter((followUp) => !isRoutine(followUp)),
+  );
   return {
-    fields,
-    lines: [
-      groups.length > 0 && `*Next step:* ${formatFollowUpOpening(view)}`,
-      ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `${bullet}${formatFollowUpGroup(group, view)}`),
-      formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
-      ...needs,
-      needs.length > 0 && status.endedAt !== undefined && TAKEN_OVER_WARNING,
-    ],
+    fields: listFacts(unsettled.length > 0 ? unsettled : affected, view, NO_MONITORING),
+    lines: [formatFollowUpOpening(view), ...formatTopFollowUps(view)],
   };
-}
-
-function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus): readonly ClusterStatus[] {
-  const atRisk = clusters.filter(isAtRisk);
-  if (atRisk.length > 0) return atRisk;
-  // With open follow-ups, readers also want to know that the clusters themselves are fine.
-  if (progress.done > 0)
-    return followUps.length > 0 ? clusters.filter(({ phase }) => phase === 'migrated') : [];
-  return clusters.filter(({ phase }) => phase === 'rolled-back' || phase === 'handed-off');
 }
 
 function formatFooter(view: RequestView, { notice }: CardOptions): string {
@@ -312,6 +293,7 @@ function formatFooter(view: RequestView, { notice }: CardOptions): string {
       escapeText(spec.reason, 100),
       `Requested by ${formatMention(spec.requester)}`,
       approvers,
+      status.endedAt && `Ended ${formatFullTime(status.endedAt, view)}`,
       id,
     ]).join(' · ');
   return compact([

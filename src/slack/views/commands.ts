@@ -8,9 +8,7 @@ import {
   matchesClusterName,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
-import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
-import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { ClusterPhase } from '../../domain/status/status.ts';
 import { type CheckResult, groupResults, summarizeChecks } from '../../lib/diagnostics.ts';
 import { sortBy } from '../../lib/sorting.ts';
@@ -36,10 +34,9 @@ import {
   sortByUrgency,
   splitByActivity,
 } from '../messages/request-list.ts';
-import type { ViewContext } from '../messages/view-context.ts';
 import { renderCard } from './card.ts';
 import { renderCardButtons } from './card-buttons.ts';
-import { arrangeFollowUps, renderFollowUps } from './follow-ups.ts';
+import { renderFollowUps } from './follow-ups.ts';
 
 /** Precedes every list while stored files cannot be read. */
 export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run ${formatCode('moveout verify')} in a terminal and follow its advice.`;
@@ -61,32 +58,28 @@ export function renderAttentionList(requests: readonly ListedRequest[]): KnownBl
 }
 
 /** What `/moveout status` shows. */
-export interface StatusOverview extends ViewContext {
+export interface StatusOverview {
   readonly openRequests: readonly ListedRequest[];
-  readonly trackedClusters: readonly ClusterFollowUps[];
-  readonly credentialImports: readonly CredentialImport[];
+  readonly requestsWithFollowUps: readonly ListedRequest[];
   /** Shown only if nothing is open. */
   readonly lastFinished?: ListedRequest | undefined;
 }
 
 /** Renders `/moveout status`: what needs attention, open follow-ups, then running and waiting requests. */
 export function renderStatusOverview(overview: StatusOverview): MessageContent {
-  const { openRequests, trackedClusters, credentialImports, lastFinished } = overview;
-  const followUpCount = arrangeFollowUps(trackedClusters).count + credentialImports.length;
-  const followUpBlocks = renderFollowUps(trackedClusters, overview, credentialImports);
-  if (openRequests.length + followUpCount === 0) {
-    const { text, blocks } = buildMessage(
+  const { openRequests, requestsWithFollowUps, lastFinished } = overview;
+  const followUpCount = requestsWithFollowUps.flatMap(({ status }) => status.followUps).length;
+  if (openRequests.length + followUpCount === 0)
+    return buildMessage(
       'Moveout found no open requests or follow-ups.',
       compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
     );
-    return { text, blocks: [...blocks, ...followUpBlocks] };
-  }
   const { running, waiting } = splitByActivity(openRequests);
   return {
     text: `${formatCount(openRequests.length, 'open request')} and ${formatCount(followUpCount, 'open follow-up')}`,
     blocks: [
       ...renderAttentionList(openRequests),
-      ...followUpBlocks,
+      ...renderFollowUps(requestsWithFollowUps),
       ...renderTitledList('Running', running.map(formatListEntry)),
       ...renderTitledList('Waiting', waiting.map(formatListEntry)),
     ],

@@ -18,10 +18,11 @@ import { buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from '../messages/actions.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
-import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
-import { formatConnectionMode, formatImpact, formatRoughDuration } from '../messages/facts.ts';
+import { formatTime } from '../messages/dates.ts';
+import { formatConnectionMode, formatExpectedDuration, formatImpact } from '../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
-import { formatBackupScope } from '../messages/follow-ups.ts';
+import { formatBackupScope } from '../messages/follow-up-names.ts';
+import { formatChecklistLines } from '../messages/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../messages/links.ts';
 import {
   formatClusters,
@@ -32,7 +33,6 @@ import {
 } from '../messages/lists.ts';
 import { DELETE_WARNING, formatSteps, listReleaseSteps } from '../messages/next-step.ts';
 import { CANARY_NOTICE } from '../messages/pause.ts';
-import { formatClockCheckRisk } from '../messages/problems.ts';
 import { hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
@@ -92,6 +92,7 @@ const DESCRIPTIONS: Readonly<
   resume: describeResume,
   cancel: describeCancellation,
   'hand-off': describeHandOff,
+  'close-follow-ups': (view) => [formatChecklistLines(view).join('\n')],
 };
 
 function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
@@ -135,7 +136,7 @@ function describeApproval(view: RequestView): TextParts {
   const hostCount = spec.migrations.flat().flatMap(({ hostsToDelete }) => hostsToDelete).length;
   const facts = compact([
     `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
-    formatDuration(view),
+    formatExpectedDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
     formatConnectionMode(spec),
     ...formatBackupForecast(spec),
@@ -154,17 +155,6 @@ function describeApproval(view: RequestView): TextParts {
     ...formatWarnings(view),
     ...formatSkippedClusters(spec),
   ];
-}
-
-/** The end is given only if breaks postpone it. Otherwise, the two rounded values could contradict each other. */
-function formatDuration(view: RequestView): string | undefined {
-  const { estimate } = view.status;
-  const advice = formatRoughDuration(view.status);
-  if (estimate === undefined) return advice && `*Duration:* ${advice}`;
-  const duration = formatEstimatedDuration(estimate.durationMs);
-  return estimate.nights.length > 1
-    ? `*Duration:* About ${duration} over ${estimate.nights.length} nights, ending ${formatEstimatedTime(estimate.endsAt, view)} at the earliest`
-    : `*Duration:* About ${duration}`;
 }
 
 function formatSequence(status: RequestStatus): string | undefined {
@@ -190,8 +180,7 @@ function describeResume(view: RequestView): TextParts {
         ? 'The request then pauses again, so that you can check the result.'
         : `The request then continues with ${formatClusters(later)}.`),
     blocked.length > 0 && `${formatClusters(blocked)} will start once the preflight checks pass.`,
-    formatDuration(view),
-    formatClockCheckRisk(status),
+    formatExpectedDuration(view),
   ];
 }
 
@@ -256,9 +245,11 @@ function describeSkip(view: RequestView): TextParts {
 }
 
 function describeRollBack(view: RequestView, unreachableOcps: readonly string[]): TextParts {
-  const { status, spec } = view;
-  const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ scope, ...cluster }) =>
-    formatBackupScope(cluster, scope, { spec }),
+  const { status } = view;
+  const unsavedBackups = listActiveClusters(status).flatMap(({ label, strategies }) =>
+    strategies.flatMap(({ scope, summary }) =>
+      summary === undefined ? formatBackupScope(label, scope) : [],
+    ),
   );
   const { source, clusters } = status;
   const active = listActiveClusters(status);

@@ -4,22 +4,21 @@ import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
 import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
-import { isBackupPending } from '../../domain/follow-up/follow-up.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
-import { compact, formatCode } from '../blocks/mrkdwn.ts';
-import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
+import { compact, formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatStaleRecordAdvice } from '../messages/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatOcpLink } from '../messages/links.ts';
-import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatProxyStep } from '../messages/proxy-step.ts';
 import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
 import { renderFollowUps } from './follow-ups.ts';
 
 /** An assessment, with what is needed to render it. */
-export interface DecommissionReport extends Omit<DecommissionAssessment, 'openRequests'>, ViewContext {
-  readonly openRequests: readonly ListedRequest[];
+export interface DecommissionReport extends Omit<DecommissionAssessment, 'unsettledRequests'>, ViewContext {
+  readonly unsettledRequests: readonly ListedRequest[];
 }
 
 /** Renders the verdict, the remaining steps in order, and what Moveout cannot check. */
@@ -46,26 +45,33 @@ function describeVerdict({
   ocp,
   verdict,
   remaining,
-  metadataCluster,
+  strayClusters,
   isArbitrationUnknown,
 }: DecommissionReport) {
   const names = formatNames(remaining.clusters.map(getClusterKey));
+  const doubts = formatStrayClusters(strayClusters);
   if (verdict === 'no')
     return {
       icon: SEVERITY_ICONS.warning,
-      headline: `OCP ${ocp} cannot be shut down yet`,
-      detail: 'Complete these steps in order.',
+      headline: `OCP ${ocp} cannot be shut down yet${doubts && `, and ${doubts}`}`,
+      detail: `${doubts && `${STRAY_ADVICE} `}Complete these steps in order.`,
     };
-  if (verdict === 'one-cluster-left' && metadataCluster === undefined)
+  if (verdict === 'check-clusters')
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `Check before you shut down OCP ${ocp}: ${doubts}`,
+      detail: compact([
+        STRAY_ADVICE,
+        names && `Also confirm that ${names} stores OCP ${ocp}'s own data.`,
+      ]).join(' '),
+    };
+  if (verdict === 'one-cluster-left')
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `OCP ${ocp} can be shut down if the remaining cluster is its metadata cluster`,
       detail: `Confirm that ${names} stores OCP ${ocp}'s own data. If it does not, migrate ${names} first.`,
     };
-  const detail =
-    verdict === 'yes'
-      ? 'It manages no clusters or OBProxies.'
-      : `Only ${names} is left, which stores OCP ${ocp}'s own data.`;
+  const detail = 'It manages no clusters or OBProxies.';
   return isArbitrationUnknown
     ? {
         icon: SEVERITY_ICONS.warning,
@@ -75,15 +81,30 @@ function describeVerdict({
     : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be shut down`, detail };
 }
 
+const STRAY_ADVICE =
+  'In the consoles, make sure that each such cluster is in exactly one OCP, unless it was retired.';
+
+/** Returns an empty string if there are none. */
+function formatStrayClusters(clusters: DecommissionReport['strayClusters']): string {
+  const clauses = groupBy(clusters, ({ ocps }) => ocps).map((group) => {
+    const names = joinItems(group.map(({ key }) => formatPlainName(key)));
+    const [{ ocps }] = group;
+    return ocps.length === 0
+      ? `no OCP that Moveout can reach lists ${names}`
+      : `both ${formatOcps(ocps)} list ${names}`;
+  });
+  return joinItems(clauses);
+}
+
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
-  const { remaining, metadataCluster, clustersWithFollowUps, credentialImports } = report;
+  const { clusters } = report.remaining;
+  const requestsWithFollowUps = report.unsettledRequests.filter(({ status }) => status.followUps.length > 0);
   const preparations = formatPreparations(report);
   const blocks: KnownBlock[] = buildSections(
     preparations.map((text, index) => `${index + 1}. ${text}`),
     { maxBlocks: 15 },
   );
   let stepNumber = preparations.length;
-  const clusters = remaining.clusters.filter((cluster) => getClusterKey(cluster) !== metadataCluster);
   const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
   const proxied = report.proxyGroups.flatMap(({ migrations }) => migrations.flat());
   const keys = clusters
@@ -106,10 +127,10 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
         `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. Leave the cluster that does, and migrate any other.`,
       ),
     );
-  if (clustersWithFollowUps.length + credentialImports.length > 0)
+  if (requestsWithFollowUps.length > 0)
     blocks.push(
-      buildSection(`${++stepNumber}. ${formatFollowUpStep(report)}`),
-      ...renderFollowUps(clustersWithFollowUps, report, credentialImports),
+      buildSection(`${++stepNumber}. Finish the follow-ups below.`),
+      ...renderFollowUps(requestsWithFollowUps),
     );
   return blocks;
 }
@@ -121,10 +142,12 @@ function formatPreparations({
   remaining,
   proxyGroups,
   hasSkippedRecords,
-  openRequests,
+  unsettledRequests,
 }: DecommissionReport): string[] {
   const { hidden, arbitration } = remaining;
-  const entries = sortByUrgency(openRequests).map(formatListEntry);
+  const entries = sortByUrgency(unsettledRequests.filter(({ status }) => status.endedAt === undefined)).map(
+    formatListEntry,
+  );
   return compact([
     hasSkippedRecords &&
       `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
@@ -138,16 +161,6 @@ function formatPreparations({
     ),
     ...proxyGroups.map((group) => formatProxyStep(ocp, group, { consoles })),
   ]);
-}
-
-function formatFollowUpStep({ ocp, clustersWithFollowUps, credentialImports }: DecommissionReport): string {
-  if (!clustersWithFollowUps.every(({ followUps }) => followUps.every(isBackupPending)))
-    return `Resolve the follow-ups below, for the clusters that have left OCP ${ocp}.`;
-  return compact([
-    credentialImports.length > 0 &&
-      `Import the credentials below, and then click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`,
-    clustersWithFollowUps.length > 0 && 'Wait for the first backups to finish.',
-  ]).join(' ');
 }
 
 function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {

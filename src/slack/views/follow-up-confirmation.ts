@@ -1,69 +1,78 @@
-/** The confirmation modals behind the buttons of follow-ups. */
+/** The inputs of the Close Follow-Ups modal. */
 
 import type { KnownBlock } from '@slack/types';
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
-import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
-import type { FollowUpAction } from '../../domain/follow-up/follow-up-action.ts';
-import type { FollowUpActionKind } from '../../domain/request/events.ts';
-import { buildSection, buildTextInput } from '../blocks/builders.ts';
-import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
-import { formatBackupScope, formatPreviousStrategy } from '../messages/follow-ups.ts';
-import { formatNames, selectPlural } from '../messages/lists.ts';
+import type { FollowUpKind } from '../../domain/follow-up/follow-up.ts';
+import { needsReason } from '../../domain/follow-up/follow-up.ts';
+import { listAffectedClusters } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import {
+  buildCheckboxes,
+  buildInput,
+  buildMultiSelect,
+  buildOption,
+  buildTextInput,
+} from '../blocks/builders.ts';
+import { compact } from '../blocks/mrkdwn.ts';
+import { FOLLOW_UP_TITLES } from '../messages/follow-up-names.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import { REASON_BLOCK_ID } from './confirmation.ts';
 
-/** The block ID of the input that asks which OCP has taken a cluster over. */
-export const OCP_BLOCK_ID = 'ocp';
+export const KINDS_BLOCK_ID = 'kinds';
+export const CLUSTERS_BLOCK_ID = 'clusters';
 
-interface FollowUpConfirmation {
-  readonly title: string;
-  render(clusters: readonly TrackedCluster[], action: FollowUpAction): KnownBlock[];
-}
+export const OVERRIDE_REASON_REQUIRED = 'Enter a reason, because OCP does not show that this is fixed.';
+/** The user needs a reply, because neither a command's response nor the form's notice is updated. */
+export const FOLLOW_UPS_CLOSED = '✓ The selected follow-ups are closed.';
+export const NOTHING_SELECTED = 'Check a follow-up that one of the selected clusters has.';
 
-const DISMISSAL_TITLE = 'Dismiss Follow-Up';
+/** What a user confirms or accepts by closing each kind. Slack allows 75 characters, including the prefix. */
+const STATEMENTS: Readonly<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Both OCPs may act on the cluster, and its backups go unchecked.',
+  unmanaged: 'Another OCP has it. Otherwise, it has no monitoring or backups.',
+  'location-unknown': 'The cluster may have two OCPs, or no monitoring or backups.',
+  'backups-off': 'These backups stay off.',
+  'first-backup': 'These scheduled backups do not run.',
+  'backups-unknown': 'These backups may be off.',
+  'hand-off': 'It is finished or rolled back, and no task is running.',
+  'credential-import': 'The credentials are imported, or are not needed.',
+  'backup-pending': 'No one may notice if this backup fails.',
+};
 
-/** The confirmation of each action, or `undefined` if it needs none. */
-export const FOLLOW_UP_CONFIRMATIONS: Readonly<Record<FollowUpActionKind, FollowUpConfirmation | undefined>> =
-  {
-    'complete-import': undefined,
-    'dismiss-import': { title: DISMISSAL_TITLE, render: renderImportPrompt },
-    'dismiss-backups': {
-      title: DISMISSAL_TITLE,
-      render: (clusters, { detail }) => clusters.flatMap((cluster) => renderBackupPrompt(cluster, detail)),
-    },
-    'mark-taken-over': {
-      title: FOLLOW_UP_ACTION_TEXTS['mark-taken-over'].label,
-      render: renderTakenOverPrompt,
-    },
-    'undo-taken-over': undefined,
-  };
-
-function renderImportPrompt(
-  clusters: readonly TrackedCluster[],
-  { requestId, detail: ocp }: FollowUpAction,
-): KnownBlock[] {
-  const { source } = listCredentialImports(clusters).find((item) => item.requestId === requestId) ?? {};
-  return [
-    buildSection(
-      `Moveout will stop tracking the credential import for ${formatNames(clusters.map(getClusterKey))} in OCP ${ocp}. This does not import anything.\nDismiss this follow-up only if OCP ${ocp} does not need the passwords that were stored in OCP ${source}. If you have imported them, go back and click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`,
+/** Renders an unchecked box for each kind, the clusters if there are several, and a reason if one may be needed. */
+export function renderClosingInputs({ status, spec }: RequestView): KnownBlock[] {
+  const { followUps } = status;
+  const options = groupBy(followUps, ({ kind }) => kind).map(([followUp]) =>
+    buildOption(
+      FOLLOW_UP_TITLES[followUp.kind],
+      followUp.kind,
+      `${needsReason(followUp, spec) ? 'Override: ' : ''}${STATEMENTS[followUp.kind]}`,
     ),
-  ];
-}
-
-function renderTakenOverPrompt(clusters: readonly TrackedCluster[]): KnownBlock[] {
-  const names = formatNames(clusters.map(getClusterKey));
-  const pronoun = selectPlural(clusters.length, 'this cluster', 'these clusters');
-  return [
-    buildSection(
-      `Continue only if another OCP has already taken over ${names}.\nThis only records that fact and stops the reminders. It does not take over ${pronoun}, and it does not turn on monitoring or backups.`,
+  );
+  const clusters = listAffectedClusters(status, followUps);
+  return compact([
+    buildInput(
+      {
+        id: KINDS_BLOCK_ID,
+        label: 'Follow-ups to close',
+        hint: 'This ends their reminders for good. It takes nothing over, and turns no backups on.',
+      },
+      buildCheckboxes(KINDS_BLOCK_ID, options, () => false),
     ),
-    buildTextInput({ id: OCP_BLOCK_ID, label: `Which OCP manages ${pronoun} now?`, max_length: 100 }),
-  ];
-}
-
-function renderBackupPrompt(cluster: TrackedCluster, scopeKey: string): KnownBlock[] {
-  const strategies = cluster.strategies.filter(({ scope }) => scope === scopeKey);
-  return [
-    `Moveout will stop reminding you about backups for ${formatBackupScope(cluster, scopeKey)}. This does not turn backups on.\nDismiss this follow-up only if backups are already set up or are no longer needed.`,
-    ...strategies.map((strategy) => formatPreviousStrategy(cluster, strategy)),
-  ].map(buildSection);
+    clusters.length > 1 &&
+      buildInput(
+        { id: CLUSTERS_BLOCK_ID, label: 'For these clusters' },
+        buildMultiSelect(
+          CLUSTERS_BLOCK_ID,
+          clusters.map(({ label, key }) => buildOption(label, key)),
+          clusters.map(({ key }) => key),
+        ),
+      ),
+    followUps.some((followUp) => needsReason(followUp, spec)) &&
+      buildTextInput({
+        id: REASON_BLOCK_ID,
+        label: 'Reason for an override',
+        optional: true,
+        max_length: 500,
+      }),
+  ]);
 }

@@ -1,12 +1,14 @@
 /** The summary for a change ticket. It is read much later, so it has full dates and names every cluster. */
-import type { ClusterStatus, ExternalChange, RequestStatus } from '../../domain/status/status.ts';
+
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { isWatchedCluster } from '../../domain/status/status.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatElapsed, formatFullTime } from '../messages/dates.ts';
 import { formatDecision } from '../messages/decisions.ts';
 import { formatManagement } from '../messages/facts.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { formatSkippedClusters } from '../messages/findings.ts';
-import { formatChecklistLines } from '../messages/follow-ups.ts';
+import { formatAdviceLines, formatChecklistLines } from '../messages/follow-ups.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { formatRequestRecord } from './details.ts';
 
@@ -27,8 +29,9 @@ export function formatSummary(view: RequestView): string[] {
       ...formatSkippedClusters(spec),
     ]),
     ...formatSection('Decisions', decisions),
-    ...formatSection('Open follow-ups', followUps),
-    phase === 'completed' && followUps.length === 0 && '\nNo follow-ups are open.',
+    followUps.length > 0 ? '\n*Open follow-ups*' : phase === 'completed' && '\nNo follow-ups are open.',
+    ...followUps,
+    ...formatAdviceLines(view),
   ]);
 }
 
@@ -37,16 +40,14 @@ function formatSection(title: string, items: readonly string[]): string[] {
 }
 
 function formatCluster(cluster: ClusterStatus, view: RequestView): string {
-  const { key, phase, endedAt, reason, externalChange } = cluster;
-  const isLocationImplied = ['migrated', 'rolled-back', 'not-migrated', 'queued', 'blocked'].includes(phase);
+  const { key, phase, endedAt, reason } = cluster;
   const result = `${formatCode(key)}: ${formatPhase(cluster, view.status)}`;
   return compact([
     endedAt === undefined || phase === 'not-migrated'
       ? result
       : `${result} on ${formatFullTime(endedAt, view)}`,
     formatUnmanagedTime(cluster, view),
-    (!isLocationImplied || externalChange) && `Now managed by: ${formatManagement(cluster)}`,
-    externalChange && formatExternalChange(externalChange),
+    phase !== 'queued' && isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
     formatFailure(reason),
   ]).join(' · ');
 }
@@ -75,20 +76,5 @@ function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string 
   if (management.kind === 'unmanaged')
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
   // Moveout learns of a takeover in a console only afterward.
-  if (movedOutAt && managedAgainAt)
-    return `Unmanaged for at most ${formatElapsed(movedOutAt, managedAgainAt)}`;
-  return movedOutAt && phase === 'handed-off'
-    ? `Moved out on ${formatFullTime(movedOutAt, view)}`
-    : undefined;
-}
-
-function formatExternalChange(change: ExternalChange): string {
-  switch (change.kind) {
-    case 'later-request':
-      return `Moved later by request ${change.requestId}`;
-    case 'moved-in-console':
-      return 'Moved in an OCP console, outside this request';
-    case 'unconfirmed':
-      return 'Moveout is confirming its location';
-  }
+  return movedOutAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(movedOutAt, managedAgainAt)}`;
 }

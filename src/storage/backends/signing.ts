@@ -50,9 +50,7 @@ export function withSignatures(backend: StorageBackend, key?: string): StorageBa
  * @returns The number of signed files.
  */
 export async function signAllRecords(backend: StorageBackend, key: string): Promise<number> {
-  const pathsByFolder = ['active', 'archive', 'clusters', 'ocps'].map((folder) =>
-    listRecordPaths(backend, folder),
-  );
+  const pathsByFolder = ['active', 'archive'].map((folder) => listRecordPaths(backend, folder));
   const heartbeatPaths = (await backend.read('alive.json')) === undefined ? [] : ['alive.json'];
   const paths = [...(await Promise.all(pathsByFolder)).flat(), ...heartbeatPaths];
   for (const path of paths)

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatEnvLine } from '../../../src/config/env-file.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
+import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
 import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { snapshotDirectory } from '../../support/directory-snapshot.ts';
@@ -136,7 +137,7 @@ it('names an unsigned record, and leaves it alone', async () => {
   const { env } = await createSetup();
   const directory = env.MOVEOUT_DATA_DIR;
   await mkdir(join(directory, 'active'), { recursive: true });
-  await writeFile(join(directory, 'version'), '3');
+  await writeFile(join(directory, 'version'), String(FORMAT_VERSION));
   await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
   const before = await snapshotDirectory(directory);
   const report = await runDoctorInProcess({ ...env, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' });

@@ -1,8 +1,9 @@
 /** Every command of the built program refuses the data of an earlier version, and leaves it untouched. */
 
-import { mkdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { RELEASE_DATA } from '../../fixtures/release-data.ts';
 import { snapshotDirectory } from '../../support/directory-snapshot.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
@@ -24,17 +25,13 @@ async function createSetup(files: Readonly<Record<string, string>>) {
 }
 
 it.each([
-  ['start', '1', 1],
-  ['doctor', '2', 1],
-  ['verify', '2', 2],
-  ['verify --sign', '2', 2],
-])('moveout %s refuses data in format %s, and changes no file', async (command, version, code) => {
-  const { env, directory } = await createSetup({
-    version,
-    'lease-7': 'free',
-    'active/MO-AAAAAA.json': '{}',
-    'unfinished/write': '{',
-  });
+  { command: 'start', code: 1 },
+  { command: 'doctor', code: 1 },
+  { command: 'verify', code: 2 },
+  { command: 'verify --sign', code: 2 },
+])('moveout $command refuses the data of version 3.0.0, and changes no file', async ({ command, code }) => {
+  const { env, directory } = await createSetup({ 'lease-7': 'free', 'unfinished/write': '{' });
+  await cp(join(RELEASE_DATA.directory, '3.0.0'), directory, { recursive: true });
   const before = await snapshotDirectory(directory);
 
   const bot = await startCommand(command, env);

@@ -40,7 +40,7 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
   expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
 
   child.kill('SIGUSR2');
-  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
+  await waitForCardAction(ada, 'close-follow-ups', card, { timeoutMs: 90_000 });
 });
 
 it('ships source maps without the path of the build directory', async () => {

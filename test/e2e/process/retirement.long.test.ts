@@ -2,9 +2,13 @@
 import { afterAll, expect, it } from 'vitest';
 import { captureEphemeralReply, openForm, submitMigrationForm } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
-import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  confirmCredentialImport,
+  waitForCardAction,
+} from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
-import { BUTTONS, FIELDS } from '../../support/slack/ids.ts';
+import { FIELDS } from '../../support/slack/ids.ts';
 import { selectAllClusters } from '../../support/slack/picker-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { waitUntil } from '../../support/wait-until.ts';
@@ -80,16 +84,13 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 3. Resolve the follow-ups, here for all requests at once
-  await waitForResponse('/moveout status hz', (text) => text.includes('loyalty:1007'));
+  await waitForResponse('/moveout status hz', (text) => text.includes('Backup & Recovery'));
   const backupActions = ['set-up-backups/sh/loyalty:1007', 'set-up-backups/sh/billing:1010'];
   expect((await controls.listConsoleActions()).toSorted()).toEqual(backupActions.toSorted());
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
-  for (const requestCard of [...earlierCards, card]) {
-    const finishedCard = await ada.refetchMessage(requestCard);
-    await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
-  }
+  for (const requestCard of [...earlierCards, card]) await confirmCredentialImport(ada, requestCard);
 
   // 6. Shut the old OCP down
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));

@@ -29,7 +29,7 @@ it('moves a cluster out using only the build, and removes its temporary files on
   const ada = new UserDriver(url, 'U0ADA');
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', card);
+  await waitForCardAction(ada, 'close-follow-ups', card);
   await ada.waitForDirectMessage(({ files = [] }) => files.length === 1);
 
   child.kill('SIGTERM');

@@ -1,6 +1,7 @@
 /** What the built program does if its output is read slowly, or not at all. */
 
 import { expect, it } from 'vitest';
+import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
 import { preload, startCommand } from './command.ts';
 
 it.each([
@@ -9,7 +10,7 @@ it.each([
   ['doctor', 'stdout', 0],
   ['--help', 'stdout', 0],
 ] as const)('keeps the exit code of "%s" if nobody reads %s', async (line, stream, code) => {
-  const command = await startCommand(line, {}, { version: '3' });
+  const command = await startCommand(line, {}, { version: String(FORMAT_VERSION) });
   command.child[stream].destroy();
   expect({ ...(await command.exited), stderr: command.stderr() }).toMatchObject({ code, stderr: '' });
 });

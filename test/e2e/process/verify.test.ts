@@ -9,9 +9,8 @@ import { expect, it } from 'vitest';
 import { createSecretStore } from '../../../src/secrets/secret-store.ts';
 import { withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
-import { openRecordStores } from '../../../src/storage/record-store.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
-import { buildApprovedEvent, buildRequestedEvent, TRACKED_CLUSTER } from '../../fixtures/requests.ts';
+import { buildApprovedEvent, buildRequestedEvent } from '../../fixtures/requests.ts';
 import { openAsLeader } from '../../integration/storage/backends/backend-contract.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
@@ -32,7 +31,6 @@ it('signs data that predates the key, and then detects a forged approval', async
   await writeFile(keyFile, 'k'.repeat(64));
   const { backend, close } = await openAsLeader(dataDir);
   await (await openRequestStore(backend)).open('MO-AAAAAA', buildRequestedEvent());
-  await (await openRecordStores(backend)).trackedClusters.update(TRACKED_CLUSTER.id, () => TRACKED_CLUSTER);
   await createSecretStore(backend, 'xoxb-1').put('MO-AAAAAA', 'secret');
   const lastHeartbeat = '2026-12-22T22:00:00.000Z';
   await createHeartbeatStore(backend).write(lastHeartbeat);
@@ -47,7 +45,7 @@ it('signs data that predates the key, and then detects a forged approval', async
   expect(await runVerify(dir, [dataDir])).toMatch(/^0 .*Intact requests: 1\n.*Signatures: not checked/s);
   expect(await runVerify(dir, [dataDir], keyFile)).toMatch(/^1 .*MOVEOUT_KEY_FILE.*moveout verify --sign/);
   expect(await runVerify(dir, ['--sign', dataDir], keyFile, OFFLINE_SLACK)).toMatch(
-    /^0 Files signed: 3\n.*Intact requests: 1\nUnusable records: 0\nSignatures: checked/s,
+    /^0 Files signed: 2\n.*Intact requests: 1\nUnusable records: 0\nSignatures: checked/s,
   );
   expect(await createSecretStore(backend, 'k'.repeat(64)).get('MO-AAAAAA')).toBe('secret');
   // Signing must preserve the heartbeat. Otherwise the next startup would assume a restored backup and pause

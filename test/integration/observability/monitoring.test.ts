@@ -121,11 +121,16 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   expect(JSON.parse(await fetchText('/status'))).toEqual({
     hasSkippedRecords: false,
     requests: [],
-    followUps: [{ kind: 'unmanaged', cluster: 'payments:1001', request: id }],
+    followUps: ['unmanaged', 'credential-import'].map((kind) => ({
+      kind,
+      cluster: 'payments:1001',
+      request: id,
+    })),
   });
   expect(await fetchGauges()).toEqual([
     'moveout_unmanaged_clusters{state="awaiting-takeover"} 1',
     'moveout_follow_ups{kind="unmanaged"} 1',
+    'moveout_follow_ups{kind="credential-import"} 1',
   ]);
   expect(await fetchHealth()).toHaveProperty('code', 200);
 });
@@ -205,9 +210,9 @@ it('counts calls by their result', async () => {
   );
 });
 
-it.each(['active', 'clusters'])('says that it has skipped a record in %s/', async (folder) => {
+it('says that it has skipped a record', async () => {
   await serveAfter(async (story) => {
-    await story.world.storage.plant(`${folder}/MO-AAAAAA.json`, '{');
+    await story.world.storage.plant('active/MO-AAAAAA.json', '{');
     await story.restart();
   });
   expect(await fetchGauges()).toEqual(['moveout_status_incomplete 1']);

@@ -4,7 +4,6 @@ import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/error
 import type { RequestStore, StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError, withWriteVerification } from '../../../src/storage/backends/backend.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
-import { openRecordStores } from '../../../src/storage/record-store.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
 import {
   appendToRequest,
@@ -85,9 +84,28 @@ it('updates an archived request in the archive, and archives an open one only af
   await store.archive(B);
   await store.saveCursor(B, { postedSeq: 2 });
   expect(await readText(ARCHIVED)).toContain('"postedSeq":2');
-  await expect(store.archive(A)).rejects.toThrow(A);
+  await store.archive(A);
+  expect(toIds(await store.listActive())).toEqual([A]);
   const { request } = (await store.read(A)) ?? assert.fail();
   await Promise.all([store.append(request, [buildCanceledEvent()]), store.archive(A)]);
+  expect(await store.listActive()).toEqual([]);
+});
+
+it('shows readers neither a new request nor an event before it is written', async () => {
+  const { write } = disk;
+  const listVersions = async () => (await store.listActive()).map(({ id, seq }) => ({ id, seq }));
+  const seenDuringWrites: unknown[] = [];
+  disk.write = async (...args) => {
+    seenDuringWrites.push(await listVersions());
+    await write(...args);
+  };
+  await cancel(A);
+  await open(C, 'cart', 1);
+  expect(seenDuringWrites).toEqual([[{ id: A, seq: 1 }], [{ id: A, seq: 2 }]]);
+  expect(await listVersions()).toEqual([
+    { id: A, seq: 2 },
+    { id: C, seq: 1 },
+  ]);
 });
 
 it('writes no event or cursor that it could not read again', async () => {
@@ -153,16 +171,8 @@ it.each([
   async (active, archived, activeCount) => {
     const old = await readText(ARCHIVED);
     const { at, actor } = buildCanceledEvent();
-    await appendToRequest(store, B, [
-      {
-        type: 'follow-up-decided',
-        action: 'complete-import',
-        clusters: ['orders:1001'],
-        detail: 'sh',
-        at,
-        actor,
-      },
-    ]);
+    await appendToRequest(store, B, [{ type: 'follow-ups-closed', followUps: [], reason: '', at, actor }]);
+    await store.archive(B);
     const texts = { old, new: await readText(ARCHIVED), torn: '{' };
     await disk.write(`active/${B}.json`, texts[active]);
     await disk.write(ARCHIVED, texts[archived]);
@@ -193,9 +203,9 @@ it.each([
   [/MO-\w+/, C, C],
   ['"requested"', '"of tomorrow"', 'events'],
   ['"requested"', '"reminded"', 'the first event'],
-  ['"format":3,', '', 'another version'],
-  ['"format":3', '"format":2', 'another version'],
-  ['"format":3', '"format":4', 'another version'],
+  ['"format":4,', '', 'another version'],
+  ['"format":4', '"format":3', 'another version'],
+  ['"format":4', '"format":5', 'another version'],
 ])(
   'skips and reports only the requests in which %s became %j, and keeps their locks',
   async (search, replacement, reason) => {
@@ -223,27 +233,13 @@ it.each([
   expect(await store.listEnded(9).then(store[method])).toBe(false);
 });
 
-it('admits that it skipped the damaged record of a cluster', async () => {
-  await disk.write('clusters/CL-000000000001.json', '{');
-  const { trackedClusters, ocpRecords } = await openRecordStores(disk);
-  expect([trackedClusters.hasSkippedRecords(), ocpRecords.hasSkippedRecords()]).toEqual([true, false]);
-});
-
-it.each(['clusters/CL-000000000001.json', 'ocps/OCP-sh.json'])(
-  'reports %s in another format as damaged',
-  async (path) => {
-    await disk.write(path, '{"format":2}');
-    expect((await verifyRequests(disk)).problems.join()).toContain('another version');
-  },
-);
-
 it.each([
   ['1', 'an earlier version'],
-  ['2\n', 'an earlier version'],
-  ['4', 'a newer version'],
+  ['3\n', 'an earlier version'],
+  ['5', 'a newer version'],
   ['', 'version'],
 ])('refuses data in format %j, and writes nothing', async (version, expected) => {
-  expect(await readText('version')).toBe('3');
+  expect(await readText('version')).toBe('4');
   await disk.write('version', version);
   disk.write = () => expect.unreachable();
   await expect(restart()).rejects.toThrow(expected);

@@ -147,8 +147,9 @@ export async function click(
     const preparation = await engine.prepareAction(request, USER_IDS[user], action.kind);
     // A denied user submits anyway, because the decision must not rely on the check before the modal.
     const { unreachableOcps = [] } = 'denial' in preparation ? {} : preparation;
+    const followUps = engine.getStatus(request).followUps.slice(0, 1);
     await sleep(READING_MS);
-    const input = { ...action, reason: 'Not tonight', unreachableOcps };
+    const input = { ...action, reason: 'Not tonight', followUps, unreachableOcps };
     const secrets =
       user === 'stranger' ? guessPasswords(request) : reenterInputs(world, request, action.kind);
     const result = await engine.handleAction(requestId, USER_IDS[user], input, secrets);
@@ -187,5 +188,6 @@ export async function askForVerdict({ bot, journal }: World): Promise<void> {
   const engine = bot.getEngine();
   if (!engine?.ocps.some(({ name }) => name === 'hz')) return;
   const assessment = await engine.assessOcp('hz').catch(ignoreOperationalError);
-  if (assessment !== undefined) journal.add('verdict', { canShutDown: assessment.verdict !== 'no' });
+  if (assessment !== undefined)
+    journal.add('verdict', { canShutDown: ['yes', 'one-cluster-left'].includes(assessment.verdict) });
 }

@@ -84,12 +84,8 @@ export const INVARIANTS = {
   'guarantee 7': [
     { on: 'write', holds: restoration.recreatesOnlyCurrentStrategies },
     { on: 'morning', holds: restoration.restoresBackups },
-    { on: 'morning', holds: restoration.showsLostBackups },
-    { on: 'morning', holds: restoration.showsMissingFirstBackups },
-    { on: 'morning', holds: restoration.showsMissingManager },
-    { on: 'morning', holds: restoration.opensCredentialImport },
+    { on: 'morning', holds: restoration.reportsWhatIsMissing },
     { on: 'verdict', holds: restoration.keepsSourceWhileNeeded },
-    { on: 'morning', holds: restoration.remindsAboutFollowUps },
   ],
   'guarantee 8': [
     { on: 'write', holds: managers.neverCausesTwoManagers },

@@ -42,6 +42,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
   'paused',
   'resumed',
   'recovery-chosen',
+  'follow-ups-closed',
 ];
 
 /** Each decision, each new start time and the end of the request is in the thread or a direct message. */

@@ -76,7 +76,7 @@ export function listPosts({ request }: Subject, { journal }: World): Entry<'post
 export function hasReceivedFile(key: string, { journal }: World): boolean {
   return journal
     .list('file')
-    .some(({ user, name }) => user === REQUESTER && name.startsWith(key.replace(':', '-')));
+    .some(({ user, name }) => user === REQUESTER && name.includes(`-${key.replace(':', '-')}-`));
 }
 
 /** Whether a step makes an OCP refuse every call, or every call of its scope. */
@@ -141,15 +141,18 @@ export function wasMovedOutInConsole(key: string, { journal }: World, since = 0)
 }
 
 /** Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes five minutes. */
-export function isEmptyListUnconfirmed({ migration, states }: Subject, world: World): boolean {
+export function isEmptyListUnconfirmed(subject: Subject, world: World): boolean {
+  const { migration, states } = subject;
   const hasEmptyList =
     [...states.values()].some(({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0) ||
     hadOcpFault(world, now(), { modes: ['empty'] });
-  // A restart or an outage begins the five minutes again.
-  const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
+  // The five minutes begin no earlier than the approval, and again after a restart or an outage.
+  const hasJustBegun = [...world.journal.list('process'), ...listEvents(subject, world, 'approved')].some(
+    ({ at }) => at > now() - 5 * MINUTE,
+  );
   const storageOutage = world.faults.list('storage', now() - 5 * MINUTE).find(({ mode }) => mode === 'down');
   const since =
-    wasRestarted || hadOcpFault(world, now() - 5 * MINUTE) ? 0 : (storageOutage?.from ?? now()) - 5 * MINUTE;
+    hasJustBegun || hadOcpFault(world, now() - 5 * MINUTE) ? 0 : (storageOutage?.from ?? now()) - 5 * MINUTE;
   const wasTaskHidden =
     world.ocps.getChangeTime() > since && world.faults.list('ocp').some(({ scope }) => scope === 'tasks');
   return hasEmptyList && (wasTaskHidden || wasConsoleUsed(migration.clusters, world, since));

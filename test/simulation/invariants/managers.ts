@@ -1,6 +1,5 @@
 /** Guarantee 8: Moveout does not guess which OCP manages a cluster. */
 
-import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { findRecord, listOcpsWith } from '../world/presence.ts';
@@ -87,13 +86,13 @@ export function raisesNoFalseAlarm(
   const hasArrived = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
   if (!hasArrived || managers.length !== 1 || wasConsoleUsed([key], world)) return true;
   return !status.followUps.some(
-    ({ cluster, followUp }) =>
-      getClusterKey(cluster) === key && ['unmanaged', 'managed-twice'].includes(followUp.kind),
+    ({ cluster, kind }) => cluster === key && ['unmanaged', 'managed-twice'].includes(kind),
   );
 }
 
-/** After the hourly check, the status says exactly where a cluster is. */
+/** After the hourly check, the status says exactly where a cluster is, or claims nothing. */
 export function showsFinalManagers({ key, states, managers, shown: { management } }: ShownSubject): boolean {
+  if (management.kind === 'unwatched') return true;
   if (management.kind === 'managed') return management.ocps.join() === managers.join();
   if (management.kind === 'unknown') return listOcpsWith(states, key, 'arriving').length > 0;
   return management.kind === 'unmanaged' && managers.length === 0;

@@ -1,7 +1,7 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 
-import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
+import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
 import { START_TIME } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
@@ -14,7 +14,7 @@ import {
   listTasks,
   type Strategy,
 } from '../world/presence.ts';
-import { ADMIN } from '../world/slack.ts';
+import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   hadOcpFault,
@@ -24,6 +24,7 @@ import {
   listOperators,
   listPosts,
   listWrites,
+  wasConsoleUsed,
   wasMovedOutInConsole,
 } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
@@ -91,22 +92,6 @@ function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean
   return storageUrl.startsWith('/obbackup/') && (scope === CLUSTER_SCOPE || hasTenantApi);
 }
 
-/** Lists the follow-ups that the status shows for the cluster. */
-function listFollowUps({ key, status }: ShownSubject) {
-  return status.followUps
-    .filter(({ cluster }) => getClusterKey(cluster) === key)
-    .map(({ followUp }) => followUp);
-}
-
-/** A strategy that is lost is a follow-up. */
-export function showsLostBackups(subject: ShownSubject, world: World): boolean {
-  const scopes = listFollowUps(subject).flatMap((followUp) =>
-    'strategy' in followUp ? [followUp.strategy.scope] : [],
-  );
-  const isUnknown = listFollowUps(subject).some(({ kind }) => kind === 'backups-unknown');
-  return listLostStrategies(subject, world).every(({ scope }) => scopes.includes(scope) || isUnknown);
-}
-
 /** Whether each of the cluster's tenants that has a strategy in a V4.3.5 target has had its first backup. */
 function hasFirstBackups({ key, states }: Subject, { setup }: World): boolean {
   const backups = setup.targetVersion === undefined ? (states.get('sh')?.backups ?? []) : [];
@@ -115,58 +100,96 @@ function hasFirstBackups({ key, states }: Subject, { setup }: World): boolean {
     .every(({ newestBackup }) => Date.parse(newestBackup ?? '') <= Date.parse(START_TIME) + now());
 }
 
-/** A tenant that has had no first backup is a follow-up. */
-export function showsMissingFirstBackups(subject: ShownSubject, world: World): boolean {
-  if (subject.managers.length !== 1 || hasFirstBackups(subject, world)) return true;
-  return listFollowUps(subject).some(({ kind }) => kind === 'first-backup');
+/** Something that a cluster really lacks, as the kinds of follow-up that can stand for it. */
+interface Lack {
+  readonly kinds: readonly FollowUpKind[];
+  readonly scope?: string;
 }
 
-/** A cluster that no OCP manages, or that two do, has a follow-up. One with a single OCP is called neither. */
-export function showsMissingManager(subject: ShownSubject): boolean {
-  const kinds = listFollowUps(subject).map(({ kind }) => kind);
-  if (subject.managers.length > 1) return kinds.includes('managed-twice');
-  return subject.managers.length === 1
-    ? !kinds.includes('unmanaged') && !kinds.includes('managed-twice')
-    : kinds.length > 0;
+function listLacks(subject: Subject, world: World): Lack[] {
+  const {
+    key,
+    states,
+    managers: [manager, rival],
+  } = subject;
+  if (manager === undefined) return [{ kinds: ['unmanaged', 'location-unknown'] }];
+  if (rival !== undefined) return [{ kinds: ['managed-twice'] }];
+  const lacks = listLostStrategies(subject, world).map(
+    ({ scope }): Lack => ({ kinds: ['backups-off', 'backups-unknown'], scope }),
+  );
+  if (!hasFirstBackups(subject, world)) lacks.push({ kinds: ['first-backup'] });
+  if (findRecord(states.get(manager), key)?.isTakenOver) lacks.push({ kinds: ['credential-import'] });
+  return lacks;
 }
 
-/** The credentials of a cluster that was taken over await their import. */
-export function opensCredentialImport(subject: ShownSubject, world: World): boolean {
-  const { key, managers, states, status, migration } = subject;
-  // Moving the cluster again after its migration has reached an OCP is not part of the request.
-  const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
-  const isSettled = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
-  if (isSettled && wasMovedOutInConsole(key, world, arrivedAt)) return true;
-  const [manager, ...others] = managers;
-  if (manager === undefined || others.length > 0 || !findRecord(states.get(manager), key)?.isTakenOver)
+/** Whether a user has closed a follow-up that stands for this lack. */
+function wasClosed({ kinds, scope }: Lack, subject: Subject, world: World): boolean {
+  return listEvents(subject, world, 'follow-ups-closed')
+    .flatMap(({ event }) => event.followUps)
+    .some(
+      (closed) =>
+        closed.cluster === subject.key &&
+        kinds.includes(closed.kind) &&
+        (scope === undefined || scope === closed.scope),
+    );
+}
+
+/** With these closed, Moveout can no longer see what becomes of the cluster or its first backups. */
+const LOCATION_KINDS = ['managed-twice', 'unmanaged', 'location-unknown'] as const;
+const BACKUP_KINDS = ['first-backup', 'backup-pending', 'backups-unknown', 'backups-off'] as const;
+
+/** Whether Moveout's responsibility has ended: a user has taken it on, or has moved a cluster that lacked nothing. */
+function isReleased(subject: ShownSubject, world: World): boolean {
+  const { key, status, migration } = subject;
+  if (status.followUps.some(({ cluster }) => cluster === key)) return false;
+  const hasLeft = migration.history.departed.includes(key);
+  if (wasClosed({ kinds: hasLeft ? LOCATION_KINDS : [...LOCATION_KINDS, 'hand-off'] }, subject, world))
     return true;
-  return status.credentialImports.some(({ ocp }) => ocp === manager);
+  if (migration.outcome === 'not-migrated' && !hasLeft) return wasConsoleUsed([key], world);
+  // A console's task takes a while, so it may have begun shortly before the last check.
+  const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;
+  const isDone = !hasLeft || wasClosed({ kinds: ['credential-import'] }, subject, world);
+  return isDone && wasConsoleUsed([key], world, endedAt - MINUTE);
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz is unmanaged or lacks a first backup. */
+/** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */
+export function reportsWhatIsMissing(subject: ShownSubject, world: World): boolean {
+  const lacks = listLacks(subject, world).filter(
+    (lack) =>
+      !wasClosed(lack.kinds.includes('first-backup') ? { kinds: BACKUP_KINDS } : lack, subject, world),
+  );
+  if (lacks.length === 0 || isReleased(subject, world)) return true;
+  const isShown = ({ kinds, scope }: Lack) =>
+    subject.status.followUps.some(
+      (followUp) =>
+        followUp.cluster === subject.key &&
+        kinds.includes(followUp.kind) &&
+        (followUp.kind !== 'backups-off' || followUp.scope === scope),
+    );
+  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
+  const [reminder, repeat] = listPosts(subject, world).filter(
+    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
+  );
+  const isRoutine = lacks.every(({ kinds }) => kinds.includes('credential-import'));
+  const recipients = isRoutine ? [REQUESTER] : [...listOperators(subject), ADMIN];
+  return (
+    lacks.every(isShown) &&
+    repeat === undefined &&
+    recipients.every((user) => reminder?.notified.includes(user))
+  );
+}
+
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP or a first backup, unless a user has closed that. */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,
   world: World,
 ): boolean {
-  return !canShutDown || (subject.managers.length > 0 && hasFirstBackups(subject, world));
-}
-
-/** Requirement 19: open follow-ups are reported to everyone at 09:00, once. */
-export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
-  const { status, request } = subject;
-  if (status.followUps.length === 0) return true;
-  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
-  const [reminder, ...repeats] = listPosts(subject, world).filter(
-    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
-  );
-  if (reminder === undefined || repeats.length > 0) return false;
-  // A first backup that Moveout has started asks nothing of anyone until it is overdue, which may be after the reminder.
-  const mayHaveBeenPending =
-    request.spec.startsFirstBackups &&
-    !world.setup.hasFailingBackups &&
-    status.followUps.every(({ followUp }) => followUp.kind === 'first-backup');
+  if (!canShutDown || !subject.request.isApproved) return true;
+  if (subject.managers.length === 0) return wasClosed({ kinds: ['unmanaged'] }, subject, world);
   return (
-    mayHaveBeenPending || [...listOperators(subject), ADMIN].every((user) => reminder.notified.includes(user))
+    subject.managers.length === 1 &&
+    (hasFirstBackups(subject, world) ||
+      wasClosed({ kinds: [...BACKUP_KINDS, ...LOCATION_KINDS] }, subject, world))
   );
 }

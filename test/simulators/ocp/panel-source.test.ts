@@ -17,9 +17,9 @@ const INITIAL_ACTIONS = [
 async function openPanel() {
   const { simulators, stop } = await openInProcessOcps();
   onTestFinished(stop);
-  const panel = createDemoPanelFactory(simulators, undefined)(() => []);
-  const listActions = () => {
-    const { ocps, unmanaged } = panel.getSnapshot();
+  const panel = createDemoPanelFactory(simulators, undefined)(async () => []);
+  const listActions = async () => {
+    const { ocps, unmanaged } = await panel.loadSnapshot();
     const owners = [...ocps, ...ocps.flatMap(({ clusters }) => clusters), ...unmanaged];
     return owners.flatMap(({ actions }) => actions.map(({ id }) => id));
   };
@@ -29,10 +29,10 @@ async function openPanel() {
 it('offers the fixes that the example needs, and each one only once', async () => {
   const { panel, listActions } = await openPanel();
   for (const [index, id] of INITIAL_ACTIONS.entries()) {
-    expect(listActions()).toEqual(INITIAL_ACTIONS.slice(index));
+    expect(await listActions()).toEqual(INITIAL_ACTIONS.slice(index));
     expect([await panel.runAction(id), await panel.runAction(id)]).toEqual([true, false]);
   }
-  expect(listActions()).toEqual([]);
+  expect(await listActions()).toEqual([]);
 });
 
 it.each([
@@ -42,7 +42,7 @@ it.each([
   const { hz, panel, listActions } = await openPanel();
   await hz.updateState((state) => withCluster(state, PAYMENTS, { status }));
   expect(await panel.runAction(`${kind}/hz/payments:1001`)).toBe(true);
-  expect(listActions()).toEqual(INITIAL_ACTIONS);
+  expect(await listActions()).toEqual(INITIAL_ACTIONS);
 });
 
 it("brings only the cluster's hosts online, in whichever OCP they are offline", async () => {
@@ -50,23 +50,23 @@ it("brings only the cluster's hosts online, in whichever OCP they are offline", 
   await hz.setHostStatus(FIRST_HOST, 'OFFLINE');
   await sh.setHostStatus(SECOND_HOST, 'OFFLINE');
   await hz.setHostStatus(4_400, 'OFFLINE');
-  expect(panel.getSnapshot().ocps[0]?.clusters[0]?.actions).toMatchObject([
+  expect((await panel.loadSnapshot()).ocps[0]?.clusters[0]?.actions).toMatchObject([
     { subjects: ['payments-a1', 'payments-b1'] },
   ]);
   await panel.runAction('bring-hosts-online/hz/payments:1001');
-  expect(listActions().filter((id) => id.startsWith('bring'))).toEqual([
+  expect((await listActions()).filter((id) => id.startsWith('bring'))).toEqual([
     'bring-hosts-online/hz/logistics:1005',
   ]);
 });
 
 it('lists a moved-out cluster as unmanaged, and deletes its leftover record', async () => {
   const { hz, panel } = await openPanel();
-  const listUnmanaged = () => panel.getSnapshot().unmanaged.map(({ key }) => key);
+  const listUnmanaged = async () => (await panel.loadSnapshot()).unmanaged.map(({ key }) => key);
   await hz.ocp.moveOut(PAYMENTS, { deleteHostIds: [], skipHostIds: [], keepClusterInfo: true });
   await expect.poll(listUnmanaged).toEqual(['payments:1001']);
   expect(await panel.runAction('delete-record/hz/payments:1001')).toBe(true);
   expect(hz.state().clusters.map(({ name }) => name)).not.toContain('payments');
-  expect(listUnmanaged()).toEqual(['payments:1001']);
+  expect(await listUnmanaged()).toEqual(['payments:1001']);
 });
 
 it('offers to move out an OBProxy whose cluster has left', async () => {

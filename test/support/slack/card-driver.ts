@@ -1,10 +1,12 @@
 /** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
 import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
+import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/follow-up-confirmation.ts';
 import { type CardAction, parseCardAction, toCardActionId } from '../../../src/slack/wire-ids.ts';
 import type { WaitOptions } from '../wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { type Button, listButtons } from './button-finder.ts';
+import { FIELDS } from './ids.ts';
 import type { ModalDriver } from './modal-driver.ts';
 import type { UserDriver } from './user-driver.ts';
 
@@ -122,6 +124,16 @@ export async function openCardModal(
   action: CardAction,
 ): Promise<ModalDriver> {
   return user.openModal(toCardActionId(action), () => clickCardButton(user, card, action));
+}
+
+/** Closes the credential import of all clusters of a request. */
+export async function confirmCredentialImport(user: UserDriver, card: MessageSnapshot): Promise<void> {
+  const action = 'close-follow-ups';
+  const modal = await openCardModal(user, await waitForCardAction(user, action, card), action);
+  await modal.check(FIELDS.followUpKinds, 'credential-import');
+  await modal.submit();
+  await modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
+  await modal.close();
 }
 
 /** Clicks an action that the user may not perform, and returns the text of the denial. */

@@ -26,7 +26,8 @@ export const FIELDS = {
   firstBackups: 'first-backups',
   approvers: 'approvers',
   phrase: 'phrase',
-  otherOcp: 'ocp',
+  followUpKinds: 'kinds',
+  followUpClusters: 'clusters',
 } as const;
 
 /** The action IDs of buttons that are not on a card. */
@@ -36,15 +37,9 @@ export const BUTTONS = {
   firstStandby: 'form.open.0',
   selectAll: 'form.open.all',
   newRequest: 'form.open.home',
-  dismissBackups: 'follow-up.dismiss-backups',
-  undoTakenOver: 'follow-up.undo-taken-over',
-  /** A card has this button too. It needs no confirmation. */
-  markImportDone: 'follow-up.complete-import',
-  dismissImport: 'follow-up.dismiss-import',
+  /** A card has this button too. */
+  closeFollowUps: 'card.close-follow-ups',
 } as const;
-
-/** The callback ID of the modals that confirm an action on a follow-up. */
-export const FOLLOW_UP_CALLBACK_ID = 'card.follow-up';
 
 /** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';

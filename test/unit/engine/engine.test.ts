@@ -67,7 +67,7 @@ it('preselects and counts clusters, and says why each of the others is left out'
   const port = createEngine(engine);
   const { omitted } = await port.fetchPreselection('hz');
   expect(omitted.map(({ migration, reason }) => `${migration[0]?.name} ${reason}`).join(', ')).toBe(
-    'ocp_meta suspected-metadata, unread tenants-unread, suspect suspected-metadata, z50 over-limit',
+    'ocp_meta suspected-metadata, payments locked, unread tenants-unread, suspect suspected-metadata, z50 over-limit',
   );
   expect(hz.listTenantNames).toHaveBeenCalledTimes(53);
   expect(Object.fromEntries(await port.countEligibleClusters(await port.fetchListings()))).toEqual({

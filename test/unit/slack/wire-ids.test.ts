@@ -1,18 +1,16 @@
 /** The IDs and values that buttons send back. */
 import { expect, it } from 'vitest';
-import { ACTION_KINDS, FOLLOW_UP_ACTION_KINDS } from '../../../src/domain/request/events.ts';
+import { ACTION_KINDS } from '../../../src/domain/request/events.ts';
 import {
   type CardAction,
   encodeButtonValue,
-  encodeFollowUpValue,
   parseButtonValue,
-  parseFollowUpValue,
   toCardActionId,
 } from '../../../src/slack/wire-ids.ts';
 
 const id = 'MO-AAAAAA';
 
-it.each<CardAction>([...ACTION_KINDS, 'task', 'details', 'summary', 'request-again', 'mark-taken-over'])(
+it.each<CardAction>([...ACTION_KINDS, 'task', 'details', 'summary', 'request-again'])(
   'sends %s under its own name',
   (action) => {
     const value = `${action}|${id}|w0`;
@@ -27,10 +25,7 @@ it.each(['back', 'constructor', ''])('ignores a button value with the action "%s
   expect(parseButtonValue(`${name}|${id}|w0`)).toBeUndefined();
 });
 
-it.each(FOLLOW_UP_ACTION_KINDS)('sends %s with its clusters and its detail', (kind) => {
-  const action = { kind, requestId: id, clusterIds: ['CL-1', 'CL-2'], detail: 'a|b' };
-  const value = `${kind}|${id}|CL-1,CL-2|a|b`;
-
-  expect(encodeFollowUpValue(action)).toBe(value);
-  expect(parseFollowUpValue(value)).toEqual(action);
+it('sends the cluster whose follow-ups are to be closed', () => {
+  const value = { action: 'close-follow-ups', id, versionToken: '', cluster: 'payments:1001' } as const;
+  expect(parseButtonValue(encodeButtonValue(value))).toEqual(value);
 });

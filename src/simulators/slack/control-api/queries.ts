@@ -22,12 +22,12 @@ interface ControlQuery {
 }
 
 /** Handles a GET request under `/local`. Returns an error, without responding, if the request is invalid. */
-export function handleQuery(query: ControlQuery): ControlApiError | undefined {
+export async function handleQuery(query: ControlQuery): Promise<ControlApiError | undefined> {
   const { workspace, response, url } = query;
   const path = url.pathname.slice('/local/'.length);
   if (path === 'events') return void workspace.events.add(response);
   if (path === 'log') return void sendJson(response, workspace.log);
-  if (path === 'ocps') return void sendJson(response, { panel: workspace.ocpPanel?.getSnapshot() });
+  if (path === 'ocps') return void sendJson(response, { panel: await workspace.ocpPanel?.loadSnapshot() });
   const userId = url.searchParams.get('as');
   const user = userId === null ? [...workspace.users.values()][0] : workspace.users.get(userId);
   if (!user) return new ControlApiError('`as` must be the ID of a user in the workspace.');

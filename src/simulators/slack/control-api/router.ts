@@ -19,7 +19,7 @@ export async function serveControlApi(
 ): Promise<void> {
   const error =
     request.method === 'GET'
-      ? handleQuery({ workspace, response, url })
+      ? await handleQuery({ workspace, response, url })
       : await handlePost(workspace, request, response, url);
   if (error) sendError(response, error.status, error.message);
 }

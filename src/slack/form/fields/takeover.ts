@@ -104,20 +104,11 @@ function getHostActionId(blockId: string, { ocp, isTargetChanged }: TakeoverInpu
  * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
  */
 function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
-  const { ocp, newHosts, hostOptions, chosenHostSettings, rejectedCredentialIds } = prompts;
+  const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
   const hint = `OCP ${ocp} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
-  const isRejected = (id?: number) => id !== undefined && rejectedCredentialIds.includes(id);
-  const initialId = isRejected(chosenHostSettings?.credentialId)
-    ? undefined
-    : chosenHostSettings?.credentialId;
-  const rejectedNames = credentials?.length
-    ? credentials.filter(({ id }) => isRejected(id)).map(({ name }) => name)
-    : rejectedCredentialIds.map((id) => `ID ${id}`);
-  const warning =
-    rejectedNames.length > 0 &&
-    `OCP ${ocp} rejected ${joinItems(rejectedNames)} earlier. Use another credential, or first fix the cause on the hosts or in OCP ${ocp}'s Credential Management.`;
+  const initialId = chosenHostSettings?.credentialId;
   const toOptions = (resources: readonly NamedResource[]) =>
     resources
       .slice(0, SLACK_LIMITS.selectOptions)
@@ -125,17 +116,11 @@ function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
   const toField = (id: string) => ({ id, actionId: getHostActionId(id, prompts) });
   return [
     credentials?.length
-      ? buildSelect(
-          { ...toField(CREDENTIAL_BLOCK_ID), label, ...(warning && { hint: warning }) },
-          toOptions(
-            credentials.map(({ id, name }) => ({ id, name: isRejected(id) ? `Rejected: ${name}` : name })),
-          ),
-          initialId,
-        )
+      ? buildSelect({ ...toField(CREDENTIAL_BLOCK_ID), label }, toOptions(credentials), initialId)
       : buildTextInput({
           ...toField(CREDENTIAL_BLOCK_ID),
           label,
-          hint: compact([warning, hint]).join(' '),
+          hint,
           initialValue: initialId?.toString(),
         }),
     ...(types.length > 1

@@ -4,9 +4,8 @@ import type { Cluster } from '../../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatBackupForecast } from '../../messages/backups.ts';
-import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
 import { formatRejectedInput } from '../../messages/errors.ts';
-import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
+import { formatExpectedDuration, formatOcpConstant } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../messages/findings.ts';
 import { formatHeadlineNames } from '../../messages/headline.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
@@ -34,7 +33,7 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
       : verdict,
     ...formatSkippedClusters(spec),
     ...formatFacts(preview, clusters),
-    formatEstimate(preview),
+    spec.migrations.length > 1 && formatExpectedDuration(preview),
     ...formatBackupForecast(spec),
     // The form shows the off-peak warning at its Start field.
     ...formatWarnings({ ...preview, spec: { ...spec, hours: undefined } }),
@@ -75,14 +74,4 @@ function formatFacts({ spec, status }: RequestView, clusters: readonly Cluster[]
     ]).join(' · ');
     return clusters.length === 1 ? facts : `${formatCode(getClusterLabel(spec, cluster))}: ${facts}`;
   });
-}
-
-function formatEstimate(preview: RequestView): string | undefined {
-  const { estimate } = preview.status;
-  if (preview.spec.migrations.length === 1) return undefined;
-  if (estimate === undefined) return formatRoughDuration(preview.status);
-  const { durationMs, nights, endsAt, isLowerBound } = estimate;
-  const duration = `${formatEstimatedDuration(durationMs)}${nights.length > 1 ? ` over ${nights.length} nights` : ''}`;
-  const end = formatEstimatedTime(endsAt, preview);
-  return `Estimated duration: ${duration} · ${isLowerBound ? 'Earliest finish' : 'ETA'} if approved now: ${end}`;
 }

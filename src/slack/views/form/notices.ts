@@ -1,13 +1,15 @@
 /** The texts that replace the request form when there is nothing to request. All of them are mrkdwn. */
+
 import { type ClusterIdentity, getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { findClusterByName } from '../../../domain/cluster/cluster-plan.ts';
-import { type ClusterStatus, isManagedTwice, isUnmanaged } from '../../../domain/status/status.ts';
+import { listAffectedClusters } from '../../../domain/status/status.ts';
 import { formatLink } from '../../blocks/builders.ts';
-import { formatCode, formatMention } from '../../blocks/mrkdwn.ts';
-import { formatFullTime } from '../../messages/dates.ts';
-import { formatManagement } from '../../messages/facts.ts';
-import { formatHeadline } from '../../messages/headline.ts';
-import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../messages/icons.ts';
+import { formatCode } from '../../blocks/mrkdwn.ts';
+import { formatChecklistLines } from '../../messages/follow-ups.ts';
+import { SEVERITY_ICONS } from '../../messages/icons.ts';
+import { formatClusters } from '../../messages/lists.ts';
+import type { ListedRequest } from '../../messages/request-list.ts';
+import { formatListLine } from '../../messages/request-list.ts';
 import type { RequestView } from '../../messages/view-context.ts';
 
 /**
@@ -29,29 +31,18 @@ export function formatExistingRequest(view: RequestView, cardLink: string | unde
   const { spec, status } = view;
   const match = findClusterByName(spec, query);
   const cluster = match && status.clusters.find(({ key }) => key === getClusterKey(match));
-  const footer = `Requested by ${formatMention(spec.requester)} · ${formatLink(cardLink, status.id)}`;
-  const departure = cluster && formatDeparture(cluster, view);
-  if (departure !== undefined) return `${departure}\n${footer}`;
-  const lines = [`${getStatusIcon(status)} ${formatHeadline(view)}`, footer];
-  if ((cluster?.endedAt ?? status.endedAt) !== undefined) return lines.join('\n');
+  const line = formatListLine({ ...view, cardLink, hasFullDates: true }, cluster?.key);
+  if (cluster !== undefined && (cluster.endedAt ?? status.endedAt) !== undefined) return line;
   const subject = cluster === undefined ? 'One of these clusters' : formatCode(cluster.key);
-  return [`*${subject} is already part of an open request.*`, ...lines].join('\n');
+  return `*${subject} is already part of another request.*\n${line}`;
 }
 
-function formatDeparture(cluster: ClusterStatus, view: RequestView): string | undefined {
-  const { phase, key, endedAt } = cluster;
-  if (endedAt === undefined || (phase !== 'migrated' && phase !== 'moved-out')) return undefined;
-  const { status } = view;
-  const time = formatFullTime(endedAt, view);
-  const headline =
-    phase === 'migrated'
-      ? `${formatCode(key)} was migrated from OCP ${status.source} to OCP ${status.target} on ${time}.`
-      : `${formatCode(key)} was moved out of OCP ${status.source} on ${time}.`;
-  return `${getDepartureIcon(cluster)} *${headline}*\nManaged by: ${formatManagement(cluster)}`;
-}
-
-function getDepartureIcon(cluster: ClusterStatus): string {
-  if (isManagedTwice(cluster)) return SEVERITY_ICONS.critical;
-  if (isUnmanaged(cluster)) return SEVERITY_ICONS[cluster.phase === 'migrated' ? 'critical' : 'warning'];
-  return cluster.management.kind === 'unknown' ? SEVERITY_ICONS.warning : PHASE_ICONS.completed;
+/** Explains why the clusters of these follow-ups cannot be requested yet. */
+export function formatLockedClusters(request: ListedRequest): string {
+  const { status, cardLink } = request;
+  const names = formatClusters(listAffectedClusters(status, status.followUps));
+  return [
+    `${SEVERITY_ICONS.error} *Finish and close the follow-ups of ${formatLink(cardLink, status.id)} before you move ${names} again.*`,
+    ...formatChecklistLines(request),
+  ].join('\n');
 }

@@ -10,7 +10,7 @@ import { formatCount, formatNames } from '../../messages/lists.ts';
 /** Says in mrkdwn how many clusters were preselected, and why the others were not. */
 export function formatPreselection({ ocp, batch, omitted }: Preselection): string[] {
   const explanations: readonly (readonly [OmissionReason, string])[] = [
-    ['metadata', `OCP ${ocp}'s metadata cluster, which must stay`],
+    ['locked', 'in another request, or its follow-ups are open'],
     ['suspected-metadata', `may be OCP ${ocp}'s metadata cluster, which must stay`],
     [
       'tenants-unread',
@@ -34,8 +34,8 @@ export function formatPreselection({ ocp, batch, omitted }: Preselection): strin
 /** Returns the plain-text flag on a cluster's option, if the reason needs one. */
 export function formatOmissionLabel(reason: OmissionReason): string | undefined {
   switch (reason) {
-    case 'metadata':
-      return 'Metadata cluster';
+    case 'locked':
+      return 'In another request';
     case 'suspected-metadata':
       return 'May be the metadata cluster';
     case 'tenants-unread':

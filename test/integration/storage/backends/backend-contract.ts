@@ -1,15 +1,9 @@
 /** The contract that every storage backend must satisfy. */
 import { spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { openRecordStores } from '../../../../src/storage/record-store.ts';
 import { openRequestStore, verifyRequests } from '../../../../src/storage/request-store.ts';
 import { openStorage } from '../../../../src/storage/storage.ts';
-import {
-  appendToRequest,
-  buildCanceledEvent,
-  buildRequestedEvent,
-  TRACKED_CLUSTER,
-} from '../../../fixtures/requests.ts';
+import { appendToRequest, buildCanceledEvent, buildRequestedEvent } from '../../../fixtures/requests.ts';
 import { watchProcess } from '../../../support/bot-process.ts';
 
 /** A short lease expires during a test, and a long one does not. */
@@ -51,24 +45,6 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await store.archive('MO-AAAAAA');
       await store.open('MO-BBBBBB', buildRequestedEvent());
       expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
-    });
-
-    it('stores tracked clusters, and skips damaged records', async () => {
-      const { backend } = await openAsLeader(await createLocation());
-      const { trackedClusters: clusters } = await openRecordStores(backend);
-      const updated = { ...TRACKED_CLUSTER, strategies: [{ scope: 'pay', summary: 'weekly' }] };
-      await clusters.update(TRACKED_CLUSTER.id, () => TRACKED_CLUSTER);
-      await clusters.update(TRACKED_CLUSTER.id, (before) => before && updated);
-      await clusters.update('CL-000000000002', () => ({ ...TRACKED_CLUSTER, id: 'CL-000000000002' }));
-      await clusters.update('CL-000000000002', () => undefined);
-      await backend.write('clusters/CL-000000000003.json', 'torn');
-      const errors: Error[] = [];
-      expect((await openRecordStores(backend, (error) => errors.push(error))).trackedClusters.list()).toEqual(
-        [updated],
-      );
-      expect(errors).toHaveLength(1);
-      await openRequestStore(backend);
-      expect((await verifyRequests(backend)).problems).toEqual(errors.map(({ message }) => message));
     });
 
     it('hands the lease to a standby when the leader stops, and rejects writes without the lease', async () => {

@@ -13,6 +13,7 @@ import {
   decideAction,
 } from '../../../../src/domain/actions/decision.ts';
 import type { Actor } from '../../../../src/domain/actions/permissions.ts';
+import { followUpRefSchema } from '../../../../src/domain/follow-up/follow-up.ts';
 import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/request/events.ts';
 import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { located } from '../../../fixtures/migration-states.ts';
@@ -25,11 +26,12 @@ import {
   GRACE,
   PAYMENTS,
 } from '../../../fixtures/requests.ts';
-import { combine, testRule } from '../../../fixtures/rule-table.ts';
+import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 const play = (script: string) => playScript(script).request;
 const unapproved = buildRequest([]);
 
+const IMPORT = { kind: 'credential-import', cluster: PAYMENTS } as const;
 const LINUS: Actor = { id: 'U0LINUS', isAdmin: false };
 
 /** How a click differs from one by Linus on a current card. `seen` is the fresh observation of the migration at `index`. */
@@ -45,7 +47,13 @@ function decide(
   kind: ActionKind,
   { actor = LINUS, index = 0, seen, ...input }: ClickOverrides = {},
 ) {
-  const action = { kind, versionToken: createVersionToken(request, kind), reason: ' Not tonight ', ...input };
+  const action = {
+    kind,
+    versionToken: createVersionToken(request, kind),
+    reason: ' Not tonight ',
+    followUps: [IMPORT],
+    ...input,
+  };
   const observations = new Map(seen && [[index, { locations: {}, clusters: [PAYMENTS], ...seen }]]);
   const decision = decideAction(request, action, actor, observations);
   return 'denial' in decision ? decision.denial : decision.events;
@@ -100,11 +108,16 @@ testRule(
     'move-out, stall managed-twice | hand-off',
     'move-out, taking-over, fail-task irreversible | retry, roll-back, skip, hand-off',
     'move-out, choose roll-back, stall rejected | retry, roll-forward, hand-off',
-    'migrate |',
+    'migrate | close-follow-ups',
+    'settle |',
+    'two approvals: closed rejected |',
+    'paused, closed canceled |',
+    'stall blocked, closed canceled |',
+    'moving-out, fail-task, ended handed-off, check sh | close-follow-ups',
     'batch: moving-out | pause, cancel, hand-off',
     'batch, canary: moving-out | cancel, hand-off',
     'batch: moving-out, paused | cancel, hand-off',
-    'batch: migrate, paused | resume, cancel',
+    'batch: migrate, paused | resume, cancel, close-follow-ups',
     'batch: moving-out, closed canceled | hand-off',
   ],
 );
@@ -185,4 +198,32 @@ testRule(
   'resumes without a confirmation only if nothing starts and Moveout was not down',
   (script) => ACTIONS.resume.isHarmless?.(playScript(script).request),
   ['stall blocked, paused | true', 'stall blocked, downtime | false'],
+);
+
+testRule(
+  'closes the selected follow-ups that are open, and needs a reason to override an observation',
+  (script, selected, reason) => {
+    const followUps = splitList(selected).map((entry) => {
+      const [kind, scope] = entry.split(' ');
+      return followUpRefSchema.parse({ kind, scope, cluster: PAYMENTS });
+    });
+    const result = decide(play(script), 'close-follow-ups', { followUps, reason, versionToken: '' });
+    return typeof result === 'string'
+      ? result
+      : result.map((event) => event.type === 'follow-ups-closed' && [event.followUps, event.reason]);
+  },
+  [
+    'migrate, check none | credential-import | | credential-import payments:1001',
+    'migrate, check sh | unmanaged, credential-import | | credential-import payments:1001',
+    'migrate, check sh | unmanaged | Retired | action-unavailable',
+    'migrate, check none | unmanaged, credential-import | | reason-missing',
+    'migrate, check none | unmanaged | Retired | unmanaged payments:1001, Retired',
+    'no target: move-out, ended moved-out, check none | unmanaged | | unmanaged payments:1001',
+    'no target: move-out, ended moved-out | location-unknown | | reason-missing',
+    'move-out, ended handed-off | hand-off | | hand-off payments:1001',
+    'migrate, check hz+sh | managed-twice | | reason-missing',
+    'migrate, check sh backup-pending | backup-pending pay | | reason-missing',
+    'migrate, check sh backups-off | backups-off pay | | reason-missing',
+    'migrate, check sh backups-off | backups-off crm | Retired | action-unavailable',
+  ],
 );

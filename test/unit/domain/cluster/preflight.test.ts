@@ -65,7 +65,6 @@ testRule('checks the hosts', listFindings, [
 
 testRule('warns of what may not survive the migration', listFindings, [
   'monitor tenant | suspected-metadata hz OCP_MONITOR',
-  'monitor tenant, known metadata | metadata-cluster orders:1002 hz blocker',
   'listed meta tenant | suspected-metadata hz ocp_meta',
   'unread tenants | tenants-unread hz',
   'shared storage, arbitration, standby tenant | shared-storage hz, arbitration-service, standby-tenant crm',

@@ -9,7 +9,7 @@ import {
 } from '../../../../src/domain/cluster/selection.ts';
 import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
 import { parseClusters, parseResources } from '../../../fixtures/inventory.ts';
-import { buildClusterSpec, buildRequest, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { buildClusterSpec, buildRequest } from '../../../fixtures/requests.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
 const formatNames = (migration: ClusterSummary[]) => migration.map(({ name }) => name).join('+');
@@ -57,38 +57,32 @@ testRule(
       ...cluster,
       listedTenants: [`ocp_${cluster.name}`],
     }));
-    const { eligible, ineligible } = partitionByEligibility(
-      clusters,
-      [buildRequest([]), request],
-      [{ ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true }],
-    );
+    const { eligible, ineligible } = partitionByEligibility(clusters, [buildRequest([]), request]);
     return [
       eligible.map(formatNames),
       ineligible.map(({ migration, reason }) => `${formatNames(migration)} ${reason}`),
     ];
   },
   [
-    'a, locked, b MOVED_OUT, s+c STOPPED | a, s+c',
+    'a, locked, b MOVED_OUT, s+c STOPPED | a, s+c, locked locked',
     'a OPERATING, s+b OPERATING | a status, s+b status',
     'a:2+a, a:3+b, locked:2 | a+a, a+b, locked',
-    'locked+a | a',
-    'ocp_meta+a, own+b | ocp_meta+a suspected-metadata, own+b metadata',
-    's+own | s+own metadata',
+    'locked+a | locked+a locked',
+    'ocp_meta+a | ocp_meta+a suspected-metadata',
     's+ocp_meta, monitor | s+ocp_meta suspected-metadata, monitor suspected-metadata',
   ],
 );
 
 testRule(
   'groups OBProxies with the clusters that they serve or run next to',
-  (hosts, served, metadataKey) =>
-    groupByProxy(parseClusters('c, s+b, a, t+ocp_meta'), parseResources(hosts, served), metadataKey).map(
+  (hosts, served) =>
+    groupByProxy(parseClusters('c, s+b, a, t+ocp_meta'), parseResources(hosts, served)).map(
       ({ proxies, migrations, omitted }) =>
         `${proxies.map(({ name }) => name)} [${migrations.join(' ')}] omits [${omitted}]`,
     ),
   [
-    'c odp1 | a ocp_meta, b | | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
-    '| a c | a:1 | odp0 [c:1] omits [a:1]',
-    '| a, b, s a | | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
+    'c odp1 | a ocp_meta, b | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
+    '| a, b, s a | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
   ],
 );
 
@@ -100,5 +94,5 @@ it('adds the standby of a chosen primary, but not the primary of a chosen standb
 it('leaves out a busy primary together with all of its standbys', () => {
   const standbys = parseClusters('s, t').map((cluster) => ({ ...cluster, type: 'STANDBY' }));
   const migration = [...standbys, { ...ORDERS_CLUSTER, status: 'OPERATING', standbys }];
-  expect(partitionByEligibility(migration, [], []).ineligible).toEqual([{ migration, reason: 'status' }]);
+  expect(partitionByEligibility(migration, []).ineligible).toEqual([{ migration, reason: 'status' }]);
 });

@@ -21,13 +21,11 @@ testRule(
     'to V4.3.3, tenant strategy | kept, kept',
     'to V4.2.2, tenant strategy | manual, manual, pay',
     'to sh, tenant strategy | kept, kept',
-    'tenant strategy, lost earlier | manual, manual, pay',
+    'tenant strategy | manual, manual, pay',
     'to sh, one masked key | manual, manual, pay',
     'to V4.3.5, masked key | manual, manual, pay',
     'to sh, tenant strategy, unread strategies | manual, manual, the cluster, crm',
     'to sh, unread strategies, all tenants covered | manual, manual, crm',
-    'to sh, lost earlier | manual, manual, pay',
-    'to sh, lost earlier, tenant strategy | kept, kept',
   ],
 );
 

@@ -2,20 +2,22 @@ import { expect, it } from 'vitest';
 import {
   assessDecommission,
   type DecommissionAssessment,
+  findStrayClusters,
   listRemainingResources,
 } from '../../../../src/domain/follow-up/decommission.ts';
 import { parseClusters, parseResources } from '../../../fixtures/inventory.ts';
-import { buildRequest, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { CLUSTER } from '../../../fixtures/planner.ts';
+import { playScript } from '../../../fixtures/request-script.ts';
+import { atMinute, buildRequest } from '../../../fixtures/requests.ts';
+import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 const NO_RESOURCES = parseResources('', '');
 const EMPTY = {
   ocp: 'hz',
   proxyGroups: [],
   isArbitrationUnknown: false,
-  openRequests: [],
-  clustersWithFollowUps: [],
-  credentialImports: [],
+  unsettledRequests: [],
+  strayClusters: [],
   hasSkippedRecords: false,
   eligibleCount: 0,
   remaining: listRemainingResources([], NO_RESOURCES),
@@ -47,8 +49,7 @@ testRule(
 
 it.each<Partial<DecommissionAssessment>>([
   { hasSkippedRecords: true },
-  { openRequests: [buildRequest([])] },
-  { clustersWithFollowUps: [{ cluster: TRACKED_CLUSTER, followUps: [] }] },
+  { unsettledRequests: [buildRequest([])] },
   { remaining: listRemainingResources([], { ...NO_RESOURCES, arbitration: ['10.0.9.1'] }) },
 ])('keeps an OCP without clusters that still has something open (%#)', (facts) => {
   expect(assessDecommission({ ...EMPTY, ...facts })).toBe('no');
@@ -69,3 +70,47 @@ it('names the cluster that has left an idle host behind', () => {
     idleHosts: [{ of: { name: 'b' } }],
   });
 });
+
+testRule(
+  'asks for a check of a stray cluster, unless the listed clusters already mean no',
+  (listed) =>
+    assessDecommission({
+      ...EMPTY,
+      remaining: listRemainingResources(parseClusters(listed), NO_RESOURCES),
+      strayClusters: [{ key: 'c:1', ocps: [] }],
+    }),
+  ['| check-clusters', 'a | check-clusters', 'a, b | no'],
+);
+
+// Columns: the requests, oldest first, and each record's OCP, status and address.
+testRule(
+  'finds the former clusters of hz that are not in exactly one OCP',
+  (scripts, records) => {
+    const requests = scripts.split('; ').map((script, minute) => ({
+      ...playScript(script).request,
+      requestedAt: atMinute(minute).toISOString(),
+    }));
+    const listed = splitList(records).map((record) => {
+      const [ocp = '', status = 'RUNNING', address] = record.split(' ');
+      return { ...CLUSTER, ocp, status, ...(address && { addresses: [address] }) };
+    });
+    return findStrayClusters('hz', requests, listed);
+  },
+  [
+    'settle | bj |',
+    'settle | | payments:1001',
+    'settle | sh, bj | payments:1001 sh, bj',
+    'settle | sh TAKINGOVER | payments:1001',
+    'settle | sh RUNNING 10.9.9.9 | payments:1001',
+    'closed canceled | | payments:1001',
+    'two approvals: closed rejected | |',
+    'from bj: settle | |',
+    'migrate | |',
+    'settle; settle | | payments:1001',
+    'settle, check none, close unmanaged | |',
+    'settle, check none, close unmanaged | sh, bj | payments:1001 sh, bj',
+    'settle, check none, close unmanaged; settle | | payments:1001',
+    'settle; from bj: settle, check none, close unmanaged | |',
+    'settle; from bj: move-out | |',
+  ],
+);

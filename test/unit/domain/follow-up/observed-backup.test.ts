@@ -1,16 +1,15 @@
 import type { BackupActivity, BackupReport } from '../../../../src/domain/follow-up/backup-strategy.ts';
-import { toObservedBackups } from '../../../../src/domain/follow-up/observed-backup.ts';
-import { atMinute, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { classifyBackup } from '../../../../src/domain/follow-up/observed-backup.ts';
+import { atMinute } from '../../../fixtures/requests.ts';
 import { combine, testRule } from '../../../fixtures/rule-table.ts';
 
 const firstBackup = { requestedAt: atMinute(5).toISOString() };
-const tracked = {
-  ...TRACKED_CLUSTER,
-  leftAt: atMinute(0).toISOString(),
-  strategies: [
-    { scope: 'the cluster', firstBackup: { requestedAt: atMinute(0).toISOString() } },
-    { scope: 'pay', firstBackup },
-  ],
+const STRATEGIES: Record<string, object> = {
+  requested: { firstBackup },
+  rejected: { firstBackup: { ...firstBackup, rejection: {} } },
+  unreported: { summary: undefined },
+  cluster: { scope: 'the cluster' },
+  'every tenant': { scope: 'every tenant' },
 };
 const withActivity = (activity?: Partial<BackupActivity>) => ({
   firstBackups: [{ scope: 'pay', tenantId: 1, activity: { isRunning: false, ...activity } }],
@@ -22,28 +21,34 @@ const REPORTS: Record<string, Partial<BackupReport>> = {
   'no backup': withActivity(),
   running: withActivity({ isRunning: true }),
   failed: withActivity({ failedAt: atMinute(6) }),
-  succeeded: withActivity({ succeededAt: atMinute(2) }),
+  succeeded: withActivity({ succeededAt: atMinute(0), isRunning: true }),
   'old results': withActivity({ succeededAt: atMinute(-1), failedAt: atMinute(4) }),
 };
 
 testRule(
-  'judges backups at a given minute, if the first was requested at minute 5',
-  (report, minute) => [
-    ...toObservedBackups(
-      tracked,
+  'judges a strategy at a given minute, after a move-out at minute 0 and any request at minute 5',
+  (strategy, report, minute) =>
+    classifyBackup(
+      { scope: 'pay', summary: 'daily', ...combine(STRATEGIES, strategy) },
       { strategies: [], unreadable: [], ...combine(REPORTS, report) },
-      atMinute(Number(minute)),
+      { leftAt: atMinute(0).toISOString(), now: atMinute(Number(minute)) },
     ),
-  ],
   [
-    'all tenants covered | 7 | the cluster, on, every tenant, on',
-    'succeeded, unread tenants | 7 | pay, unreadable, every tenant, unreadable',
-    'succeeded | 7 | pay, on',
-    'listed | 7 | pay, on',
-    'listed, failed | 7 | pay, first-backup-due',
-    'old results | 14 | pay, first-backup-pending',
-    'no backup | 15 | pay, first-backup-due',
-    'no backup | -60 | pay, first-backup-due',
-    'running | 600 | pay, first-backup-pending',
+    'cluster | all tenants covered | 7 | on',
+    'every tenant | all tenants covered | 7 | on',
+    '| all tenants covered | 7 | backups-off',
+    'cluster | listed, succeeded, unread tenants | 7 | backups-off',
+    'unreported | | 7 | backups-unknown',
+    'unreported | listed | 7 | on',
+    '| succeeded, unread tenants | 7 | backups-unknown',
+    '| succeeded | 7 | on',
+    '| old results | 7 | first-backup',
+    '| running | 600 | backup-pending',
+    'requested | listed, failed | 7 | first-backup',
+    'requested | old results | 14 | backup-pending',
+    'requested | no backup | 15 | first-backup',
+    'requested | no backup | -60 | first-backup',
+    'rejected | no backup | 7 | first-backup',
+    'rejected | running | 7 | backup-pending',
   ],
 );

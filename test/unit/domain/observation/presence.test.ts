@@ -154,14 +154,10 @@ testRule(
 );
 
 it("collects a cluster's facts without the settings of its strategies, which may hold keys", () => {
-  const traits = { scope: 'pay', isKeyMissing: true, hasSeparateLogStorage: true } as const;
+  const traits = { scope: 'pay', summary: 'daily', isKeyMissing: true, hasSeparateLogStorage: true } as const;
   const tenants = { standbyTenants: ['crm'], tenantNames: ['pay'], coversAllTenants: true };
-  const backups = { ...tenants, strategies: [{ ...traits, settings: {}, summary: '' }] };
-  const facts = readClusterFacts(
-    buildSnapshot({ ...movingOut('failed'), backups }),
-    { ocps: [], trackedClusters: [] },
-    HZ,
-  );
+  const backups = { ...tenants, strategies: [{ ...traits, settings: {} }] };
+  const facts = readClusterFacts(buildSnapshot({ ...movingOut('failed'), backups }), [], HZ);
   expect(facts).toMatchObject({ ...tenants, task: { id: 8 } });
   expect(facts?.backupStrategies).toEqual([traits]);
 });

@@ -5,7 +5,6 @@ import type {
   BackupReport,
   BackupStrategy,
 } from '../../../../src/domain/follow-up/backup-strategy.ts';
-import type { TrackedStrategy } from '../../../../src/domain/follow-up/cluster-record.ts';
 import {
   accepted,
   approving,
@@ -24,8 +23,9 @@ import {
   TAKEN_OVER,
   testPlans,
   UNANSWERED,
+  withEvents,
 } from '../../../fixtures/planner.ts';
-import { atMinute, buildClusterSpec, TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { atMinute, buildClusterSpec, PAYMENTS } from '../../../fixtures/requests.ts';
 
 const TENANT: BackupStrategy = {
   scope: 'pay',
@@ -35,15 +35,15 @@ const TENANT: BackupStrategy = {
 };
 const CRM = { ...TENANT, scope: 'crm' };
 const WHOLE_CLUSTER = { ...TENANT, scope: CLUSTER_SCOPE };
-const FINISHES = ['update-strategies', 'backups-recreated'];
+const FINISHES = 'backups-recreated';
 
 /** The cluster is in the target, and had these strategies in the source. */
-function arrivedWith(...strategies: (BackupStrategy & TrackedStrategy)[]): PlannerCase {
-  return {
-    ...TAKEN_OVER,
-    savedStrategies: strategies,
-    trackedClusters: [{ ...TRACKED_CLUSTER, strategies }],
-  };
+function arrivedWith(...saved: BackupStrategy[]): PlannerCase {
+  const strategies = saved.map(({ scope, summary }) => ({ scope, summary }));
+  return withEvents(
+    { ...TAKEN_OVER, savedStrategies: { [PAYMENTS]: saved } },
+    { type: 'strategies-read', cluster: PAYMENTS, strategies },
+  );
 }
 
 const reporting = (backups: Partial<BackupReport>): OcpState => ({ ...TAKEN_OVER.sh, backups });
@@ -51,12 +51,11 @@ const SETTING_UP = accepted({ strategy: { set: { taskId: 20 } } });
 
 describe('a backup strategy', () => {
   const BOTH = arrivedWith(WHOLE_CLUSTER, TENANT);
-  const tracked = { ...TRACKED_CLUSTER, strategies: [TENANT] };
+  const backups = { ...REPLICA_SPEC.backups, strategies: [TENANT, CRM] };
   const IN_PAIR = [
     {
-      savedStrategies: [TENANT],
-      trackedClusters: [{ ...tracked, id: 'CL-2', name: 'replica', addresses: ['10.0.0.12'] }, tracked],
-      spec: { migrations: [[buildClusterSpec(), REPLICA_SPEC]] },
+      savedStrategies: { [PAYMENTS]: [TENANT], 'replica:1001': [CRM] },
+      spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
       sh: { clusters: [CLUSTER, REPLICA] },
     },
     { atSecond: 60 },
@@ -76,12 +75,14 @@ describe('a backup strategy', () => {
       'is skipped if its settings do not match the record',
       {
         ...BOTH,
-        savedStrategies: [
-          { ...TENANT, summary: 'weekly' },
-          { ...TENANT, scope: 'other' },
-        ],
+        savedStrategies: {
+          [PAYMENTS]: [
+            { ...TENANT, summary: 'weekly' },
+            { ...TENANT, scope: 'other' },
+          ],
+        },
       },
-      ...FINISHES,
+      FINISHES,
     ],
     [
       'is not sent while the existing ones are unknown',
@@ -96,7 +97,7 @@ describe('a backup strategy', () => {
     [
       'is not repeated after a rejection',
       [arrivedWith(TENANT), accepted({ strategy: { rejected: 'No' } })],
-      { changes: { pay: { rejection: 'No' } } },
+      { strategy: { scope: 'pay', rejection: 'No' } },
       'backups-recreated',
     ],
     ['is not repeated at once after a lost response', [BOTH, UNANSWERED], RETRIES],
@@ -119,11 +120,11 @@ describe('a backup strategy', () => {
     [
       'is given up after five minutes',
       [arrivedWith(TENANT), { ...UNANSWERED, atSecond: 300 }],
-      { changes: { pay: { obstacle: 'not-ready' } } },
+      { strategy: { scope: 'pay', obstacle: 'not-ready' } },
       'backups-recreated',
     ],
     ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
-    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP], { clusterId: 2, strategy: TENANT }],
+    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP], { clusterId: 2, strategy: CRM }],
     [
       'is sent while the target is busy with the cluster',
       { ...BOTH, sh: managing({ status: 'OPERATING' }) },
@@ -139,7 +140,7 @@ describe('a backup strategy', () => {
 
 describe('a first backup', () => {
   const spec = {
-    ...approving({ backups: { recreated: ['pay'], manual: [], firstBackups: ['pay'] } }),
+    ...approving({ backups: { strategies: [], recreated: ['pay'], manual: [], firstBackups: ['pay'] } }),
     startsFirstBackups: true,
   } as const;
   const listing = (
@@ -161,28 +162,25 @@ describe('a first backup', () => {
     [
       'is started after its intent is stored',
       DUE,
-      { kind: 'update-strategies', changes: { pay: { firstBackup } } },
+      { type: 'strategy-updated', strategy: { scope: 'pay', firstBackup } },
       { kind: 'start-backup', ocp: 'sh', tenantId: 30, strategy: TENANT },
     ],
-    ['needs the approval', { ...DUE, spec: { ...spec, startsFirstBackups: undefined } }, ...FINISHES],
-    ['needs the approval for its tenant', { ...arrivedWith(CRM), spec, sh: listing(CRM) }, ...FINISHES],
+    ['needs the approval', { ...DUE, spec: { ...spec, startsFirstBackups: undefined } }, FINISHES],
+    ['needs the approval for its tenant', { ...arrivedWith(CRM), spec, sh: listing(CRM) }, FINISHES],
     [
       'is not started after a rollback',
       { ...DUE, events: [chosen('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
-      ...FINISHES,
+      FINISHES,
     ],
-    [
-      'is never requested twice',
-      { ...arrivedWith({ ...TENANT, firstBackup }), spec, sh: DUE.sh, atSecond: 900 },
-      ...FINISHES,
-    ],
-    ['is not started while one runs', { ...DUE, sh: listing(TENANT, { isRunning: true }) }, ...FINISHES],
+    ['is never requested twice', [DUE, { atSecond: 900 }], FINISHES],
+    ['is not started while one runs', { ...DUE, sh: listing(TENANT, { isRunning: true }) }, FINISHES],
     ['waits while the backups are unreadable', { ...DUE, sh: listing(TENANT, 'unreadable') }, RETRIES],
     ['waits until its strategy is listed', [MISSING, accepted({ strategy: { set: {} } })], RETRIES],
     [
       'does not wait for a strategy that cannot be created',
       [MISSING, accepted({ strategy: { obstacle: 'separate-log-storage' } })],
-      ...FINISHES,
+      { strategy: { obstacle: 'separate-log-storage' } },
+      FINISHES,
     ],
     [
       'waits for the setup of its strategy',
@@ -191,19 +189,27 @@ describe('a first backup', () => {
     ],
     [
       'uses the saved key for a recreated strategy',
-      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: [WHOLE_CLUSTER, TENANT] }],
-      'update-strategies',
+      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: { [PAYMENTS]: [WHOLE_CLUSTER, TENANT] } }],
+      'strategy-updated',
       { strategy: { ...TENANT, storageId: 40 } },
     ],
-    ['does not use the saved key for another strategy', { ...DUE, sh: MASKED }, ...FINISHES],
-    ['is withdrawn if it was not sent', [DUE, NOT_SENT], { changes: { pay: { firstBackup: undefined } } }],
+    ['does not use the saved key for another strategy', { ...DUE, sh: MASKED }, FINISHES],
+    [
+      'is withdrawn if it was not sent',
+      [DUE, NOT_SENT],
+      { strategy: { scope: 'pay', firstBackup: undefined } },
+    ],
     ['backs off if it was not sent', [DUE, NOT_SENT, { atSecond: 15 }], RETRIES],
-    ['is sent after the backoff', [DUE, NOT_SENT, { atSecond: 16 }], 'update-strategies', 'start-backup'],
+    ['is sent after the backoff', [DUE, NOT_SENT, { atSecond: 16 }], 'strategy-updated', 'start-backup'],
     [
       'keeps its intent after a lost response',
       [DUE, { ...UNANSWERED, sh: listing(TENANT, { isRunning: true }) }],
-      ...FINISHES,
+      FINISHES,
     ],
-    ['records a rejection', [DUE, rejected()], { changes: { pay: { firstBackup: { rejection: FAILURE } } } }],
+    [
+      'records a rejection',
+      [DUE, rejected()],
+      { strategy: { scope: 'pay', firstBackup: { rejection: FAILURE } } },
+    ],
   ]);
 });

@@ -46,7 +46,7 @@ describe('a move-out', () => {
     [
       'is sent after the backups and the intent are stored',
       { ...PREPARED, hz: { ...managing(), tasks: [buildTask(7, 'succeeded')] } },
-      { kind: 'save-backups', backups: { unreadable: [] } },
+      { kind: 'save-backups', cluster: PAYMENTS, strategies: [{ scope: 'the cluster' }] },
       {
         intent: MOVE_OUT_OPERATION,
         lastTaskId: 7,
@@ -65,9 +65,25 @@ describe('a move-out', () => {
         },
         {},
       ],
-      { backups: { unreadable: [] } },
+      { strategies: [{ scope: 'the cluster' }] },
       { clusterId: 4, status: 'STOPPED' },
       { clusterId: 4, params: { keepClusterInfo: false } },
+    ],
+    [
+      'records that a strategy was deleted since the form',
+      { ...PREPARED, hz: { ...managing(), backups: { strategies: [] } } },
+      'save-backups',
+      { type: 'strategies-read', cluster: PAYMENTS, strategies: [] },
+      'operation-intended',
+      'move-out',
+    ],
+    [
+      'keeps a strategy that the cluster has lost by leaving and returning',
+      withEvents(
+        { ...PREPARED, hz: { ...managing(), backups: { strategies: [] } } },
+        { type: 'cluster-returned', cluster: PAYMENTS },
+      ),
+      ...MOVES_OUT,
     ],
     [
       'of a standby also saves the backups of its primary',
@@ -191,7 +207,7 @@ describe('a takeover', () => {
     [
       'is sent after its intent is stored',
       { ...HOSTS_DELETED, sh: { tasks: [buildTask(6, 'failed')] } },
-      { intent: TAKEOVER_OPERATION, lastTaskId: 0, credentialId: 3 },
+      { intent: TAKEOVER_OPERATION, lastTaskId: 0 },
       { kind: 'takeover', ocp: 'sh', params: TAKEOVER_PARAMS },
     ],
     [

@@ -1,10 +1,11 @@
 /** Folding a request from its events. test/model-check explores every path of a migration. */
 
 import { expect, it } from 'vitest';
+import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import { holdsAnyLock, listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import type { EventBody } from '../../../../src/domain/request/events.ts';
 import { eventSchema } from '../../../../src/domain/request/events.ts';
-import { foldRequest, InvalidHistoryError, mayNeedFollowUp } from '../../../../src/domain/request/request.ts';
+import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
 import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
@@ -60,11 +61,14 @@ testRule(
 );
 
 testRule(
-  'locks the clusters of unfinished migrations in both OCPs',
-  (script) => listLockKeys(playScript(script).request),
+  'locks the clusters in both OCPs, and wherever they are, until their follow-ups are closed',
+  (script) => [...new Set(listLockKeys(playScript(script).request))],
   [
     'pair: | replica:1001 in hz, replica:1001 in sh, payments:1001 in hz, payments:1001 in sh',
-    'batch: migrate, next, move-out, closed expired | loyalty:1001 in hz, loyalty:1001 in sh',
+    'migrate, check bj | payments:1001 in hz, payments:1001 in sh, payments:1001 in bj',
+    'no target: move-out, ended moved-out | payments:1001 in hz',
+    'pair: settle | payments:1001 in hz, payments:1001 in sh',
+    'batch: settle, next, move-out, closed expired | loyalty:1001 in hz, loyalty:1001 in sh',
   ],
 );
 
@@ -119,17 +123,6 @@ it.each(['root@sys', 'proxyro@sys', 'hosts'])(
   },
 );
 
-testRule(
-  'expects follow-ups after a move-out or a hand-off',
-  (script) => playScript(script).request.migrations.map(mayNeedFollowUp),
-  [
-    'move-out | false',
-    'move-out, ended rolled-back | true',
-    'moving-out, ended rolled-back | false',
-    'moving-out, ended handed-off | true',
-  ],
-);
-
 it('stores the IDs of Enterprise Grid users and of user groups', () => {
   const event = {
     ...buildRequestedEvent(),
@@ -150,4 +143,27 @@ it('orders the specs by the roles at the start', () => {
     request.spec,
   );
   expect(migrations[0]?.clusterSpecs).toMatchObject([{ id: 1 }, { id: 2 }]);
+});
+
+it('logs each cluster of the closed follow-ups once, with the reason', () => {
+  const followUps = (['unmanaged', 'hand-off'] as const).map((kind) => ({ kind, cluster: 'a:1' }));
+  const { decisions } = buildRequest([{ type: 'follow-ups-closed', followUps, reason: 'Retired' }]);
+  expect(decisions).toMatchObject([{ clusters: ['a:1'], followUps, detail: 'Retired' }]);
+});
+
+it('updates one strategy of one cluster, without restarting the timers of the step', () => {
+  const [pay, crm] = [{ scope: 'pay' }, { scope: 'crm' }];
+  const rejected = { ...pay, rejection: 'No' };
+  const [migration] = buildRequest(
+    [
+      { migration: 0, type: 'strategies-read', cluster: 'replica:1001', strategies: [pay] },
+      { migration: 0, type: 'strategies-read', cluster: 'payments:1001', strategies: [pay, crm] },
+      { migration: 0, type: 'strategy-updated', cluster: 'payments:1001', strategy: rejected },
+    ],
+    playScript('pair:').request.spec,
+  ).migrations;
+  expect(migration?.history).toEqual({
+    ...EMPTY_HISTORY,
+    strategies: { 'replica:1001': [pay], 'payments:1001': [rejected, crm] },
+  });
 });

@@ -1,56 +1,58 @@
-import {
-  estimateSchedule,
-  getMedianDurationMs,
-  listPastMigrations,
-} from '../../../../src/domain/schedule/estimate.ts';
+import { getMigration } from '../../../../src/domain/request/request.ts';
+import { estimateSchedule } from '../../../../src/domain/schedule/estimate.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
+import { atMinute, UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
 import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
-  'estimates the end and each night at 10:30, given the hours and the minutes per migration',
-  (script, hours, minutes) => {
-    const calendar = createTestCalendar(hours);
-    const estimate = estimateSchedule(playScript(script).request, Number(minutes) * 60_000, atMinute(30), {
-      calendar,
+  'estimates the duration, the end and each night at 10:10, given the off-peak hours',
+  (script, hours) => {
+    const estimate = estimateSchedule(playScript(script).request, atMinute(10), {
+      calendar: createTestCalendar(hours),
     });
     return estimate && [`${estimate.ms / 60_000} min`, estimate.end, estimate.nights];
   },
   [
-    'batch, two approvals: | | 20 | 60 min, 11:30, 10:30 3',
-    'pair: | | 20 | 20 min, 10:50, 10:30 2',
-    'batch: migrate, next, next, move-out | | 40 | 80 min, 11:24, 10:04 2',
-    'move-out | | 10 | 10 min, 10:30, 10:01 1',
-    'move-out, stall unreachable | | 40 | 40 min, 11:10, 10:30 1',
-    'move-out, stall unreachable, stall-cleared | | 40 | 40 min, 10:42, 10:02 1',
-    'batch, off-peak: | Mon 22:00-23:00; Tue 22:00-02:00 | 40 | 120 min, 11-03T23:20, 22:00 1, 11-03T22:00 2',
-    'off-peak: | | 40 |',
-    'migrate | | 40 |',
+    'batch, two approvals: | | 45 min, 10:55, 10:10 3',
+    'pair: | | 30 min, 10:40, 10:10 2',
+    'batch: ended not-migrated, next, next, move-out | | 30 min, 10:34, 10:04 2',
+    'batch: move-out, ended migrated, next, move-out, closed canceled | | 1 min, 10:10, 10:04 1',
+    'move-out, stall unreachable | | 15 min, 10:25, 10:10 1',
+    'move-out, stall unreachable, stall-cleared | | 15 min, 10:17, 10:02 1',
+    'batch, off-peak: | Mon 22:00-22:40; Tue 22:00-02:00 | 45 min, 11-03T22:30, 22:00 1, 11-03T22:00 2',
+    'off-peak: | |',
+    'migrate | |',
   ],
 );
 
 testRule(
-  'times successful migrations between the same OCPs, without their stalls',
-  (script, source, target) =>
-    getMedianDurationMs({ source, target }, listPastMigrations(playScript(script).request)),
-  [
-    'move-out, stall unreachable, stall unreachable, taking-over, ended migrated | hz | sh | 120000',
-    'move-out, ended rolled-back | hz | sh |',
-    'ended migrated | hz | sh |',
-    'migrate | hz | bj |',
-    'migrate | bj | sh |',
-  ],
-);
-
-testRule(
-  'takes the median duration',
-  (durations) => {
-    const route = { source: 'hz' };
-    return getMedianDurationMs(
-      route,
-      splitList(durations).map((ms) => ({ ...route, ms: Number(ms) })),
-    );
+  'times the successful migrations without their stalls, and otherwise guesses',
+  (script) => {
+    const { durationMs = 0, isGuess } = playScript(`batch: ${script}`).status.estimate ?? {};
+    return [`${durationMs / 60_000} min`, { isGuess }];
   },
-  ['10, 900, 9 | 10', '10, 20 | 20'],
+  [
+    'move-out, stall unreachable, stall unreachable, taking-over, ended migrated | 4 min',
+    'move-out, ended rolled-back | 30 min, isGuess',
+    'ended migrated | 30 min, isGuess',
+  ],
+);
+
+testRule(
+  'takes the median of the minutes that the finished migrations took',
+  (durations) => {
+    const { request } = playScript('batch: migrate');
+    const done = getMigration(request, 0);
+    const finished = splitList(durations).map((minutes) => ({
+      ...done,
+      history: { ...done.history, endedAt: atMinute(1 + Number(minutes)).toISOString() },
+    }));
+    return estimateSchedule(
+      { ...request, migrations: [...finished, getMigration(request, 1)] },
+      atMinute(60),
+      UNRESTRICTED_SCHEDULE,
+    )?.end;
+  },
+  ['10, 50, 9 | 11:10', '10, 20 | 11:20'],
 );

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseClusterKey } from '../../../../src/domain/cluster/cluster.ts';
-import type { TrackedCluster } from '../../../../src/domain/follow-up/cluster-record.ts';
 import { getClusterLabel, listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
-import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { atMinute, PAYMENTS } from '../../../fixtures/requests.ts';
 import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 
 // The database was RUNNING at the request, and STOPPED when an operation was sent.
@@ -45,9 +44,9 @@ testRule(
     'pair: move-out, see in-bj unavailable missing | moving-out, unknown, 10:01 UNAVAILABLE, taking-over, unmanaged 10:01, 10:01 STOPPED',
     'see in-source hz-silent | queued, unknown, 10:00 RUNNING',
     'move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded | rolling-back, managed hz, STOPPED',
-    'migrate, see gone | migrated, managed sh, STOPPED',
+    'migrate, check sh, see gone | migrated, managed sh, STOPPED',
     'no target: move-out | moving-out, unmanaged 10:01, 10:01 STOPPED',
-    'pair: move-out, ended rolled-back aborted | not-migrated, managed hz, RUNNING, rolled-back, managed hz, STOPPED',
+    'pair: move-out, ended rolled-back aborted, check hz, primary, check hz | not-migrated, unwatched hz, 10:01 RUNNING, rolled-back, managed hz, STOPPED',
   ],
 );
 
@@ -63,15 +62,39 @@ testRule(
   ['b:1 | a', 'b:1, a:2 | a:1'],
 );
 
-it.each<[string, Partial<TrackedCluster>, string | undefined]>([
-  ['nothing else has happened', {}, undefined],
-  ['a later request has moved it', { request: 'MO-B' }, 'later-request'],
-  ['a later request has not moved it yet', { request: 'MO-B', isMigrating: true }, undefined],
-  ['a later request was canceled', { request: 'MO-B', source: 'sh', locations: { sh: true } }, undefined],
-  ['someone has moved it in a console', { locations: { sh: false, bj: true } }, 'moved-in-console'],
-])('keeps the result of a migrated cluster if %s', (_, overrides, change) => {
-  const { request } = playScript('ended migrated');
-  const tracked = { ...TRACKED_CLUSTER, locations: { hz: false, sh: true }, ...overrides };
-  const [cluster] = listClusterStatuses(request, { trackedClusters: [{ cluster: tracked, followUps: [] }] });
-  expect([cluster?.phase, cluster?.externalChange?.kind]).toEqual(['migrated', change]);
+testRule(
+  'says who manages a cluster after its migration, only while it has a follow-up',
+  (script) => playScript(script).status.clusters.map(({ management }) => management),
+  [
+    'migrate | unknown',
+    'migrate, close location-unknown | unwatched sh',
+    'migrate, check bj | managed bj',
+    'migrate, check hz+sh | managed hz, sh',
+    'migrate, check hz+sh, close managed-twice | unwatched hz, sh',
+    'migrate, check sh, check none, check none | unmanaged 10:03',
+    'migrate, check none, close unmanaged | unwatched',
+    'no target: move-out, end-unmanaged | unmanaged 10:01',
+    'settle | unwatched sh',
+    'closed canceled | unwatched hz',
+  ],
+);
+
+testRule(
+  'dates a takeover from the first check that shows it, or from its confirmation',
+  (script) =>
+    playScript(`no target: move-out, ended moved-out, ${script}`).status.clusters[0]?.managedAgainAt,
+  [
+    'check none, close credential-import |',
+    'check none, close unmanaged | 10:04',
+    'check none, check sh backups-off, check sh on | 10:04',
+  ],
+);
+
+it('names the credential file, the strategies and the latest check, even if that stored nothing', () => {
+  const { request, status } = playScript('migrate, check sh, check sh on');
+  expect(status.clusters).toMatchObject([
+    { credentialFile: 'a.zip', strategies: [{ scope: 'the cluster' }], checkedAt: atMinute(3).toISOString() },
+  ]);
+  const latest = { checkedAt: atMinute(9).toISOString() };
+  expect(listClusterStatuses(request, { checks: new Map([[PAYMENTS, latest]]) })).toMatchObject([latest]);
 });

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
-import type { FollowUp } from '../../../../src/domain/follow-up/follow-up.ts';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
-import { listFollowUpsByUrgency } from '../../../../src/domain/status/follow-up-status.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
+import { listClustersWithBackupsOff, listUnsettledClusters } from '../../../../src/domain/status/status.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
-import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
 testRule(
@@ -24,15 +22,20 @@ testRule(
     'move-out, send takeover target, reject record-exists | needs-attention, critical, 10:03, roll-back',
     'batch: moving-out, fail-task, next, stall-at none | needs-attention, critical, 10:04, retry',
     'move-out, reject record-exists, see sh-silent | needs-attention, critical, 10:02, retry',
-    'batch, canary: migrate | paused, none, resume',
-    'batch, canary: downtime, migrate | paused, none, 10:01',
-    'batch: move-out, paused, ended rolled-back | paused, none, 10:03, resume',
-    'batch: move-out, ended handed-off | paused, warning, 10:02',
-    'batch: move-out, ended rolled-back, closed canceled | rolled-back, none',
+    'batch, canary: settle | paused, none, resume',
+    'batch, canary: migrate | paused, warning, resume',
+    'batch, canary: downtime, settle | paused, none, 10:01',
+    'batch: move-out, paused, ended rolled-back, check hz | paused, none, 10:03, resume',
+    'batch: move-out, ended handed-off, check none | paused, warning, 10:02',
+    'batch: move-out, ended rolled-back, check hz, closed canceled | rolled-back, none',
     'batch: migrate, closed canceled | incomplete, warning',
     'ended not-migrated | incomplete, warning',
-    'move-out, taking-over, confirm, ended handed-off | completed, none',
-    'move-out, ended handed-off, see in-both | incomplete, warning',
+    'move-out, taking-over, confirm, ended handed-off, check sh | completed, none',
+    'move-out, ended handed-off, check sh, close hand-off, close credential-import | completed, none',
+    'migrate | completed, warning',
+    'migrate, check sh backups-off | completed, warning',
+    'batch: migrate, check sh backups-off | running, none',
+    'move-out, ended handed-off, check hz+sh | incomplete, critical',
   ],
 );
 
@@ -58,25 +61,26 @@ testRule('lists the manual steps', (script) => playScript(script).status.manualS
   'leftovers: move-out, ended rolled-back stale | stale-record payments:1001 sh',
   'batch: move-out, hosts-deleted payments-a1, ended migrated, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended rolled-back | retain-hosts payments-a1',
   'ended not-migrated stale |',
+  'neighbors: migrate | migrate-neighbors a:1, b:1',
+  'neighbors: move-out, ended rolled-back |',
 ]);
 
 testRule(
   'says when a request starts or started, and how long it may take',
   (script) => {
-    const { startsAt, startedAt, roughDurationMs, estimate, isCanaryPending } = playScript(script).status;
+    const { startsAt, startedAt, estimate, isCanaryPending } = playScript(script).status;
     return [
       startsAt && `starts ${startsAt.slice(11, 16)}`,
       startedAt,
-      roughDurationMs && `${roughDurationMs / 60_000} min`,
       estimate?.endsAt,
       { isCanaryPending, isLowerBound: estimate?.isLowerBound },
     ];
   },
   [
-    'pair, canary, at noon: | starts 12:00, 30 min',
-    'at noon: stall-at none | 15 min',
-    'at noon: closed canceled | 0',
-    'batch, canary: ended not-migrated | 30 min, isCanaryPending',
+    'pair, canary, at noon: | starts 12:00, 12:30, isLowerBound',
+    'at noon: stall-at none | 10:45, isLowerBound',
+    'at noon: closed canceled |',
+    'batch, canary: ended not-migrated | 11:00, isCanaryPending isLowerBound',
     'batch: move-out, ended migrated, paused | 10:01, 10:32, isLowerBound',
     'batch: move-out, ended migrated, next, stall blocked | 10:01, 10:32, isLowerBound',
     'batch: move-out, ended migrated, next, move-out, choose roll-back | 10:01, 10:31, isLowerBound',
@@ -98,25 +102,27 @@ testRule(
   'offers a new request for the clusters that are still in the source',
   (script) => playScript(script).status.requestableClusters,
   [
-    'batch, excluded: move-out, ended handed-off, next, move-out, ended rolled-back, closed canceled | loyalty:1001 loyalty, cards:1001 cards, busy:1 busy',
+    'batch, excluded: move-out, ended handed-off, next, move-out, ended rolled-back, check hz, closed canceled | loyalty:1001 loyalty, cards:1001 cards, busy:1 busy',
   ],
 );
 
-it('lists the most urgent follow-ups first', () => {
-  const strategy = { scope: 'pay' };
-  const followUps: FollowUp[] = [
-    { kind: 'managed-twice', ocps: [] },
-    { kind: 'unmanaged' },
-    { kind: 'handoff-task-failed' },
-    { kind: 'location-unknown' },
-    { kind: 'backups-off', strategy },
-    { kind: 'first-backup', strategy },
-    { kind: 'backups-unknown', strategy },
-    { kind: 'backup-pending', strategy },
-  ];
-  const listed = listFollowUpsByUrgency([{ cluster: TRACKED_CLUSTER, followUps: followUps.toReversed() }]);
-  expect(listed.map(({ followUp }) => followUp)).toEqual(followUps);
-});
+testRule(
+  'lists the clusters that are not yet in their new OCP, and those without backups',
+  (script) => {
+    const { status } = playScript(script);
+    return [
+      listUnsettledClusters(status).map(({ key }) => `unsettled ${key}`),
+      listClustersWithBackupsOff(status),
+    ];
+  },
+  [
+    'batch: migrate, check none | unsettled payments:1001',
+    'moving-out, ended handed-off, check hz | unsettled payments:1001',
+    'moving-out, ended handed-off, check sh |',
+    'move-out, ended rolled-back, check hz first-backup | payments:1001',
+    'migrate, check sh backups-off, close backups-off pay | payments:1001',
+  ],
+);
 
 testRule(
   'shows the progress in clusters, and the task of any migration',

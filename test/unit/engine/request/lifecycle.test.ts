@@ -65,15 +65,10 @@ it.each<[Partial<Cursor>, number]>([
   },
 );
 
-it('enqueues a request after the work that follows its events, even if that fails or the write is in doubt', async () => {
+it('enqueues a request once its events are stored, or may be', async () => {
   const { engine, request, scheduler, requestStore } = await createIdleEngine();
-  const onStored = () => {
-    expect(scheduler.enqueue).not.toHaveBeenCalled();
-    throw DISK_FULL;
-  };
-  const append = () =>
-    appendEvents(engine, request, { decide: () => ({ events: [{ type: 'reminded' }] }), onStored });
-  await expect(append()).rejects.toBe(DISK_FULL);
+  const append = () => appendEvents(engine, request, { decide: () => ({ events: [{ type: 'reminded' }] }) });
+  await append();
   for (const error of [DISK_FULL, UNACKNOWLEDGED]) {
     requestStore.append = failWith(error);
     await expect(append()).rejects.toBe(error);

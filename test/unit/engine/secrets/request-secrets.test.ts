@@ -7,6 +7,7 @@ import {
   deleteStaleSecrets,
   deleteUnneededSecrets,
   loadRequestSecrets,
+  saveBackupSettings,
 } from '../../../../src/engine/secrets/request-secrets.ts';
 import {
   APPROVAL,
@@ -95,6 +96,20 @@ it.each([
     ALL,
   );
   expect(await reject(ALL)).toEqual({ ...ALL, ...changes });
+});
+
+it('replaces only the backup settings that were read again', async () => {
+  const { secretStore, id } = await arrange();
+  const pay = { scope: 'pay', summary: 'weekly', settings: {}, isKeyMissing: false };
+  const cart = { ...pay, scope: 'cart' };
+  const edited = { ...pay, summary: 'daily' };
+  await saveBackupSettings(secretStore, id, LOYALTY, [pay]);
+  await saveBackupSettings(secretStore, id, PAYMENTS, [pay, cart]);
+  await saveBackupSettings(secretStore, id, PAYMENTS, [edited]);
+  expect(await loadRequestSecrets(secretStore, id)).toEqual({
+    ...ALL,
+    strategies: { [LOYALTY]: [pay], [PAYMENTS]: [edited, cart] },
+  });
 });
 
 it('deletes the secrets of an ended request at startup, unless it is unreadable or they cannot be decrypted', async () => {

@@ -80,7 +80,7 @@ it.each<ScriptRow>([
   [
     'announces the pause after a hand-off only once no migration is in progress',
     `start, run, next, moved by hand => 🚨 @operators #channel
-     hand off => nothing
+     hand off, unmanaged => nothing
      previous, confirm, finish => ⚠️ @operators`,
   ],
   [
@@ -247,7 +247,6 @@ it.each<ScriptRow>([
     'tells the channel when two OCPs manage a migrated cluster, and when one does',
     `migrate => ✅ @operators
      managed twice => 🚨 @operators @admin #channel
-     hz silent => nothing
      managed twice => nothing
      fixed => ✅ #channel
      managed twice => 🚨 @operators @admin #channel

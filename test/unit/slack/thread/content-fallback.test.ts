@@ -12,7 +12,7 @@ it('retries a rejected message in its place, first with only its buttons, and th
   await expect(queue.post('C1', () => message, '1.1')).rejects.toThrow();
   expect(send.mock.calls.map(([, render, threadTs]) => ({ ...render(), threadTs }))).toMatchObject([
     message,
-    { blocks: [{ type: 'section' }, { accessory: {} }, { type: 'actions' }] },
+    { blocks: [{ type: 'section' }, { type: 'actions' }] },
     { blocks: [], text: expect.stringContaining(message.text), reply_broadcast: true, threadTs: '1.1' },
   ]);
   expect(report).toHaveBeenCalledTimes(2);

@@ -42,10 +42,9 @@ it.each<ScriptRow>([
      migrate (deleted) => [✓], [✓], [✓✓]`,
   ],
   [
-    'marks an earlier result while its backups are off, even after a failed read',
+    'marks an earlier result while its backups are off',
     `migrate, backups unknown => checklist, [✓]
      backups off, start => checklist, [⚠️], backups-off, [▶️]
-     backups unknown => checklist, [⚠️], backups-off, [▶️]
      fixed => resolved checklist, [✓], backups-off, [▶️]`,
   ],
   [

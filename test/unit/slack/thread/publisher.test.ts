@@ -35,7 +35,6 @@ function startPublisher(story: Story, driver: StoryDriver) {
   const engine: Engine = {
     ...driver.getEngine(),
     loadRequest: async () => story,
-    checkLocations: async () => (condition === 'unconfirmed' ? condition : 'checked'),
     getActivity: (request) => ({
       ...driver.getEngine().getActivity(request),
       hasStall: isStalled,
@@ -151,7 +150,7 @@ it.each([
   ],
   [
     'keeps posting while a canceled request finishes its migration',
-    'approve, move out, cancel, sh down (unconfirmed) => post alert ADA GRACE',
+    'approve, move out, cancel, sh down => post alert ADA GRACE',
     /post alert/,
   ],
   [
@@ -189,21 +188,13 @@ it.each([
     /edit [ar]/,
   ],
   [
-    'removes the buttons at once, but holds the closing message up to ten minutes for a location',
-    `approve, downtime => post event ADA GRACE, edit reply ADA GRACE, again in 300 s
-     cancel (unconfirmed) => edit card, edit reply ADA GRACE, again in 60 s
-     9 min (unconfirmed) => edit card, again in 60 s
-     1 min (unconfirmed) => post event ADA GRACE, never again`,
-    /edit [cr]|event ADA|again/,
-  ],
-  [
     'posts one reminder each morning, until nothing is left',
     `approve, migrate the rest, unmanaged => nothing
      720 min (post daily: internal_error) => nothing
      0 min => post daily-reminder ADA GRACE ADMIN ONCALL
      60 min => nothing
      1440 min => post daily-reminder ADA GRACE ADMIN ONCALL
-     fixed, 1440 min => nothing`,
+     close follow-ups, 1440 min => nothing`,
     /daily/,
   ],
   [
@@ -215,7 +206,6 @@ it.each([
      task fails => again in 15 s
      0 min (ten requests) => again in 30 s
      hand off, cancel => never again
-     0 min (unconfirmed) => never again
      0 min (broken) => nothing
      0 min => again in 60 s`,
     /again/,

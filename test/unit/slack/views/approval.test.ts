@@ -107,7 +107,7 @@ it.each([
   'says in Details who restores each backup (first backups approved: %s)',
   (startsFirstBackups, expected) => {
     const view = toRequestPreview(plain);
-    const backups = { recreated: ['app'], manual: ['crm'], firstBackups: ['app'] };
+    const backups = { strategies: [], recreated: ['app'], manual: ['crm'], firstBackups: ['app'] };
     const spec = { ...view.spec, startsFirstBackups, migrations: [[buildClusterSpec({ backups })]] };
     expect(formatDetails({ ...view, spec }).slice(-3)).toEqual(
       [/Moveout recreates.*`app`/, expected, /someone must set up.*`crm`/].map((line) =>

@@ -7,7 +7,7 @@ import { listFixtures } from '../../../gallery/requests.ts';
 import { createSnapshotView } from '../../../support/memory-thread.ts';
 import { startThreadStory } from '../../../support/thread-script.ts';
 
-it('offers every available action except Pause with its version token, and only the recommended one in green', () => {
+it('offers every available action that a full menu cannot drop with its version token, and only the recommended one in green', () => {
   for (const {
     title,
     view: { status },
@@ -19,7 +19,7 @@ it('offers every available action except Pause with its version token, and only 
     );
     expect(green.join(), title).toBe(status.recommendedAction ?? '');
     for (const { kind: action, versionToken } of status.actions)
-      if (action !== 'pause')
+      if (action !== 'pause' && (action !== 'close-follow-ups' || status.problems.length === 0))
         expect(JSON.stringify(elements), title).toContain(
           encodeButtonValue({ action, id: status.id, versionToken }),
         );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { needsOcpCheck } from '../../../../src/domain/actions/actions.ts';
 import { formatActionLabel, formatSubmitLabel } from '../../../../src/slack/messages/actions.ts';
 import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts';
-import { TRACKED_CLUSTER } from '../../../fixtures/requests.ts';
+import { PAYMENTS } from '../../../fixtures/requests.ts';
 import { buildFixture, listFixtures } from '../../../gallery/requests.ts';
 import { createSnapshotView } from '../../../support/memory-thread.ts';
 import { startThreadStory } from '../../../support/thread-script.ts';
@@ -22,14 +22,7 @@ it.each([
 it('names the backups that a rollback cannot recreate', () => {
   const strategies = [{ scope: 'points' }, { scope: 'cards', summary: 'daily' }];
   const story = startThreadStory('single').approve().moveOut().stall({ reason: 'unreachable' });
-  story.observeRequest({
-    trackedClusters: [
-      {
-        cluster: { ...TRACKED_CLUSTER, request: story.request.id, isMigrating: true, strategies },
-        followUps: [],
-      },
-    ],
-  });
+  story.record({ type: 'strategies-read', cluster: PAYMENTS, strategies });
   const blocks = renderConfirmation('roll-back', createSnapshotView(story.request, story));
   expect(JSON.stringify(blocks).match(/points|cards/g)).toEqual(['points']);
 });

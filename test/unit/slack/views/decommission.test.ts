@@ -3,48 +3,33 @@
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
 import type { OcpResources } from '../../../../src/domain/cluster/ocp-resources.ts';
-import type { TrackedCluster } from '../../../../src/domain/follow-up/cluster-record.ts';
-import type { RequestSpec } from '../../../../src/domain/request/events.ts';
+import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import type { EngineContext } from '../../../../src/engine/context.ts';
-import { createDurationHistory } from '../../../../src/engine/duration-history.ts';
-import { createFollowUpCache } from '../../../../src/engine/follow-up/follow-up-cache.ts';
 import { assessOcp } from '../../../../src/engine/follow-up/ocp-assessment.ts';
 import type { OcpClient } from '../../../../src/ports/ocp-client.ts';
 import { PHASE_ICONS } from '../../../../src/slack/messages/icons.ts';
-import { loadListedRequests } from '../../../../src/slack/request-list.ts';
-import { createViewContext } from '../../../../src/slack/request-view.ts';
 import {
   type DecommissionReport,
   renderDecommissionReport,
 } from '../../../../src/slack/views/decommission.ts';
 import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import {
-  buildRequest,
-  buildTrackedClusters,
-  inFirstMigration,
-  TRACKED_CLUSTER,
-  UNRESTRICTED_SCHEDULE,
-} from '../../../fixtures/requests.ts';
-import { createSlackContext } from '../../../support/slack-context.ts';
+import { buildRequest } from '../../../fixtures/requests.ts';
+import { buildFixture } from '../../../gallery/requests.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
-  /** The spec of an open request, if there is one. */
-  readonly spec?: Partial<RequestSpec>;
-  readonly trackedCluster?: Partial<TrackedCluster>;
-  /** The OCP that the clusters of an open credential import have left, if there is one. */
-  readonly importSource?: string;
-  /** The store that has skipped a file, if any. */
-  readonly damaged?: 'requests' | 'clusters';
+  readonly active?: MigrationRequest;
+  readonly archived?: MigrationRequest;
+  /** The kind of request whose file was skipped, if any. */
+  readonly damaged?: 'active' | 'archived';
   /** The clusters that OCP sh manages. */
   readonly targetClusters?: readonly ClusterSummary[];
 }
 
 async function loadReport({
   clusters = [],
-  spec,
-  trackedCluster,
-  importSource,
+  active,
+  archived,
   damaged,
   targetClusters = [],
   ...resources
@@ -54,65 +39,40 @@ async function loadReport({
     listClusters: async () => clusters,
     fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...resources }),
   };
-  const activeRequests = spec === undefined ? [] : [buildRequest([], spec)];
-  const movedOutCluster = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
-  const trackedClusters = trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }];
-  const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });
-  const withImports =
-    importSource === undefined ? [] : buildTrackedClusters(buildRequest(migrated, { source: importSource }));
-  const migratedClusters = withImports.map(({ name, obClusterId, addresses }) => ({
-    ...ORDERS_CLUSTER,
-    addresses,
-    ocp: 'sh',
-    name,
-    obClusterId,
-  }));
+  const clock = { now: () => new Date() };
   const engine = {
-    monotonicClock: { now: () => new Date() },
-    ocps: [ocp, { name: 'sh', listClusters: async () => [...targetClusters, ...migratedClusters] }],
+    clock,
+    monotonicClock: clock,
+    ocps: [ocp, { name: 'sh', listClusters: async () => targetClusters }],
     requestStore: {
-      listActive: async () => activeRequests,
-      hasSkippedActive: () => damaged === 'requests',
+      listActive: async () => (active ? [active] : []),
+      listEnded: async () => (archived ? [archived] : []),
+      hasSkippedActive: () => damaged === 'active',
+      hasSkippedArchived: () => damaged === 'archived',
     },
-    clock: { now: () => new Date() },
-    followUpCache: createFollowUpCache(),
-    memories: new Map(),
-    internalErrors: { isBlocking: () => false },
-    durationHistory: createDurationHistory(),
-    schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 86_400_000 },
-    trackedClusters: {
-      hasSkippedRecords: () => damaged === 'clusters',
-      list: () => [...trackedClusters, ...withImports],
-    },
-    ocpRecords: { list: () => [] },
   } as unknown as EngineContext;
-  const assessment = await assessOcp(engine, ocp as OcpClient);
-  const slack = createSlackContext(engine, { fetchCardLink: async () => undefined });
-  const openRequests = await loadListedRequests(slack, assessment.openRequests);
-  return { ...createViewContext(slack), ...assessment, openRequests };
+  return {
+    ...(await assessOcp(engine, ocp as OcpClient)),
+    now: clock.now(),
+    timezone: 'UTC',
+    unsettledRequests: [],
+  };
 }
 
 const withHostService = (type: string) => ({
   hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
 });
 
-const METADATA_CLUSTER = {
-  ...ORDERS_CLUSTER,
-  addresses: ['10.0.0.1'],
-  id: 'CL-1',
-  isMetadataCluster: true,
-  locations: { hz: true },
-} as const;
+const COMPLETED = buildFixture('completed').request;
+const IN_SOURCE = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
+const IN_TARGET = { ...IN_SOURCE, ocp: 'sh' };
+const withImport = (source: string) => ({
+  active: buildFixture('follow-up-credential-import', 'single', { source }).request,
+});
 
 it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdict'], isSafe: boolean]>([
   ['no remaining resources', {}, 'yes', true],
   ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
-  [
-    'only its known metadata cluster',
-    { clusters: [{ ...ORDERS_CLUSTER, addresses: ['10.0.0.1'] }], trackedCluster: METADATA_CLUSTER },
-    'one-cluster-left',
-    true,
-  ],
   ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, 'no', false],
   [
     'only the record of a moved-out cluster',
@@ -125,24 +85,39 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), 'no', false],
   ['an arbitration service', { arbitration: ['10.0.0.9'] }, 'no', false],
   ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
-  ['an open request as the source', { spec: { source: 'hz' } }, 'no', false],
-  ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, 'no', false],
-  ['an open request between two other OCPs', { spec: { source: 'sh', target: 'bj' } }, 'yes', true],
-  ['an open credential import', { importSource: 'hz' }, 'no', false],
-  ['an open credential import from another OCP', { importSource: 'bj' }, 'yes', true],
-  ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, 'no', false],
-  ['a request that cannot be read', { damaged: 'requests' }, 'no', false],
-  ['a tracked cluster that cannot be read', { damaged: 'clusters' }, 'no', false],
+  ['an open request as the source', { active: buildRequest([], { source: 'hz' }) }, 'no', false],
   [
-    'a cluster whose record lags behind its ended request',
-    { trackedCluster: { isMigrating: true } },
+    'an open request as the target',
+    { active: buildRequest([], { source: 'sh', target: 'hz' }) },
     'no',
     false,
   ],
-  ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, 'yes', true],
   [
-    'a moved-out cluster that an external OCP manages',
-    { trackedCluster: { externalOcp: { ocp: 'bj', by: 'U0ADA' } } },
+    'an open request between two other OCPs',
+    { active: buildRequest([], { source: 'sh', target: 'bj' }) },
+    'yes',
+    true,
+  ],
+  ['an open credential import', withImport('hz'), 'no', false],
+  ['an open credential import from another OCP', withImport('bj'), 'yes', true],
+  ['an open request that cannot be read', { damaged: 'active' }, 'no', false],
+  ['an archived request that cannot be read', { damaged: 'archived' }, 'no', false],
+  [
+    'a settled request that is not archived yet',
+    { active: COMPLETED, targetClusters: [IN_TARGET] },
+    'yes',
+    true,
+  ],
+  ['a former cluster that no OCP lists', { archived: COMPLETED }, 'check-clusters', false],
+  [
+    'a former cluster that two OCPs list',
+    { archived: COMPLETED, clusters: [IN_SOURCE], targetClusters: [IN_TARGET] },
+    'check-clusters',
+    false,
+  ],
+  [
+    'a takeover that a user has confirmed',
+    { archived: buildFixture('closed-without-target').request },
     'yes',
     true,
   ],
@@ -153,15 +128,15 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
 });
 
 it.each<[string, OcpScenario]>([
-  ['managed by another OCP', { targetClusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', addresses: ['10.0.0.1'] }] }],
-  ['unmanaged', { trackedCluster: { name: 'orders', obClusterId: 1002, addresses: ['10.0.0.1'] } }],
+  ['managed by another OCP', { targetClusters: [IN_TARGET] }],
+  ['unmanaged', { archived: COMPLETED }],
 ])('attributes a retained host to its cluster when the cluster is %s', async (_, scenario) => {
-  const hosts = [{ name: 'orders-a1', address: '10.0.0.1', services: [] }];
+  const hosts = [{ name: 'payments-a1', address: '10.0.1.1', services: [] }];
   const report = await loadReport({ hosts, ...scenario });
   expect(report.remaining.idleHosts).toMatchObject([
-    { name: 'orders-a1', of: { name: 'orders', obClusterId: 1002 } },
+    { name: 'payments-a1', of: { name: 'payments', obClusterId: 1001 } },
   ]);
-  expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/orders-a1\W+orders:1002/);
+  expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/payments-a1\W+payments:1001/);
 });
 
 it.each([
@@ -206,15 +181,6 @@ it.each<[string, OcpScenario, string[]]>([
     'omits a suspected metadata cluster',
     { proxies: buildProxies('a:1 ocp_meta:1', 'b:1 ocp_meta:1') },
     ['a:1', 'b:1'],
-  ],
-  [
-    'omits a known metadata cluster',
-    {
-      proxies: buildProxies('orders:1002'),
-      clusters: [{ ...ORDERS_CLUSTER, addresses: ['10.0.0.1'] }],
-      trackedCluster: METADATA_CLUSTER,
-    },
-    [],
   ],
   [
     'includes a cluster on whose host the OBProxy runs',

@@ -107,13 +107,8 @@ it.each([
   expect(values.retainedHosts).toHaveLength(retainedCount);
 });
 
-it.each([
-  [7, true],
-  [8, false],
-])('prefills the typed credential %i unless it was rejected', (credentialId, isPrefilled) => {
+it('prefills a typed credential', () => {
   const { takeoverRequirements: offer } = buildFormOffering({ credentials: [], types: [] });
-  const blocks = renderTakeoverFields(
-    offer && { ...offer, rejectedCredentialIds: [8], chosenHostSettings: { credentialId } },
-  );
-  expect(JSON.stringify(blocks).includes('initial_value')).toBe(isPrefilled);
+  const blocks = renderTakeoverFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
+  expect(JSON.stringify(blocks)).toContain('"initial_value":"7"');
 });

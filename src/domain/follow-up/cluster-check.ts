@@ -1,0 +1,16 @@
+import * as z from 'zod';
+import { observedBackupSchema } from './observed-backup.ts';
+
+export const clusterCheckSchema = z.object({
+  /** The OCPs that manage the cluster; absent if that is unknown. */
+  ocps: z.array(z.string()).readonly().optional(),
+  /** The OCPs in which an operator has abandoned an operation, and that have not answered since. They may manage it too. */
+  silentOcps: z.array(z.string()).optional(),
+  /** Whether it has left the source, even if it is back. It has then lost its credentials and backup strategies. */
+  hasLeft: z.boolean(),
+  /** The state of each previous strategy, by scope key. Empty unless it has left, and exactly one OCP manages it. */
+  backups: z.record(z.string(), observedBackupSchema),
+});
+
+/** The result of a check. It has no time, so that an unchanged result compares as equal. */
+export type ClusterCheck = Readonly<z.infer<typeof clusterCheckSchema>>;

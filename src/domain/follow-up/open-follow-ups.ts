@@ -1,0 +1,54 @@
+/** Derives what the clusters of a request still lack after their migrations, from its events alone. */
+import { sortBy } from '../../lib/sorting.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { ClusterCheck } from './cluster-check.ts';
+import type { FollowUp, FollowUpKind, FollowUpRef } from './follow-up.ts';
+import { FOLLOW_UP_KINDS, includesFollowUp } from './follow-up.ts';
+
+/** The part of a request from which its follow-ups are derived. */
+export interface FollowUpState {
+  readonly migrations: readonly Migration[];
+  /** The latest check of each cluster, by key. Its result dates from `at`, and its location from `since`. */
+  readonly checks: Readonly<Record<string, ClusterCheck & { readonly at: string; readonly since: string }>>;
+  /** The follow-ups that a user has closed, and that have not been fixed since. */
+  readonly closedFollowUps: readonly FollowUpRef[];
+}
+
+/** Lists the open follow-ups, the most urgent first. */
+export function listFollowUps(request: FollowUpState): FollowUp[] {
+  const open = deriveFollowUps(request).filter(
+    (followUp) => !includesFollowUp(request.closedFollowUps, followUp),
+  );
+  return sortBy(open, ({ kind }) => FOLLOW_UP_KINDS.indexOf(kind));
+}
+
+/** Lists the follow-ups including those that a user has closed. */
+export function deriveFollowUps({ migrations, checks }: FollowUpState): FollowUp[] {
+  return migrations.flatMap((migration) =>
+    migration.clusters.flatMap((cluster) => deriveClusterFollowUps(migration, cluster, checks[cluster])),
+  );
+}
+
+function deriveClusterFollowUps(
+  { outcome, history }: Migration,
+  cluster: string,
+  check: ClusterCheck | undefined,
+): FollowUp[] {
+  const hasLeft = check?.hasLeft || history.departed.includes(cluster);
+  const isUntouched = outcome === 'not-migrated' && !hasLeft && check === undefined;
+  if (outcome === undefined || isUntouched) return [];
+
+  const { ocps = [], backups = {} } = check ?? {};
+  const kinds: FollowUpKind[] = [];
+  if (ocps.length > 1) kinds.push('managed-twice');
+  if (ocps.length === 0) kinds.push(check?.ocps === undefined ? 'location-unknown' : 'unmanaged');
+  if (ocps.length === 1 && check?.silentOcps) kinds.push('location-unknown');
+  if (outcome === 'handed-off') kinds.push('hand-off');
+  if (hasLeft) kinds.push('credential-import');
+  return [
+    ...kinds.map((kind) => ({ kind, cluster, ocps })),
+    ...Object.entries(backups).flatMap(([scope, kind]) =>
+      kind === 'on' ? [] : { kind, cluster, scope, ocps },
+    ),
+  ];
+}

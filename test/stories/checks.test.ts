@@ -1,0 +1,159 @@
+/** When Moveout checks a cluster for follow-ups, what that costs, and which results it believes. */
+
+import { expect, it } from 'vitest';
+import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
+import { getMemory } from '../../src/engine/context.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
+import { PAYMENTS } from '../fixtures/requests.ts';
+import { fillForm } from '../simulation/actors/slack-user.ts';
+import { OCP_SCOPES } from '../simulation/scenario.ts';
+import { HOUR, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { breakOcp, expectState, runAfterMigration, runStory } from './story.ts';
+
+const IMPORT = 'credential-import';
+
+it('adds no event in a month of hourly checks, and reports every morning', () =>
+  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+    const eventCount = story.countEvents();
+    const since = now();
+    // Setting the clock forward spares a month of ticks.
+    for (let hour = 0; hour < 30 * 24; hour++) {
+      story.world.bot.settings.clockOffsetMs += HOUR;
+      story.world.bot.runHourlyCheck();
+      await sleep(2 * SECOND);
+    }
+    const listReads = story.world.network.listCalls(since).filter((call) => OCP_SCOPES.clusters.test(call));
+    expect(listReads).toHaveLength(30 * 24 * story.world.ocps.backends.size);
+    expect(story.countEvents()).toBe(eventCount);
+    expect(story.listMentions('daily-reminder')).toHaveLength(30);
+  }));
+
+it("reads each OCP's lists once to check 50 clusters of several requests", () => {
+  const inventory = buildInventory(Array.from({ length: 51 }, (_, index) => `shop${index}`));
+  const migrations = inventory.clusters.map((cluster) => [getClusterKey(cluster)]);
+  return runStory({ inventory }, async (story) => {
+    const { world } = story;
+    for (const batch of [migrations.slice(0, 25), migrations.slice(25, 50)]) {
+      await story
+        .getEngine()
+        .submitRequest(await fillForm(world, { migrations: [], hasNoTarget: true }, batch));
+      await story.click('approve');
+      await story.waitHours(1);
+      expect(story.listFollowUps().filter((kind) => kind === 'unmanaged')).toHaveLength(25);
+    }
+    const since = now();
+    await story.checkFollowUps();
+    const calls = world.network.listCalls(since);
+    expect(calls.filter((call) => OCP_SCOPES.clusters.test(call))).toHaveLength(2);
+    expect(calls.filter((call) => OCP_SCOPES.hosts.test(call)).length).toBeLessThanOrEqual(2);
+  });
+});
+
+it('keeps the result and the time of the last successful read, and mentions no one, while reads fail', () =>
+  runAfterMigration({}, async (story) => {
+    await story.checkFollowUps();
+    const checkedAt = story.world.bot.clock.now().toISOString();
+    const mentions = story.listMentions();
+    await story.cause(breakOcp('sh', 'refused'));
+    await story.waitHours(3);
+    expect(story.getStatus()).toMatchObject({
+      clusters: [{ checkedAt }],
+      followUps: [{ kind: IMPORT, ocps: ['sh'] }],
+    });
+    expect(story.listMentions()).toEqual(mentions);
+  }));
+
+it('believes an empty list only after five minutes, even if the last follow-up is closed meanwhile', () =>
+  runAfterMigration({}, async (story) => {
+    await story.cause(breakOcp('sh', 'empty'));
+    await story.checkFollowUps();
+    await story.closeFollowUps(IMPORT);
+    await story.waitMinutes(4.5);
+    expect([story.listFollowUps(), story.isArchived()]).toEqual([[], false]);
+    await story.waitMinutes(1);
+    expect(story.listFollowUps()).toEqual(['unmanaged']);
+  }));
+
+it('stores the result of two simultaneous checks once, with its time', () =>
+  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+    await story.checkFollowUps();
+    const eventCount = story.countEvents();
+    await story.sh.setUpBackups();
+    await Promise.all([story.checkFollowUps(), story.checkFollowUps()]);
+    expect(story.world.journal.list('event').slice(eventCount)).toMatchObject([
+      { event: { at: story.getStatus().clusters[0]?.checkedAt } },
+    ]);
+  }));
+
+it('checks a cluster with the end of its migration, after the next migration, and at startup', () =>
+  runStory({ clusters: ['loyalty', 'billing'] }, async (story) => {
+    const listWithoutBackups = () => story.getStatus().followUps.filter(({ kind }) => kind === 'backups-off');
+    await story.request({ hasCanary: true });
+    await expectState(story, 'migrated, open');
+    const findTime = (type: string) =>
+      story.world.journal.list('event').find(({ event }) => event.type === type)?.at;
+    expect(findTime('cluster-checked')).toBe(findTime('ended'));
+    await story.sh.setUpBackups();
+    await story.waitMinutes(3);
+    expect(listWithoutBackups()).toMatchObject([{ cluster: 'loyalty:1007' }]);
+    await story.click('resume');
+    await expectState(story, 'migrated, migrated');
+    expect(listWithoutBackups()).toMatchObject([{ cluster: 'billing:1010' }]);
+    await story.sh.setUpBackups();
+    await story.restart();
+    expect(listWithoutBackups()).toEqual([]);
+  }));
+
+it('makes follow-ups of the backups of a cluster that is moved by hand before its turn', () =>
+  runStory({}, async (story) => {
+    await story.request({ startsInMinutes: 10 });
+    await story.useConsole('hz', 'move-out');
+    await story.useConsole('sh', 'takeover');
+    await story.waitMinutes(15);
+    expect(story.listFollowUps()).toEqual(['backups-off', IMPORT]);
+    expect(story.getStatus().clusters).toMatchObject([{ strategies: [{ summary: expect.any(String) }] }]);
+    expect(story.listOperations()).toEqual([]);
+  }));
+
+it('follows only the cluster that was just seen to leave when a request is canceled', () =>
+  runStory({ clusters: ['payments', 'billing'] }, async (story) => {
+    await story.request({ startsInMinutes: 10 });
+    await story.cause({ do: 'console', ocp: 'hz', action: 'move-out' });
+    const { id } = story.getRequest();
+    while (!getMemory(story.getContext(), id, 0).surprises?.length && now() < HOUR) await sleep(SECOND);
+    await story.click('cancel');
+    expect(story.listFollowUps()).toEqual(['location-unknown']);
+    await story.restart();
+    await expectState(story, 'not-migrated, not-migrated');
+    expect(story.getStatus().followUps).toMatchObject([
+      { kind: 'unmanaged', cluster: PAYMENTS },
+      { kind: IMPORT },
+    ]);
+  }));
+
+it('keeps checking a cluster until the source that an operator went on without has answered', () =>
+  runStory({ isPermissive: true }, async (story) => {
+    await story.cause({ do: 'fail-task', ocp: 'hz' });
+    story.on('move-out-accepted', breakOcp('hz', 'refused'));
+    await story.request();
+    await expectState(story, 'unreachable', { afterMinutes: 7 });
+    await story.click('roll-forward');
+    await expectState(story, 'migrated');
+    await story.closeFollowUps('credential-import');
+    expect(story.listFollowUps()).toEqual(['location-unknown']);
+    await story.repair();
+    await story.waitHours(2);
+    expect(story.listFollowUps()).toEqual(['managed-twice']);
+  }));
+
+it('confirms that a cluster has left, even if its last follow-up is closed and the second read fails', () =>
+  runStory({}, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated');
+    await story.useConsole('sh', 'move-out');
+    await story.getEngine().checkFollowUps();
+    await story.closeFollowUps('credential-import');
+    await story.cause({ ...breakOcp('sh', 'refused'), seconds: 100 });
+    await story.waitMinutes(8);
+    expect(story.listFollowUps()).toEqual(['unmanaged']);
+  }));
