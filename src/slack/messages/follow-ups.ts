@@ -111,7 +111,11 @@ export function groupFollowUps(followUps: readonly FollowUp[]): FollowUpGroup[] 
 }
 
 /** Formats a group without a bullet: what is missing, and what to do about it. */
-function formatFollowUpGroup(group: FollowUpGroup, view: RequestView, maxNames = MAX_LIST_LENGTH): string {
+export function formatFollowUpGroup(
+  group: FollowUpGroup,
+  view: RequestView,
+  maxNames = MAX_LIST_LENGTH,
+): string {
   const [{ kind, ocps }] = group;
   return CATALOG[kind]({
     clusters: listAffectedClusters(view.status, group),
@@ -145,9 +149,9 @@ const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
 };
 
 /** Formats the open follow-ups with their details on further lines, such as the previous backup strategies. */
-export function formatChecklistLines(view: RequestView): string[] {
+export function formatChecklistLines(view: RequestView, formatLine = formatFollowUpItem): string[] {
   return groupFollowUps(view.status.followUps).flatMap((group) => [
-    formatFollowUpItem(group, view, group.length),
+    formatLine(group, view, group.length),
     ...listGroupDetails(group, view).map((detail) => `      • ${detail}`),
   ]);
 }

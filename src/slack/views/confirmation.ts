@@ -22,7 +22,7 @@ import { formatTime } from '../messages/dates.ts';
 import { formatConnectionMode, formatExpectedDuration, formatImpact } from '../messages/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-up-names.ts';
-import { formatChecklistLines } from '../messages/follow-ups.ts';
+import { formatChecklistLines, formatFollowUpGroup } from '../messages/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../messages/links.ts';
 import {
   formatClusters,
@@ -92,7 +92,7 @@ const DESCRIPTIONS: Readonly<
   resume: describeResume,
   cancel: describeCancellation,
   'hand-off': describeHandOff,
-  'close-follow-ups': (view) => [formatChecklistLines(view).join('\n')],
+  'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpGroup).join('\n')],
 };
 
 function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
