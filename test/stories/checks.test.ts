@@ -8,7 +8,7 @@ import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
 import { OCP_SCOPES } from '../simulation/scenario.ts';
 import { HOUR, now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { breakOcp, expectState, runAfterMigration, runStory } from './story.ts';
+import { breakOcp, expectState, runAfterMigration, runStory, stallOnRejectedTakeover } from './story.ts';
 
 const IMPORT = 'credential-import';
 
@@ -144,6 +144,17 @@ it('keeps checking a cluster until the source that an operator went on without h
     await story.repair();
     await story.waitHours(2);
     expect(story.listFollowUps()).toEqual(['managed-twice']);
+  }));
+
+it('does not take an empty list for the answer of a waived OCP that was seen with the cluster', () =>
+  runStory({ isPermissive: true, hasThirdOcp: true }, async (story) => {
+    await stallOnRejectedTakeover(story);
+    await story.useConsole('bj', 'takeover');
+    await story.cause(breakOcp('bj', 'empty'));
+    await story.waitMinutes(7);
+    await story.click('retry');
+    await expectState(story, 'migrated');
+    expect(story.listFollowUps()).toContain('location-unknown');
   }));
 
 it('confirms that a cluster has left, even if its last follow-up is closed and the second read fails', () =>

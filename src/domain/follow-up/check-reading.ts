@@ -10,7 +10,6 @@ import { classifyPresence, hasEmptyList, isManaging, mayHaveCluster } from '../o
 import type { ReadSource, Snapshot } from '../observation/snapshot.ts';
 import { attempt, read, readEach } from '../observation/snapshot.ts';
 import type { MigrationRequest } from '../request/request.ts';
-import { getOcpName } from '../request/request.ts';
 import type { ClusterCheck } from './cluster-check.ts';
 import type { ObservedBackup } from './observed-backup.ts';
 import { classifyBackup, observedBackupSchema } from './observed-backup.ts';
@@ -91,15 +90,9 @@ export function listExpectedOcps({
   );
 }
 
-function listDoubtedOcps({
-  request: { spec, checks },
-  migration: { history },
-  clusterSpec,
-}: CheckSubject): string[] {
-  const last = checks[getClusterKey(clusterSpec)];
-  if (last !== undefined) return last.silentOcps ?? [];
-  const receivers = (history.unconfirmedTakeovers ?? []).map((role) => getOcpName(spec, role));
-  return history.isMoveOutUnconfirmed ? [spec.source, ...receivers] : receivers;
+function listDoubtedOcps({ request, migration, clusterSpec }: CheckSubject): readonly string[] {
+  const last = request.checks[getClusterKey(clusterSpec)];
+  return (last ? last.silentOcps : migration.history.doubtedOcps) ?? [];
 }
 
 function readManagers(snapshot: Snapshot, sources: readonly ReadSource[], subject: CheckSubject) {
@@ -120,7 +113,10 @@ function readManagers(snapshot: Snapshot, sources: readonly ReadSource[], subjec
   return {
     ocps: isCertain ? managers.map(({ ocp }) => ocp) : undefined,
     silentOcps: listDoubtedOcps(subject).filter(
-      (name) => !reports.some(({ ocp, presence }) => ocp === name && presence.kind !== 'unknown'),
+      (name) =>
+        !reports.some(
+          ({ ocp, presence }) => ocp === name && presence.kind !== 'unknown' && !hasEmptyList(presence),
+        ),
     ),
     record: isCertain && managers.length === 1 ? managers[0]?.presence.record : undefined,
     hasMoved: answers.some(({ ocp, isManaged }) => isManaged !== expected.includes(ocp)),

@@ -4,7 +4,7 @@ import { observedBackupSchema } from './observed-backup.ts';
 export const clusterCheckSchema = z.object({
   /** The OCPs that manage the cluster; absent if that is unknown. */
   ocps: z.array(z.string()).readonly().optional(),
-  /** The OCPs in which an operator has abandoned an operation, and that have not answered since. They may manage it too. */
+  /** The migration's `doubtedOcps` that have given no clear answer since. They may manage it too. */
   silentOcps: z.array(z.string()).optional(),
   /** Whether it has left the source, even if it is back. It has then lost its credentials and backup strategies. */
   hasLeft: z.boolean(),
