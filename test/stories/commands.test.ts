@@ -35,7 +35,7 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
       'status loyalty': 'ended',
       'status orders:1003': 'orders:1003',
       'status ordrs': 'orders:1002 orders:1003 moveout help',
-      'status OCP *`HZ`*': 'paused back orders:1002 orders:1003 form.open.all ended',
+      'status OCP *`HZ`*': 'ended paused back orders:1002 orders:1003 form.open.all',
       'status sh': 'paused back',
       history: 'ended',
       'history LOYALTY': 'ended',

@@ -99,12 +99,11 @@ function formatStrayClusters(clusters: DecommissionReport['strayClusters']): str
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
   const { clusters } = report.remaining;
   const requestsWithFollowUps = report.unsettledRequests.filter(({ status }) => status.followUps.length > 0);
-  const preparations = formatPreparations(report);
-  const blocks: KnownBlock[] = buildSections(
-    preparations.map((text, index) => `${index + 1}. ${text}`),
-    { maxBlocks: 15 },
-  );
-  let stepNumber = preparations.length;
+  let stepNumber = 0;
+  const blocks: KnownBlock[] = renderFollowUps(requestsWithFollowUps);
+  if (blocks.length > 0) blocks.unshift(buildSection(`${++stepNumber}. Finish these follow-ups.`));
+  const preparations = formatPreparations(report).map((text) => `${++stepNumber}. ${text}`);
+  blocks.push(...buildSections(preparations, { maxBlocks: 15 }));
   const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
   const proxied = report.proxyGroups.flatMap(({ migrations }) => migrations.flat());
   const keys = clusters
@@ -126,11 +125,6 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
       buildSection(
         `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. Leave the cluster that does, and migrate any other.`,
       ),
-    );
-  if (requestsWithFollowUps.length > 0)
-    blocks.push(
-      buildSection(`${++stepNumber}. Finish the follow-ups below.`),
-      ...renderFollowUps(requestsWithFollowUps),
     );
   return blocks;
 }

@@ -54,7 +54,7 @@ export function renderClosingInputs({ status, spec }: RequestView): KnownBlock[]
       {
         id: KINDS_BLOCK_ID,
         label: 'Follow-ups to close',
-        hint: 'This ends their reminders for good. It takes nothing over, and turns no backups on.',
+        hint: 'This only ends their reminders, for good. It takes nothing over, and turns no backups on. What Moveout sees fixed in OCP closes by itself.',
       },
       buildCheckboxes(KINDS_BLOCK_ID, options, () => false),
     ),

@@ -91,9 +91,21 @@ export function raisesNoFalseAlarm(
 }
 
 /** After the hourly check, the status says exactly where a cluster is, or claims nothing. */
-export function showsFinalManagers({ key, states, managers, shown: { management } }: ShownSubject): boolean {
+export function showsFinalManagers(subject: ShownSubject, world: World): boolean {
+  const {
+    key,
+    states,
+    managers,
+    shown: { management },
+  } = subject;
+  const waived = listEvents(subject, world, 'recovery-chosen').flatMap(({ event }) => event.waivedOcps ?? []);
+  // An OCP that an operator went on without cannot settle the doubt while it is not configured, or lists nothing.
+  const isInDoubt = [...states].some(
+    ([ocp, { clusters }]) =>
+      waived.includes(ocp) && (world.bot.settings.removedOcps.has(ocp) || clusters.length === 0),
+  );
   if (management.kind === 'unwatched') return true;
   if (management.kind === 'managed') return management.ocps.join() === managers.join();
-  if (management.kind === 'unknown') return listOcpsWith(states, key, 'arriving').length > 0;
+  if (management.kind === 'unknown') return isInDoubt || listOcpsWith(states, key, 'arriving').length > 0;
   return management.kind === 'unmanaged' && managers.length === 0;
 }
