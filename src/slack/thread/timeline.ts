@@ -24,7 +24,7 @@ import {
 } from './alerts.ts';
 import { planBackupsOffReplies } from './backups-off.ts';
 import { planDailyReminder } from './daily-reminder.ts';
-import { planManagedTwiceReplies } from './managed-twice.ts';
+import { planManagedTwiceReplies } from './unapproved-results.ts';
 
 /** One step of a thread: replies to post, and what to record in the cursor afterward. */
 export interface TimelineEntry {
