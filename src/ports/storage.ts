@@ -67,10 +67,8 @@ export const cursorSchema = z.object({
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
   /** The oldest first. */
   alerts: z.array(openAlertSchema).readonly().optional(),
-  /** The keys of the clusters that the thread has reported as managed twice, until one OCP has released them. */
-  managedTwice: z.array(z.string()).readonly().optional(),
-  /** The strategies that were found off, as `<cluster key> <scope>`, and when the last mention about one was posted. */
-  backupsOff: z.object({ strategies: z.array(z.string()).readonly(), mentionedAt: z.string() }).optional(),
+  /** The keys of the unapproved results that the thread has alerted, for as long as they are open. */
+  alertedResults: z.array(z.string()).readonly().optional(),
   /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
   /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */

@@ -94,23 +94,6 @@ it('needs a reason for an override, and reports who closed what in the thread an
   ]);
 });
 
-it('closes only the checked kinds of the selected clusters', async () => {
-  const app = await startApp();
-  const card = await migrate(app, 'loyalty payments');
-  const modal = await openCardModal(app.ada, card, CLOSE);
-  expect(modal.listChecked(FIELDS.followUpClusters).sort()).toEqual(['loyalty', 'payments']);
-  await modal.uncheck(FIELDS.followUpClusters, 'loyalty:1007');
-  await submitKinds(modal, 'backups-off');
-  expect(Object.keys(modal.errors)).toEqual([FIELDS.followUpKinds]);
-
-  await submitKinds(modal, 'credential-import');
-  await waitUntilClosed(modal);
-  expect((await app.getStatus(card)).followUps).toMatchObject([
-    { kind: 'backups-off', cluster: 'loyalty:1007' },
-    { kind: 'credential-import', cluster: 'loyalty:1007' },
-  ]);
-});
-
 it('offers closing in every list after a restart, and archives the request once nothing is open', async () => {
   const app = await startApp();
   const card = await migrate(app, 'loyalty');
@@ -140,23 +123,6 @@ it('updates App Home after a member has closed the follow-ups there, and denies 
   await (await ada.openHome()).click(BUTTONS.closeFollowUps);
   await submitKinds(await waitForConfirmation(ada, CLOSE), 'credential-import');
   await ada.waitForHome(({ view }) => !offersClosing(view));
-});
-
-it("blocks the form until the cluster's follow-ups are closed, and closes only those from there", async () => {
-  const app = await startApp();
-  const card = await migrate(app, 'loyalty payments');
-  const notice = await openForm(app.ada, 'payments');
-  expect(notice.listFieldIds()).toEqual([]);
-  await notice.click(BUTTONS.closeFollowUps);
-  const modal = await waitForConfirmation(app.ada, CLOSE);
-  expect(modal.view.id).toBe(notice.view.id);
-  expect(modal.listFieldIds()).toEqual([FIELDS.followUpKinds]);
-  await submitKinds(modal, 'credential-import');
-  await (await waitUntilClosed(modal)).close();
-
-  expect((await app.getStatus(card)).decisions.at(-1)?.clusters).toEqual(['payments:1001']);
-  expect((await openForm(app.ada, 'payments')).hasField(FIELDS.phrase)).toBe(true);
-  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });
 
 it('posts a closure after a restart, if Slack did not accept it before', async () => {

@@ -31,6 +31,8 @@ it('migrates five clusters in sequence', async () => {
   expect(getMessageText(card)).toContain('search');
   expect(await listRequestedKeys(card)).not.toContain('search:1006');
   await clickCardAction(grace, card, 'approve');
+  // The request pauses, because sh has rejected a backup strategy of loyalty.
+  await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
 
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 60_000 });
   expect(getMessageText(stalledCard)).toContain('logistics-c1');

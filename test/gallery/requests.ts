@@ -173,6 +173,14 @@ export const PAUSE_SCENARIOS = {
     tell: (story) => story.approve().migrate(),
   },
   'pause-after-failure': { needsQueue: true, tell: rolledBack },
+  'pause-unapproved-result': {
+    needsQueue: true,
+    tell: (story) =>
+      story
+        .approve()
+        .migrate()
+        .recheck({ backups: { points: 'backups-off' } }),
+  },
   'pause-downtime': (story) => {
     const downSince = story.begin().now;
     return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');

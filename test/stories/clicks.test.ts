@@ -1,8 +1,10 @@
 /** Clicks on cards and alerts, and the confirmations that they open. */
+
 import { assert, expect, it, vi } from 'vitest';
 import { PreconditionError } from '../../src/ports/errors.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
+import { NOTHING_SELECTED } from '../../src/slack/views/follow-up-confirmation.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';
@@ -173,17 +175,20 @@ it('adds an input to a confirmation for a cluster whose password differs, and li
   }));
 
 it('closes only the checked follow-ups of the selected clusters, and asks for a reason only for an override', () =>
-  runTrial({ requests: [{ migrations: ['loyalty', 'billing'] }] }, async (trial) => {
+  runTrial({ requests: [{ migrations: ['billing', 'loyalty'] }] }, async (trial) => {
     await trial.request();
     await trial.waitMinutes(8);
     const check = vi.spyOn(trial.getEngine(), 'checkFollowUps');
-    const forAll = await trial.click('close-follow-ups');
-    assert(forAll);
-    expect(check).toHaveBeenCalledOnce();
-    await forAll.check('kinds', 'credential-import');
-    await forAll.uncheck('clusters', 'billing:1010');
-    expect(await trial.submit(forAll)).toBeUndefined();
-    await forAll.close();
+    // The second time, the selected cluster no longer has that follow-up.
+    for (const error of [undefined, NOTHING_SELECTED]) {
+      const forAll = await trial.click('close-follow-ups');
+      assert(forAll);
+      await forAll.check('kinds', 'credential-import');
+      await forAll.uncheck('clusters', 'billing:1010');
+      expect(await trial.submit(forAll)).toBe(error);
+      await forAll.close();
+    }
+    expect(check).toHaveBeenCalledTimes(2);
 
     // The form of a locked cluster offers the same modal, for that cluster alone.
     const form = await trial.openForm('loyalty');
@@ -199,4 +204,5 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
       { kind: 'backups-off', cluster: 'billing:1010' },
       { kind: 'credential-import', cluster: 'billing:1010' },
     ]);
+    expect((await trial.openForm('loyalty')).hasField('phrase')).toBe(true);
   }));

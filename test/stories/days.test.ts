@@ -218,7 +218,7 @@ it('follows a handed-off cluster while an operator finishes in the console', () 
   }));
 
 it('reports a cluster as managed twice after a second read of a restored source', () =>
-  runStory({ clusters: ['loyalty'] }, async (story) => {
+  runStory({}, async (story) => {
     const backup = story.hz.state();
     await story.request();
     await expectState(story, 'migrated');
@@ -227,7 +227,7 @@ it('reports a cluster as managed twice after a second read of a restored source'
     expect(story.listFollowUps()).not.toContain('managed-twice');
     await story.waitMinutes(3);
     expect(story.listFollowUps()).toContain('managed-twice');
-    expect(story.listMentions('managed-twice')).toHaveLength(1);
+    expect(story.listMentions('unapproved-result')).toHaveLength(1);
   }));
 
 it('lets only an operator close a follow-up, and records a double click once', () =>

@@ -1,6 +1,7 @@
 /** Slow OCPs, batches and requests that run side by side, within one night. */
 
 import { expect, it } from 'vitest';
+import { loadStatusReport } from '../../src/engine/status-reader.ts';
 import { type Action, OCP_SCOPES } from '../simulation/scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
@@ -27,7 +28,7 @@ it('alerts no one if calls, prechecks and takeovers are slow, and Moveout restar
   ));
 
 it('pauses once after the canary, adds downtime to that pause, and then migrates two clusters of one host in turn', () =>
-  runStory({ clusters: ['payments', 'loyalty', 'coupons'] }, async (story) => {
+  runStory({ clusters: ['payments', 'coupons', 'loyalty'] }, async (story) => {
     await story.request({ hasCanary: true });
     await expectState(story, 'migrated, open, open');
     expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
@@ -36,7 +37,6 @@ it('pauses once after the canary, adds downtime to that pause, and then migrates
     await story.click('resume');
     await expectState(story, 'migrated, migrated, migrated');
     expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH, ...ONE_OF_EACH]);
-    expect(story.listFollowUps()).not.toContain('shared-host');
   }));
 
 it('finishes a migration after the off-peak hours, and leaves the next for the following night', () =>
@@ -146,3 +146,54 @@ it('reminds everyone 15 minutes after a retry has failed too', () =>
     await expectState(story, 'task-failed', { afterMinutes: 20 });
     expect(story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN))).toHaveLength(2);
   }));
+
+it('starts no further cluster once one has lost a backup that the approval promised', () =>
+  runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated, open', { afterMinutes: 10 });
+    expect(story.listOperations()).toEqual(ONE_OF_EACH);
+    expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
+    await story.restart();
+    await story.click('resume');
+    await expectState(story, 'migrated, migrated');
+    expect(story.listMentions('unapproved-result')).toHaveLength(1);
+  }));
+
+it('goes on without a click if the approvers were warned about the missing backups', () =>
+  runStory({ clusters: ['billing', 'payments'] }, async (story) => {
+    await story.request({ skipsFirstBackups: true });
+    await expectState(story, 'migrated, migrated', { afterMinutes: 10 });
+    expect(story.listFollowUps()).toEqual(expect.arrayContaining(['backups-off', 'first-backup']));
+    expect(story.listMentions('unapproved-result')).toEqual([]);
+  }));
+
+it('finishes the running migration and then pauses, if an earlier cluster turns out to be unmanaged', () =>
+  runStory(
+    { clusters: ['payments', 'logistics', 'billing'], durations: { takeoverMs: 20 * MINUTE } },
+    async (story) => {
+      await story.request();
+      await expectState(story, 'migrated, open, open', { afterMinutes: 25 });
+      await story.useConsole('sh', 'move-out');
+      await story.getEngine().checkFollowUps();
+      await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
+      expect(story.getStatus()).toMatchObject({ phase: 'paused', pause: { reason: 'unapproved-result' } });
+      expect(story.listMentions('unapproved-result')).toHaveLength(1);
+    },
+  ));
+
+it.each([{ isStalled: true }, { isStalled: false }])(
+  'gives an unmanaged cluster the buttons and the pager (the earlier migration is stalled: $isStalled)',
+  ({ isStalled }) =>
+    runStory(
+      { clusters: ['payments', 'logistics'], durations: { takeoverMs: 25 * MINUTE } },
+      async (story) => {
+        if (isStalled) await story.cause({ do: 'fail-task', ocp: 'hz' });
+        await story.request();
+        await story.waitMinutes(3);
+        await story.cause({ do: 'console', ocp: 'hz', action: 'move-out', cluster: 'logistics:1005' });
+        await story.waitMinutes(5);
+        expect(story.getStatus().activeMigrationIndex).toBe(1);
+        expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
+      },
+    ),
+);

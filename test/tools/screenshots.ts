@@ -86,6 +86,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     const pendingCard = await waitForCardAction(ada, 'approve', 'clusters');
     const grace = new UserDriver(url, 'U0GRACE');
     await clickCardAction(grace, pendingCard, 'approve');
+    await clickCardAction(grace, await waitForCardAction(ada, 'resume', pendingCard), 'resume');
     const stalledCard = await waitForCardAction(ada, 'retry', pendingCard, { timeoutMs: 120_000 });
     await page.getByRole('button', { name: /^Bring / }).click();
     await clickCardAction(grace, stalledCard, 'retry');

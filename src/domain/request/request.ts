@@ -7,12 +7,14 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import type { FollowUpState } from '../follow-up/open-follow-ups.ts';
 import { deriveFollowUps, listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { getResultKey, listUnapprovedResults } from '../follow-up/unapproved-results.ts';
 import { EMPTY_HISTORY } from '../migration/history.ts';
 import { foldHistory } from '../migration/history-fold.ts';
 import type { Migration } from '../migration/migration.ts';
 import {
   createMigrationState,
   hasSucceeded,
+  hasUnmanagedCluster,
   isInProgress,
   isPending,
   isUnfinished,
@@ -38,6 +40,8 @@ export interface PauseCause {
   readonly at: string;
   /** The index of the migration whose end caused the pause. */
   readonly migration?: number;
+  /** Set if a check has shown a result that no one approved. */
+  readonly isUnapproved?: true;
   /** The start of the downtime that caused the pause. */
   readonly downSince?: string | undefined;
 }
@@ -112,10 +116,9 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
   const decisions = decision === undefined ? before.decisions : [...before.decisions, decision];
   const request = { ...before, seq: before.seq + 1, decisions };
   try {
-    return endIfComplete(
-      'migration' in event ? applyMigrationEvent(request, event) : applyLifecycleEvent(request, event),
-      event.at,
-    );
+    const after =
+      'migration' in event ? applyMigrationEvent(request, event) : applyLifecycleEvent(request, event);
+    return endIfComplete(pauseIfWorse(before, after, event), event.at);
   } catch (error) {
     const reason = formatError(error);
     throw new InvalidHistoryError(
@@ -125,6 +128,18 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
       },
     );
   }
+}
+
+function pauseIfWorse(
+  before: MigrationRequest,
+  after: MigrationRequest,
+  { type, at }: RequestEvent,
+): MigrationRequest {
+  const mayPause = (type === 'ended' || type === 'cluster-checked') && after.migrations.some(isPending);
+  if (!mayPause || after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
+  const known = listUnapprovedResults(before).map(getResultKey);
+  const isWorse = listUnapprovedResults(after).some((result) => !known.includes(getResultKey(result)));
+  return isWorse ? addPause(after, { by: 'moveout', at, isUnapproved: true }) : after;
 }
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
@@ -211,7 +226,9 @@ function addPause(request: MigrationRequest, cause: PauseCause): MigrationReques
  * clusters may have moved or the request may have been canceled since.
  */
 export function isPausedAfterDowntime({ paused = [] }: Pick<MigrationRequest, 'paused'>): boolean {
-  return paused.some(({ by, migration }) => by === 'moveout' && migration === undefined);
+  return paused.some(
+    ({ by, migration, isUnapproved }) => by === 'moveout' && migration === undefined && !isUnapproved,
+  );
 }
 
 /** Whether an event resets the next migration's earliest start. The end of one that never started does not. */
@@ -253,13 +270,15 @@ export function isSettled(request: MigrationRequest): boolean {
 
 /**
  * Finds the index of the migration that the recovery actions apply to. Several are in progress only if someone has
- * moved a cluster in a console. A stalled one then comes first, and among those the one that Moveout has started.
+ * moved a cluster in a console. A stalled one then comes first, then an unmanaged one, and then the one that Moveout has started.
  */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
-  const rank = ({ stallReason, history }: Migration) =>
-    2 * Number(stallReason === undefined) + Number(history.startedAt === undefined);
+  const rank = (migration: Migration) =>
+    4 * Number(migration.stallReason === undefined) +
+    2 * Number(!hasUnmanagedCluster(migration)) +
+    Number(migration.history.startedAt === undefined);
   const [active] = sortBy(migrations.filter(isInProgress), rank);
   return active && migrations.indexOf(active);
 }

@@ -21,8 +21,9 @@ type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 /** Returns the index of the migration to work on now, or the reason why there is none. */
 export function selectNextMigration({ migrations, isApproved, paused }: MigrationSequence): NextInSequence {
   const activeIndex = migrations.findIndex(isInProgress);
-  // A migration in progress comes first. If it is stalled, the others wait for it.
-  if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'operator';
+  // A migration in progress comes first. If any of them is stalled, the others wait for it.
+  if (activeIndex >= 0)
+    return migrations.filter(isInProgress).some(({ stallReason }) => stallReason) ? 'operator' : activeIndex;
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';

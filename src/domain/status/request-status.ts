@@ -1,8 +1,9 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
-import { isAboutLocation, isRoutine } from '../follow-up/follow-up.ts';
+import { isRoutine } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { listUnapprovedResults } from '../follow-up/unapproved-results.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import { getApprovalDeadline } from '../request/deadlines.ts';
@@ -94,6 +95,7 @@ export function deriveRequestStatus(
     ),
     problems,
     followUps,
+    unapprovedResults: listUnapprovedResults(request),
     closedFollowUps: request.closedFollowUps,
     manualSteps: listManualSteps(request),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
@@ -210,7 +212,7 @@ function deriveSeverity(
   const hasWarning =
     problems.length > 0 ||
     phase === 'incomplete' ||
-    (phase === 'paused' && followUps.some(isAboutLocation)) ||
+    (phase === 'paused' && !followUps.every(isRoutine)) ||
     (endedAt !== undefined && !followUps.every(isRoutine));
   return hasWarning ? 'warning' : 'none';
 }
@@ -237,8 +239,9 @@ function findFutureStart(request: MigrationRequest, context: StatusContext): str
 const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
   downtime: 0,
   'after-failure': 1,
-  canary: 2,
-  operator: 3,
+  'unapproved-result': 2,
+  canary: 3,
+  operator: 4,
 };
 
 function derivePauses(request: MigrationRequest): Pause[] {
@@ -249,6 +252,7 @@ function derivePauses(request: MigrationRequest): Pause[] {
 
 function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
+  if (cause.isUnapproved) return { reason: 'unapproved-result', since };
   if (migrationIndex === undefined)
     return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
   const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
@@ -261,7 +265,7 @@ function findAttentionStart(
   problems: readonly Problem[],
 ): string | undefined {
   if (phase === 'paused')
-    return pause?.reason === 'downtime' || pause?.reason === 'after-failure' ? pause.since : undefined;
+    return pause?.reason === 'canary' || pause?.reason === 'operator' ? undefined : pause?.since;
   if (phase !== 'needs-attention') return undefined;
   const stall = findStall(problems);
   return (stall ?? problems.findLast(({ state }) => state === 'blocked'))?.since;
@@ -294,8 +298,8 @@ function recommendAction(
   const findAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
   const stall = findActiveStall(status);
   if (stall !== undefined) return findAvailable(PROBLEMS[stall.code].recommended);
-  // After downtime, only a user can tell whether the request is still wanted.
-  if (status.pause?.reason === 'downtime') return undefined;
+  // Only a user can tell whether the request is still wanted, or whether a bad result will recur.
+  if (status.pause?.reason === 'downtime' || status.pause?.reason === 'unapproved-result') return undefined;
   // Resuming would look like the remedy for a cluster that still awaits its takeover.
   if (status.pause !== undefined && status.clusters.some(isUnmanaged)) return undefined;
   const needsRetry = status.problems.some(

@@ -110,6 +110,7 @@ export type Pause = { readonly since: string } & (
   | { readonly reason: 'operator'; readonly by: string }
   /** The migration at `migrationIndex` was the canary, or was rolled back or handed off. */
   | { readonly reason: 'canary' | 'after-failure'; readonly migrationIndex: number }
+  | { readonly reason: 'unapproved-result' }
   | { readonly reason: 'downtime'; readonly downSince?: string | undefined }
 );
 
@@ -184,6 +185,8 @@ export interface RequestStatus {
   readonly problems: readonly Problem[];
   /** The open ones, the most urgent first. */
   readonly followUps: readonly FollowUp[];
+  /** Those of them that are worse than what was approved. */
+  readonly unapprovedResults: readonly FollowUp[];
   /** Those that a user has closed, and that Moveout has not seen fixed. */
   readonly closedFollowUps: readonly FollowUpRef[];
   readonly manualSteps: readonly ManualStep[];

@@ -8,19 +8,19 @@ import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts
 export const FIRST_BACKUP_LOAD =
   'First backups are full backups and may overlap, which adds load to the databases and the backup storage.';
 
-/** Says how many clusters keep their backups, how many need manual work, and who starts first backups, as mrkdwn lines. */
+/** Says how many schedules Moveout recreates, how many clusters need manual work, and who starts first backups, as mrkdwn lines. */
 export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
   const clusters = spec.migrations.flat();
   const select = (forecast: ReturnType<typeof forecastBackups>) =>
     clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
-  const [kept, manual, none] = [select('kept'), select('manual'), select('none')];
+  const scheduleCount = clusters.flatMap(({ backups }) => backups.recreated).length;
+  const [manual, none] = [select('manual'), select('none')];
   const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
     `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
   const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
   const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
   const sentences = compact([
-    kept.length > 0 && `${formatClause(kept, 'keeps its', 'keep their')} backups.`,
-    kept.length > 0 && manual.length === 0 && 'No manual work is expected.',
+    scheduleCount > 0 && `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}.`,
     manual.length > 0 &&
       `${formatClause(manual, 'needs', 'need')} someone to set up or start backups in ${formatTarget(spec)}${names}.`,
     none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,

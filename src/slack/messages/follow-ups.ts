@@ -6,6 +6,7 @@ import {
   areBackupsOff,
   type FollowUp,
   includesFollowUp,
+  isAboutLocation,
   isRoutine,
   needsReason,
 } from '../../domain/follow-up/follow-up.ts';
@@ -19,14 +20,7 @@ import {
   listUnsettledFollowUps,
 } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
-import {
-  compact,
-  escapeText,
-  formatCode,
-  formatMention,
-  formatPlainName,
-  type TextParts,
-} from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatCode, formatMention, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
@@ -253,50 +247,30 @@ export function formatUnsettledLines(
   ]);
 }
 
-/** Formats a mention about follow-ups. `impact` starts its headline, and the names of their clusters end it. */
-function formatFollowUpAlert(
-  followUps: readonly FollowUp[],
-  view: RequestView,
-  { mentions, impact, remarks = [] }: { mentions: string; impact: string; remarks?: TextParts },
-): Reply {
-  const prefix = `${getFollowUpIcon(followUps)} ${mentions}`;
-  const labels = listAffectedClusters(view.status, followUps).map(({ label }) => label);
+const IMPACTS: Partial<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Two OCPs manage',
+  unmanaged: 'No OCP that Moveout knows manages',
+};
+
+/** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
+export function formatResultAlert(group: FollowUpGroup, view: RequestView, mentions: string): Reply {
+  const isCritical = isAboutLocation(group[0]);
+  const prefix = `${SEVERITY_ICONS[isCritical ? 'critical' : 'warning']} ${mentions}`;
+  const impact = IMPACTS[group[0].kind] ?? 'Backups are off in';
+  const labels = listAffectedClusters(view.status, group).map(({ label }) => label);
   return {
-    text: compact([
-      `${prefix} *${impact} ${formatNames(labels, 3)}*`,
-      ...formatUnsettledLines(view, followUps),
-      ...remarks,
-    ]).join('\n'),
+    text: [`${prefix} *${impact} ${formatNames(labels, 3)}*`, ...formatUnsettledLines(view, group)].join(
+      '\n',
+    ),
     notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
+    topic: { kind: 'unapproved-result' },
+    isBroadcast: isCritical,
   };
 }
 
-/** Formats the alert about `managed-twice` follow-ups, addressed to the formatted `mentions`. */
-export function formatManagedTwiceAlert(
-  followUps: readonly FollowUp[],
-  view: RequestView,
-  mentions: string,
-): Reply {
-  return formatFollowUpAlert(followUps, view, { mentions, impact: 'Two OCPs manage' });
-}
-
-/** Formats the all-clear for {@link formatManagedTwiceAlert}. */
+/** Formats the all-clear for clusters that two OCPs managed. */
 export function formatManagedTwiceEnd(clusters: readonly ClusterStatus[]): string {
   return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, formatClusters(clusters))}`;
-}
-
-/** Formats the mention about the clusters whose backups are off. */
-export function formatBackupsOffAlert(view: RequestView, mentions: string, quietHours: number): Reply {
-  const { followUps, endedAt } = view.status;
-  return formatFollowUpAlert(followUps.filter(areBackupsOff), view, {
-    mentions,
-    impact: 'Backups are off in',
-    remarks: [
-      'The details are under *Follow-ups* in this thread.',
-      endedAt === undefined &&
-        `For the next ${quietHours} hours, Moveout adds further clusters there without notifying you.`,
-    ],
-  });
 }
 
 /** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */

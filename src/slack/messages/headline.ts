@@ -116,6 +116,7 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
   const queued = name(listWaitingClusters(status));
   const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
   if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged, name)}`;
+  if (pause?.reason === 'unapproved-result') return 'Paused after a result that was worse than approved';
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;

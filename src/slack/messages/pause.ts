@@ -3,6 +3,7 @@ import {
   listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
+  listUnsettledFollowUps,
   type Pause,
 } from '../../domain/status/status.ts';
 import { compact, formatMention } from '../blocks/mrkdwn.ts';
@@ -26,7 +27,8 @@ export function formatPauseText(view: RequestView): string {
   if (main === undefined) return '';
   const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
   const steps = formatSteps([...texts.map(({ check }) => check), main.decision]);
-  const unsettled = formatUnsettledLines(view);
+  const urgent = listUnsettledFollowUps(view.status);
+  const unsettled = formatUnsettledLines(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
   const owner = formatCanWait(view, `The queued clusters stay in OCP ${view.status.source} until then.`);
   const opening =
     unsettled.length > 0
@@ -54,6 +56,12 @@ function describePause(pause: Pause, view: RequestView): PauseText {
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
       decision: `When the migration should continue, click ${resume}.`,
+    };
+  if (pause.reason === 'unapproved-result')
+    return {
+      summary: 'The request also paused after a result that was worse than approved.',
+      check: 'Make sure that the queued clusters will not have the same problem.',
+      decision: `Click ${resume}.`,
     };
   if (pause.reason === 'downtime') {
     const downtime =

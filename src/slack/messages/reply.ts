@@ -27,6 +27,4 @@ export type ReplyTopic =
     >)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
   | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
-  /** The alert and the all-clear for clusters that two OCPs manage after their migration has ended. */
-  | { readonly kind: 'managed-twice' | 'managed-once' }
-  | { readonly kind: 'backups-off' | 'checklist' | 'daily-reminder' };
+  | { readonly kind: 'unapproved-result' | 'managed-once' | 'checklist' | 'daily-reminder' };

@@ -22,9 +22,8 @@ import {
   planReminder,
   planStallAlert,
 } from './alerts.ts';
-import { planBackupsOffReplies } from './backups-off.ts';
 import { planDailyReminder } from './daily-reminder.ts';
-import { planManagedTwiceReplies } from './unapproved-results.ts';
+import { planResultAlerts } from './unapproved-results.ts';
 
 /** One step of a thread: replies to post, and what to record in the cursor afterward. */
 export interface TimelineEntry {
@@ -32,7 +31,7 @@ export interface TimelineEntry {
   readonly progress?: RequestView | undefined;
   readonly replies: readonly Reply[];
   readonly cursor: Partial<
-    Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice' | 'backupsOff' | 'lastMorning'>
+    Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'alertedResults' | 'lastMorning'>
   >;
 }
 
@@ -128,12 +127,11 @@ export function planTimeline(
     add({ ...plan, replies }, { postedSeq: seq }, followsProgress && replies.length > 0 ? view : undefined);
   }
   const view = createView(request);
-  entries.push(planBackupsOffReplies(view, cursor.backupsOff));
   add(planAllClears(view, episodes, view.now));
   add(planObservedAlerts(view, episodes, admins));
   const reminder = planReminder(view, { ...cursor, episodes }, admins);
   if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
-  entries.push(planManagedTwiceReplies(view, cursor, admins), planDailyReminder(view, cursor, admins));
+  entries.push(planResultAlerts(view, cursor, admins), planDailyReminder(view, cursor, admins));
   return entries;
 }
 
@@ -188,7 +186,8 @@ function listEventReplies(event: RequestEvent, view: RequestView): Reply[] {
       const { pauses, activeMigrationIndex } = view.status;
       const isSetback = event.outcome === 'rolled-back' || event.outcome === 'handed-off';
       const causesPause =
-        pauses.some((pause) => 'migrationIndex' in pause) && event.outcome !== 'not-migrated';
+        pauses.some((pause) => 'migrationIndex' in pause || pause.reason === 'unapproved-result') &&
+        event.outcome !== 'not-migrated';
       // A pause takes effect only once no other migration is in progress.
       const announcesPause = (isSetback || causesPause) && activeMigrationIndex === undefined;
       return announcesPause ? [formatPauseNotice(view)] : [];

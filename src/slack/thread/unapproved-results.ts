@@ -1,36 +1,35 @@
-/** Alerts about clusters that two OCPs manage after their migration has ended. Before the end, that is a stall. */
+/** Alerts about what goes wrong with a cluster after its migration has ended. Before the end, that is a stall. */
 
+import type { FollowUpRef } from '../../domain/follow-up/follow-up.ts';
+import { getResultKey } from '../../domain/follow-up/unapproved-results.ts';
 import type { Cursor } from '../../ports/storage.ts';
-import { formatManagedTwiceAlert, formatManagedTwiceEnd } from '../messages/follow-ups.ts';
+import { formatManagedTwiceEnd, formatResultAlert, groupFollowUps } from '../messages/follow-ups.ts';
 import type { Reply } from '../messages/reply.ts';
 import { formatOperatorMentions } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
-/** Plans one mention when two OCPs are found to manage a cluster, and an all-clear when only one does again. */
-export function planManagedTwiceReplies(
+/** Plans one mention for each new result that no one approved, and an all-clear once only one of two OCPs manages a cluster. */
+export function planResultAlerts(
   view: RequestView,
-  { managedTwice: alerted = [] }: Cursor,
+  { alertedResults = [] }: Cursor,
   admins: readonly string[],
-): { readonly replies: readonly Reply[]; readonly cursor: Pick<Cursor, 'managedTwice'> } {
-  const open = view.status.followUps.filter(({ kind }) => kind === 'managed-twice');
-  const found = open.filter(({ cluster }) => !alerted.includes(cluster));
-  const recovered = view.status.clusters.filter(
-    ({ key, management }) => alerted.includes(key) && 'ocps' in management && management.ocps.length === 1,
+): { readonly replies: readonly Reply[]; readonly cursor: Pick<Cursor, 'alertedResults'> } {
+  const { unapprovedResults: open, clusters } = view.status;
+  const wasAlerted = (result: FollowUpRef) => alertedResults.includes(getResultKey(result));
+  const replies = groupFollowUps(open.filter((result) => !wasAlerted(result))).map((group) =>
+    formatResultAlert(group, view, formatOperatorMentions(view, admins)),
   );
-
-  const replies: Reply[] = [];
+  const recovered = clusters.filter(
+    ({ key, management }) =>
+      wasAlerted({ kind: 'managed-twice', cluster: key }) &&
+      'ocps' in management &&
+      management.ocps.length === 1,
+  );
   if (recovered.length > 0)
-    replies.push({
+    replies.unshift({
       text: formatManagedTwiceEnd(recovered),
       topic: { kind: 'managed-once' },
       isBroadcast: true,
     });
-  if (found.length > 0) {
-    const alert = formatManagedTwiceAlert(found, view, formatOperatorMentions(view, admins));
-    replies.push({ ...alert, topic: { kind: 'managed-twice' }, isBroadcast: true });
-  }
-  return {
-    replies,
-    cursor: { managedTwice: open.length > 0 ? open.map(({ cluster }) => cluster) : undefined },
-  };
+  return { replies, cursor: { alertedResults: open.length > 0 ? open.map(getResultKey) : undefined } };
 }

@@ -90,7 +90,10 @@ export function renderCard(view: RequestView, options: CardOptions = {}): Messag
 /** Chores stay off a card that is running, or that has something more urgent to say. */
 function showsChores(status: RequestStatus): boolean {
   return (
-    status.phase !== 'running' && status.problems.length === 0 && listUnsettledClusters(status).length === 0
+    status.phase !== 'running' &&
+    status.problems.length === 0 &&
+    !(status.phase === 'paused' && status.unapprovedResults.length > 0) &&
+    listUnsettledClusters(status).length === 0
   );
 }
 

@@ -83,7 +83,7 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   const { phase, pause } = subject.status;
   const isWaiting =
     phase === 'needs-attention' ||
-    (phase === 'paused' && ['downtime', 'after-failure'].includes(pause?.reason ?? ''));
+    (phase === 'paused' && ['downtime', 'after-failure', 'unapproved-result'].includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
   // The 15 minutes count from the alert, which may have been posted late.
   const alert = listPosts(subject, world).findLast(

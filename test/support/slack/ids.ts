@@ -27,7 +27,6 @@ export const FIELDS = {
   approvers: 'approvers',
   phrase: 'phrase',
   followUpKinds: 'kinds',
-  followUpClusters: 'clusters',
 } as const;
 
 /** The action IDs of buttons that are not on a card. */

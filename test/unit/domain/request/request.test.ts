@@ -73,11 +73,12 @@ testRule(
 );
 
 testRule(
-  'gives the buttons to a stalled migration, preferably one that Moveout has started',
+  'gives the buttons to a stalled migration, preferably an unmanaged one, or else one that Moveout has started',
   (script) => playScript(script).status.activeMigrationIndex,
   [
     'batch: moving-out, next, stall-at none | 1',
-    'batch: stall-at none, next, moving-out, stall unreachable | 1',
+    'batch: stall-at none, next, moving-out, stall unreachable | 0',
+    'batch: stall-at other, next, moving-out, stall unreachable | 1',
     'batch: stall blocked, next, moving-out | 1',
   ],
 );

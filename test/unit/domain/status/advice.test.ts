@@ -42,7 +42,7 @@ testRule(
     'moving-out, crash | error now',
     'see full-disk | error later',
     'moving-out, see full-disk | error now',
-    'batch: moving-out, fail-task, next, stall-at none | critical now, error now',
+    'batch: moving-out, fail-task, next, stall-at none | critical now, error later',
     'batch: move-out, see slow, next, stall-at other | critical now, error later',
     'batch: stall blocked, next, stall-at none | critical now, error later',
   ],

@@ -20,7 +20,7 @@ testRule(
     'batch: moving-out, fail-task, next, stall blocked | needs-attention, error, 10:02, retry',
     'batch: moving-out, fail-task, see in-source, next, see unconfirmed | needs-attention, error, 10:02',
     'move-out, send takeover target, reject record-exists | needs-attention, critical, 10:03, roll-back',
-    'batch: moving-out, fail-task, next, stall-at none | needs-attention, critical, 10:04, retry',
+    'batch: moving-out, fail-task, next, stall-at none | needs-attention, critical, 10:04',
     'move-out, reject record-exists, see sh-silent | needs-attention, critical, 10:02, retry',
     'batch, canary: settle | paused, none, resume',
     'batch, canary: migrate | paused, warning, resume',
@@ -34,7 +34,7 @@ testRule(
     'move-out, ended handed-off, check sh, close hand-off, close credential-import | completed, none',
     'migrate | completed, warning',
     'migrate, check sh backups-off | completed, warning',
-    'batch: migrate, check sh backups-off | running, none',
+    'batch: migrate, check sh backups-off | paused, warning, 10:02',
     'move-out, ended handed-off, check hz+sh | incomplete, critical',
   ],
 );

@@ -250,7 +250,7 @@ it.each<ScriptRow>([
      managed twice => nothing
      fixed => ✅ #channel
      managed twice => 🚨 @operators @admin #channel
-     unmanaged => nothing`,
+     unmanaged => 🚨 @operators @admin #channel`,
     'single',
   ],
 ])('%s', (_, script, size) => {

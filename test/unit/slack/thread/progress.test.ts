@@ -44,8 +44,8 @@ it.each<ScriptRow>([
   [
     'marks an earlier result while its backups are off',
     `migrate, backups unknown => checklist, [✓]
-     backups off, start => checklist, [⚠️], backups-off, [▶️]
-     fixed => resolved checklist, [✓], backups-off, [▶️]`,
+     backups off, start => checklist, [⚠️], unapproved-result, [▶️]
+     fixed => resolved checklist, [✓], unapproved-result, [▶️]`,
   ],
   [
     'continues below the alert of another migration',
@@ -56,8 +56,8 @@ it.each<ScriptRow>([
   [
     'posts one checklist after the result, and none for a credential import',
     `migrate, fixed => [✓], event
-     backups off => [⚠️], event, backups-off, checklist
-     fixed => [✓], event, backups-off, resolved checklist`,
+     backups off => [⚠️], event, unapproved-result, checklist
+     fixed => [✓], event, unapproved-result, resolved checklist`,
     'single',
   ],
 ])('%s', (_, script, size) => {
