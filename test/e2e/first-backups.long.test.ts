@@ -28,7 +28,7 @@ async function startRehearsal(clusterCount: number) {
   const url = await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//, PATIENT);
   const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
 
-  /** Takes a form to the end of its request, and returns how many clusters were said to keep their backups. */
+  /** Takes a form to the end of its request, and returns how many schedules were promised, or 0 if it forecast manual work. */
   async function migrate(form: ModalDriver): Promise<number> {
     const [forecast = 'no forecast'] = /Backups:.*/.exec(form.text()) ?? [];
     await submitMigrationForm(ada);
@@ -39,8 +39,7 @@ async function startRehearsal(clusterCount: number) {
       await clickCardAction(ada, await waitForCardAction(ada, 'resume', card, PATIENT), 'resume');
     const finished = await waitForCardAction(ada, 'summary', card, PATIENT);
     await confirmCredentialImport(ada, finished);
-    const kept = /(\d+)? clusters? keep/.exec(forecast);
-    return kept === null ? 0 : Number(kept[1] ?? 1);
+    return Number(/(\d+) schedules?\.$/.exec(forecast)?.[1] ?? 0);
   }
   const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
   return { ada, migrate, fetchStatus, controls: new SlackSimulatorControls(url) };
@@ -57,7 +56,7 @@ it('leaves no backup work in the console, as the approvers were told', { timeout
   }
   keptCount += await migrate(await selectAllClusters(ada));
 
-  expect(keptCount).toBe(CLUSTER_COUNT);
+  expect(keptCount).toBe(buildRehearsalInventory(CLUSTER_COUNT).backups?.length);
   expect(await controls.listConsoleActions()).toEqual([]);
   expect(await fetchStatus()).toMatch(/^✅/);
   expect(await controls.listRejectedCalls()).toEqual([]);

@@ -78,6 +78,12 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await clickCardAction(grace, card, 'approve');
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
+  // OCP sh rejects a backup strategy of loyalty, which pauses the request again.
+  await clickCardAction(
+    ada,
+    await waitForCardAction(ada, 'resume', 'worse than approved', PATIENT),
+    'resume',
+  );
   const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
   await controls.runConsoleActions('bring-hosts-online/hz/logistics:1005');
   await clickCardAction(ada, stalledCard, 'retry');
