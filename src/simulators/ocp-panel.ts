@@ -7,6 +7,7 @@ export type ConsoleActionKind =
   | 'move-proxy-out'
   | 'correct-idc'
   | 'bring-hosts-online'
+  | 'mount-storage'
   | 'set-up-backups'
   | 'back-up-now'
   | 'delete-record';

@@ -5,7 +5,7 @@ import { isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { ConsoleActionKind } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';
-import { findBackup } from './operations/backups.ts';
+import { findBackup, isStorageUnreachable } from './operations/backups.ts';
 import { belongsToCluster, isAbortedTakeover, listClusterTenants } from './operations/clusters.ts';
 import type { SimulatedCluster } from './state/schemas.ts';
 import type { OcpSimulatorState } from './state/state.ts';
@@ -47,6 +47,7 @@ export function listClusterFixes(
     ...(cluster.status === 'OPERATING' ? [{ kind: 'finish-task', ...markRunning } as const] : []),
     ...proxyFixes,
     ...listHostFixes(ocps, cluster, ocp),
+    ...listStorageFixes(ocp, cluster),
     ...listBackupFixes(ocp, cluster, followUps),
   ];
 }
@@ -112,6 +113,15 @@ export function listHostFixes(
     },
   ];
   return fixes.filter(({ subjects }) => subjects.length > 0);
+}
+
+/** Offers to mount the unreachable backup storage of a cluster that was taken over. */
+function listStorageFixes(ocp: OcpBackend, cluster: SimulatedCluster): readonly ConsoleFix[] {
+  if (cluster.isTakenOver !== true || cluster.status !== 'RUNNING') return [];
+  const state = ocp.state();
+  const takeover = state.tasks.findLast(({ record }) => record.clusterId === cluster.id);
+  const subjects = takeover?.subject.storageUrls?.filter((url) => isStorageUnreachable(state, url)) ?? [];
+  return subjects.length === 0 ? [] : [{ kind: 'mount-storage', subjects, run: ocp.mountStorage }];
 }
 
 /** Offers to replace the strategies that a migration has lost, and to run the first backup of new ones. */

@@ -9,6 +9,8 @@ import type { OcpStateStore } from './state/store.ts';
 export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
   const updateState = (change: (state: OcpSimulatorState) => OcpSimulatorState) =>
     update((state) => [change(state), undefined]);
+  const setBehavior = (behavior: Partial<SimulatorBehavior>) =>
+    updateState((state) => ({ ...state, behavior: { ...state.behavior, ...behavior } }));
   return {
     updateState,
     /** Takes a host down (`OFFLINE`) or brings it back (`ONLINE`). */
@@ -27,6 +29,8 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
       updateState((state) => withHost(state, hostId, { idcName })),
     /** Moves the OBProxy clusters with these names out of the OCP. */
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
+    /** Makes all backup storage reachable. */
+    mountStorage: () => setBehavior({ isStorageMounted: true }),
     /** Configures and completes a backup of the given tenants, by default of all that lack one. */
     setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
       updateState((state) =>
@@ -36,8 +40,7 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
     deleteClusterRecord: (clusterId: number) =>
       updateState((state) => withoutClusterRecord(state, clusterId)),
     /** Turns simulated faults and quirks on or off. */
-    setBehavior: (behavior: Partial<SimulatorBehavior>) =>
-      updateState((state) => ({ ...state, behavior: { ...state.behavior, ...behavior } })),
+    setBehavior,
   };
 }
 

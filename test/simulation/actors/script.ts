@@ -112,8 +112,9 @@ export async function performAction(world: World, action: Action, requestId: str
   }
 }
 
-/** Makes the OCP's tasks succeed from now on. */
+/** Makes the OCP's tasks succeed, and its backup storage reachable, from now on. */
 export async function repairOcp({ ocps }: World, name: OcpName): Promise<void> {
   await ocps.backends.get(name)?.setBehavior({ losesHost: false, checksClocks: false });
   await ocps.backends.get(name)?.bringHostsOnline();
+  await ocps.backends.get(name)?.mountStorage();
 }

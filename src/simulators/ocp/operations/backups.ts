@@ -25,11 +25,25 @@ const strategyBodySchema = apiStrategySchema.extend({
 });
 type StorageConfig = z.infer<typeof apiStrategySchema>['obBackupServiceStorageConfig'];
 
-/** Returns the storage that a request names by its ID, or else a new one, whose name and path must be unused. */
-function resolveStorage({ backups }: OcpSimulatorState, requested: StorageConfig): StorageConfig {
-  const storages = backups.flatMap(
+function listStorages(backups: readonly StoredBackup[]): StorageConfig[] {
+  return backups.flatMap(
     (backup) => apiStrategySchema.safeParse(backup).data?.obBackupServiceStorageConfig ?? [],
   );
+}
+
+export function listStorageUrls({ backups }: OcpSimulatorState, cluster: SimulatedCluster): string[] {
+  const storages = listStorages(backups.filter((backup) => belongsToCluster(cluster, backup)));
+  return storages.map((storage) => storage.obBackupStorageBaseInfo.storageUrl);
+}
+
+/** A path under `/unmounted/` is unreachable until an operator mounts it. */
+export function isStorageUnreachable({ behavior }: OcpSimulatorState, storageUrl: string): boolean {
+  return storageUrl.startsWith('/unmounted/') && !behavior.isStorageMounted;
+}
+
+/** Returns the storage that a request names by its ID, or else a new one, whose name and path must be unused. */
+function resolveStorage({ backups }: OcpSimulatorState, requested: StorageConfig): StorageConfig {
+  const storages = listStorages(backups);
   const conflicts = storages.filter(
     ({ configName, obBackupStorageBaseInfo: { storageUrl } }) =>
       configName === requested.configName || storageUrl === requested.obBackupStorageBaseInfo.storageUrl,
@@ -44,8 +58,7 @@ function resolveStorage({ backups }: OcpSimulatorState, requested: StorageConfig
 /**
  * Adds a backup strategy.
  *
- * @throws `OcpError` if one already exists, the settings are incomplete, or the storage is under
- * `/unmounted/`, which simulates an unreachable directory.
+ * @throws `OcpError` if one already exists, the settings are incomplete, or the storage is unreachable.
  */
 export function withBackupStrategy(
   state: OcpSimulatorState,
@@ -62,7 +75,7 @@ export function withBackupStrategy(
   if (data === undefined)
     throw createOcpRejection('illegalArgument', 'A part of the backup strategy is missing.');
   const { storageUrl } = data.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
-  if (storageUrl.startsWith('/unmounted/'))
+  if (isStorageUnreachable(state, storageUrl))
     throw createOcpRejection(
       'storageUnreachable',
       `The hosts of ${getClusterKey(cluster)} cannot reach ${storageUrl}.`,

@@ -4,6 +4,7 @@ import { createOcpRejection } from '../errors.ts';
 import type { SimulatedCluster } from '../state/schemas.ts';
 import { type OcpSimulatorState, type TaskChange, withCluster } from '../state/state.ts';
 import { createTask } from '../tasks/task-builder.ts';
+import { listStorageUrls } from './backups.ts';
 import { listManagedStandbys, requireSimulatedCluster, toRunningCluster } from './clusters.ts';
 
 const MOVABLE_STATUSES = ['STOPPED', 'RUNNING', 'UNAVAILABLE'];
@@ -21,7 +22,7 @@ export function startMoveOutTask(
 ): TaskChange {
   const cluster = requireSimulatedCluster(state, clusterId);
   assertMovable(state, cluster);
-  const subject = toRunningCluster(state, cluster);
+  const subject = { ...toRunningCluster(state, cluster), storageUrls: listStorageUrls(state, cluster) };
   const { hosts } = subject;
   const foreignHostId = [...params.deleteHostIds, ...params.skipHostIds].find(
     (id) => !hosts.some((host) => host.id === id),

@@ -22,6 +22,8 @@ export const runningClusterSchema = z.object({
   rootSysPassword: z.string(),
   /** The primary of this cluster, if it is a standby. */
   primary: z.object({ name: z.string(), obClusterId: z.int() }).optional(),
+  /** Where its backups went before the move-out. */
+  storageUrls: z.array(z.string()).optional(),
 });
 export type RunningCluster = z.infer<typeof runningClusterSchema>;
 
@@ -61,6 +63,8 @@ const behaviorSchema = z.object({
   failsBackups: z.boolean().default(false),
   /** Makes the OCP unreachable. */
   isOff: z.boolean().default(false),
+  /** Makes the backup storage under `/unmounted/` reachable. */
+  isStorageMounted: z.boolean().default(false),
   /** Takes down the next host that a task works on. */
   losesHost: z.boolean().default(false),
   /**

@@ -47,6 +47,8 @@ export function describeAction({ kind, subjects }: ConsoleAction): { label: stri
         label: `Bring ${subjects.length === 1 ? names : `${subjects.length} Hosts`} Online`,
         hint: `Brings ${names} back online.`,
       };
+    case 'mount-storage':
+      return { label: 'Mount Backup Storage', hint: `Mounts ${names} on the cluster's hosts.` };
     case 'set-up-backups':
       return { label: 'Set Up Backups', hint: `Sets up and runs a backup of ${names}.` };
     case 'back-up-now':
