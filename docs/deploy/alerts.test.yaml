@@ -94,7 +94,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: moveout, kind: backups-off }
             exp_annotations:
-              summary: Follow-ups of the kind backups-off have been open for a day, so a cluster may have no backups.
+              summary: Follow-ups of the kind backups-off have been open for a day, so backups or connections may be at risk.
               description: Run `/moveout status` in Slack, and follow the instruction on the card.
 
   - name: A missing probe warns
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: moveout, kind: unmanaged }
             exp_annotations:
-              summary: Follow-ups of the kind unmanaged have been open for a day, so a cluster may have no backups.
+              summary: Follow-ups of the kind unmanaged have been open for a day, so backups or connections may be at risk.
               description: Run `/moveout status` in Slack, and follow the instruction on the card.
       - { eval_time: 24h3m, alertname: MoveoutFollowUpOverdue, exp_alerts: [] }
 

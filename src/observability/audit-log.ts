@@ -19,7 +19,9 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
   for (const { seq, by, action, clusters, followUps } of decisions) {
-    const closed = followUps?.map(({ kind, cluster, scope = '' }) => `${kind} ${cluster} ${scope}`.trim());
+    const closed = followUps?.map(({ kind, cluster = '', scope = '' }) =>
+      `${kind} ${cluster} ${scope}`.trim(),
+    );
     if (seq > request.seq - events.length) write(by, action, clusters, { followUps: closed?.join(', ') });
   }
 }

@@ -67,6 +67,17 @@ const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text()
 const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
   listActionIds(blocks).includes(BUTTONS.closeFollowUps);
 
+it('closes the OBProxy takeover from the status of the old OCP, without a reason', async () => {
+  const app = await startApp();
+  await (await openForm(app.ada, 'orders:1002')).click(BUTTONS.withStandbys);
+  await submitMigrationForm(app.ada);
+  const card = await approveAndFinish(app, await waitForCardAction(app.ada, 'approve', 'OCP sh'));
+  const modal = await openCardModal(app.ada, await runSubcommand(app, 'status hz'), CLOSE);
+  await submitKinds(modal, 'obproxy-takeover');
+  await waitUntilClosed(modal);
+  expect((await app.getStatus(card)).closedFollowUps).toEqual([{ kind: 'obproxy-takeover' }]);
+});
+
 it('needs a reason for an override, and reports who closed what in the thread and the audit log', async () => {
   const app = await startApp();
   const card = await migrate(app, 'loyalty');

@@ -51,7 +51,7 @@ it('migrates five clusters in sequence', async () => {
   const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
   for (const expected of ['@U0GRACE', '5 clusters']) expect(closingMessage).toContain(expected);
   // One backup strategy was rejected. The status command refreshes the list.
-  await ada.waitForReply(card, /unmounted.points.*obproxy_orders/s);
+  await ada.waitForReply(card, /obproxy_orders.*unmounted.points/s);
   await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007');
   await ada.runCommand('/moveout status');
   // The host that coupons shares with loyalty is only advice.
@@ -59,7 +59,10 @@ it('migrates five clusters in sequence', async () => {
     card,
     (_, text) => /^• Migrate .*coupons/m.test(text) && !/points|Back Up Now/.test(text),
   );
-  expect((await app.getStatus(card)).followUps).toMatchObject(Array(5).fill({ kind: 'credential-import' }));
+  expect((await app.getStatus(card)).followUps).toMatchObject([
+    { kind: 'obproxy-takeover' },
+    ...Array(5).fill({ kind: 'credential-import' }),
+  ]);
   const [parentMessage, ...fileMessages] = await ada.fetchDirectMessages();
   expect(fileMessages.map(({ thread_ts }) => thread_ts)).toEqual(Array(5).fill(parentMessage?.ts));
 

@@ -83,7 +83,6 @@ function formatManualSteps(): string {
   const view = listed('completed');
   const manualSteps = [
     { kind: 'migrate-neighbors', neighbors: ['coupons:1091'] },
-    { kind: 'move-obproxies', proxies: ['odp-pay'] },
     { kind: 'delete-hosts', hosts: ['payments-a1', 'payments-b1'] },
     { kind: 'retain-hosts', hosts: ['payments-c1'], isUncertain: false },
   ] as const;

@@ -278,6 +278,7 @@ export const PROBLEM_SCENARIOS = {
 export const FOLLOW_UP_SCENARIOS = {
   'follow-up-unmanaged': { tell: migrated, spec: NO_TARGET },
   'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
+  'follow-up-obproxy-takeover': { tell: migrated, spec: { connectionMode: 'proxy' } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-first-backup': withFinding({ backups: { points: 'first-backup' } }),
   'follow-up-backup-pending': withFinding({ backups: { points: 'backup-pending' } }),

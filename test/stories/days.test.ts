@@ -1,6 +1,7 @@
 /** Follow-ups, second requests and archiving, over several days. */
 
 import { expect, it, vi } from 'vitest';
+import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { HOUR, MINUTE } from '../simulation/virtual-time.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
@@ -33,6 +34,32 @@ it('reports a rolled-back cluster that is moved out by hand the next night, whil
       { notified: expect.arrayContaining([APPROVER, ADMIN]) },
     ]);
     expect(await story.fetchVerdict()).toBe('no');
+  }));
+
+it('waits for the takeovers of three OBProxies, and neither checks nor locks their clusters', () =>
+  runStory({ clusters: ['payments', 'logistics', 'orders'] }, async (story) => {
+    const ids: string[] = [];
+    for (const name of ['payments', 'logistics', 'orders'] as const) {
+      ids.push(await story.request({ migrations: [name], connectionMode: 'proxy' }));
+      await story.waitHours(2);
+      await story.closeFollowUps('credential-import');
+      expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
+      expect(story.getStatus().severity).toBe('warning');
+      expect(listLockKeys(story.getRequest())).toEqual([]);
+    }
+    const onCall = vi.fn();
+    story.vary({ '.*': onCall });
+    await story.waitHours(24);
+    expect(onCall).not.toHaveBeenCalled();
+    await story.repair();
+    const everyone = { notified: expect.arrayContaining([APPROVER, ADMIN]) };
+    expect(story.listMentions('daily-reminder')).toMatchObject([everyone, everyone, everyone]);
+    for (const id of ids) {
+      expect([await story.fetchVerdict(), story.isArchived()]).toEqual(['no', false]);
+      await story.click('close-follow-ups', id);
+      await story.waitMinutes(2);
+    }
+    expect([await story.fetchVerdict(), story.isArchived()]).toEqual(['one-cluster-left', true]);
   }));
 
 it('names a cluster of an archived request in the verdict if no OCP lists it', () =>

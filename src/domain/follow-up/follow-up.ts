@@ -1,10 +1,12 @@
 import * as z from 'zod';
 
-/** Moveout observes all of them, except for the hand-off and the credential import. The most urgent comes first. */
+/** The most urgent comes first. */
 export const FOLLOW_UP_KINDS = [
   'managed-twice',
   'unmanaged',
   'location-unknown',
+  /** A restart before it cuts applications off. It is possible only once the clusters are in their OCP. */
+  'obproxy-takeover',
   'backups-off',
   /** A strategy exists, but runs only after someone has started a first backup. */
   'first-backup',
@@ -18,10 +20,13 @@ export const FOLLOW_UP_KINDS = [
 
 export type FollowUpKind = (typeof FOLLOW_UP_KINDS)[number];
 
+/** Moveout cannot observe these, so a user confirms them. */
+const CONFIRMED_KINDS: readonly FollowUpKind[] = ['obproxy-takeover', 'hand-off', 'credential-import'];
+
 export const followUpRefSchema = z.object({
   kind: z.enum(FOLLOW_UP_KINDS),
-  /** `name:obClusterId` */
-  cluster: z.string(),
+  /** `name:obClusterId`; absent for the OBProxy takeover, which belongs to the whole request. */
+  cluster: z.string().optional(),
   /** The key of a backup strategy's scope; see `backup-scope.ts`. */
   scope: z.string().optional(),
 });
@@ -29,7 +34,7 @@ export const followUpRefSchema = z.object({
 /** Identifies a follow-up within its request. */
 export type FollowUpRef = Readonly<z.infer<typeof followUpRefSchema>>;
 
-/** Something that a cluster still lacks after its migration. */
+/** Something that is still missing after a migration. */
 export interface FollowUp extends FollowUpRef {
   /** The OCPs that managed the cluster at its latest check. */
   readonly ocps: readonly string[];
@@ -52,7 +57,7 @@ export function areBackupsOff({ kind }: FollowUpRef): boolean {
   return kind === 'backups-off' || kind === 'first-backup';
 }
 
-/** Whether it is ordinary work, as opposed to a cluster that is at risk or may lack backups. */
+/** Whether it is ordinary work, as opposed to a risk to a cluster, its backups or its applications. */
 export function isRoutine({ kind }: FollowUpRef): boolean {
   return kind === 'hand-off' || kind === 'credential-import' || kind === 'backup-pending';
 }
@@ -65,5 +70,5 @@ export function needsReason(
   { kind }: FollowUpRef,
   { target }: { readonly target?: string | undefined },
 ): boolean {
-  return kind === 'unmanaged' ? target !== undefined : kind !== 'hand-off' && kind !== 'credential-import';
+  return kind === 'unmanaged' ? target !== undefined : !CONFIRMED_KINDS.includes(kind);
 }

@@ -1,12 +1,17 @@
 /** Derives what the clusters of a request still lack after their migrations, from its events alone. */
 import { sortBy } from '../../lib/sorting.ts';
+import { listLinkedProxies } from '../cluster/cluster-plan.ts';
 import type { Migration } from '../migration/migration.ts';
+import type { RequestSpec } from '../request/events.ts';
 import type { ClusterCheck } from './cluster-check.ts';
 import type { FollowUp, FollowUpKind, FollowUpRef } from './follow-up.ts';
 import { FOLLOW_UP_KINDS, includesFollowUp } from './follow-up.ts';
 
 /** The part of a request from which its follow-ups are derived. */
 export interface FollowUpState {
+  readonly spec: RequestSpec;
+  readonly isApproved: boolean;
+  readonly endedAt?: string;
   readonly migrations: readonly Migration[];
   /** The latest check of each cluster, by key. Its result dates from `at`, and its location from `since`. */
   readonly checks: Readonly<Record<string, ClusterCheck & { readonly at: string; readonly since: string }>>;
@@ -23,10 +28,26 @@ export function listFollowUps(request: FollowUpState): FollowUp[] {
 }
 
 /** Lists the follow-ups including those that a user has closed. */
-export function deriveFollowUps({ migrations, checks }: FollowUpState): FollowUp[] {
-  return migrations.flatMap((migration) =>
+export function deriveFollowUps({
+  spec,
+  isApproved,
+  endedAt,
+  migrations,
+  checks,
+}: FollowUpState): FollowUp[] {
+  const followUps = migrations.flatMap((migration) =>
     migration.clusters.flatMap((cluster) => deriveClusterFollowUps(migration, cluster, checks[cluster])),
   );
+  const usesProxy = spec.connectionMode === 'proxy' || listKnownProxies(spec).length > 0;
+  // An OBProxy moves out before its clusters, so it may be in no OCP even if none of them was migrated.
+  if (usesProxy && isApproved && endedAt !== undefined)
+    followUps.push({ kind: 'obproxy-takeover', ocps: [] });
+  return followUps;
+}
+
+/** Lists the OBProxies that the source linked to a request's clusters. It forgets those that have moved out. */
+export function listKnownProxies({ migrations }: RequestSpec): string[] {
+  return [...new Set(migrations.flat().flatMap((cluster) => listLinkedProxies([cluster]) ?? []))];
 }
 
 function deriveClusterFollowUps(

@@ -1,14 +1,14 @@
 /** Finds the results that are worse than what was approved. They mention everyone, and pause the request. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
-import type { RequestSpec } from '../request/events.ts';
 import type { FollowUp, FollowUpRef } from './follow-up.ts';
 import type { FollowUpState } from './open-follow-ups.ts';
 import { listFollowUps } from './open-follow-ups.ts';
 
 /** Lists the open follow-ups that neither the approval nor an operator's choice has accepted. Unknown is never one. */
-export function listUnapprovedResults(request: FollowUpState & { readonly spec: RequestSpec }): FollowUp[] {
+export function listUnapprovedResults(request: FollowUpState): FollowUp[] {
   return listFollowUps(request).filter(({ kind, cluster, scope = '' }) => {
+    if (cluster === undefined) return false;
     const { outcome, clusterSpecs } =
       request.migrations.find(({ clusters }) => clusters.includes(cluster)) ?? {};
     if (kind === 'managed-twice') return true;

@@ -36,7 +36,12 @@ export function toDecision(
   const entry = { action, seq: request.seq + 1, by, at };
   if (event.type === 'follow-ups-closed') {
     const { followUps, reason: detail } = event;
-    return { ...entry, clusters: [...new Set(followUps.map(({ cluster }) => cluster))], followUps, detail };
+    return {
+      ...entry,
+      clusters: [...new Set(followUps.flatMap(({ cluster }) => cluster ?? []))],
+      followUps,
+      detail,
+    };
   }
   const migration = 'migration' in event ? request.migrations[event.migration] : undefined;
   const skip = (event.type === 'recovery-chosen' && event.skip) || [];

@@ -51,10 +51,8 @@ export interface MigrationRequest extends FollowUpState {
   readonly id: string;
   /** The number of events applied so far. */
   readonly seq: number;
-  readonly spec: RequestSpec;
   readonly requestedAt: string;
   readonly isReminded: boolean;
-  readonly isApproved: boolean;
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
   /** Every decision of a user, the oldest first. */
   readonly decisions: readonly Decision[];
@@ -66,7 +64,6 @@ export interface MigrationRequest extends FollowUpState {
    * The earliest start of the next migration, such as the last approval or the end of the previous migration.
    */
   readonly since: string;
-  readonly endedAt?: string;
 }
 
 /** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */

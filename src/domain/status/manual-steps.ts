@@ -2,7 +2,7 @@
 
 import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
+import { getUniqueHostName } from '../cluster/cluster-plan.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';
@@ -14,7 +14,6 @@ export type ManualStep =
   | { readonly kind: 'migrate-neighbors'; readonly neighbors: readonly string[] }
   /** An unfinished takeover has left a record of the cluster in an OCP that does not manage it. */
   | { readonly kind: 'stale-record'; readonly ocp: string; readonly cluster: string }
-  | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
   /** The source still lists these hosts, and no OCP has taken their cluster over yet. */
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly string[] }
   /** Both OCPs list these hosts. After Take Over Anyway, the source's inventory is no longer read. */
@@ -28,10 +27,8 @@ export function listManualSteps({ spec, migrations, decisions }: MigrationReques
       .flatMap(({ warnings }) => warnings)
       .flatMap((warning) => (warning.code === 'shared-host' ? warning.neighbor : [])),
   );
-  const proxies = toSortedSet(listLinkedProxies(clusterSpecs) ?? []);
   const steps: ManualStep[] = [];
   if (neighbors.length > 0) steps.push({ kind: 'migrate-neighbors', neighbors });
-  if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
   return [
     ...steps,
     ...migrations.flatMap(listStaleRecordSteps),

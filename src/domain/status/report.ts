@@ -52,7 +52,7 @@ export interface StatusReport {
   /** The open follow-ups of all requests, including ended ones. */
   readonly followUps: readonly {
     readonly kind: FollowUpKind;
-    readonly cluster: string;
+    readonly cluster: string | undefined;
     readonly request: string;
   }[];
 }

@@ -233,7 +233,11 @@ export function listWaitingClusters(status: RequestStatus): readonly ClusterStat
 
 /** Lists the keys of the clusters that have a tenant whose backups are off, even if a user has accepted that. */
 export function listClustersWithBackupsOff({ followUps, closedFollowUps }: RequestStatus): string[] {
-  return [...new Set([...followUps, ...closedFollowUps].filter(areBackupsOff).map(({ cluster }) => cluster))];
+  return [
+    ...new Set(
+      [...followUps, ...closedFollowUps].filter(areBackupsOff).flatMap(({ cluster }) => cluster ?? []),
+    ),
+  ];
 }
 
 export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {

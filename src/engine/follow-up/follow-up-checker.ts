@@ -21,7 +21,7 @@ export async function checkFollowUps(
   selected?: readonly MigrationRequest[],
 ): Promise<void> {
   const requests = (selected ?? (await engine.requestStore.listActive())).filter(
-    (request) => listSubjects(engine, request).length > 0,
+    (request) => listFollowUps(request).length > 0 || listSubjects(engine, request).length > 0,
   );
   const toEvents = await readChecks(engine, requests);
   const store = (request: MigrationRequest) =>

@@ -76,18 +76,17 @@ export async function prepareClosing(
   const request = await slack.engine.requireRequest(id);
   const preparation = await slack.engine.prepareAction(request, userId, kind);
   if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
-  const view = filterFollowUps(
-    createRequestView(slack, request),
-    (key) => clusterKey === undefined || key === clusterKey,
-  );
+  const fullView = createRequestView(slack, request);
+  const view = clusterKey === undefined ? fullView : filterFollowUps(fullView, (key) => key === clusterKey);
   if (view.status.followUps.length === 0)
     return [reportDenial(slack, decision, 'action-unavailable', request)];
 
   const onSubmit = async (state: ViewState) => {
     const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
     const clusters = state[CLUSTERS_BLOCK_ID] && getSelectedValues(state, CLUSTERS_BLOCK_ID);
+    const isSelected = (key?: string) => key === undefined || (clusters?.includes(key) ?? true);
     const followUps = view.status.followUps.filter(
-      (followUp) => kinds.includes(followUp.kind) && (clusters?.includes(followUp.cluster) ?? true),
+      (followUp) => kinds.includes(followUp.kind) && isSelected(followUp.cluster),
     );
     if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
     const reason = getTextValue(state, REASON_BLOCK_ID).trim();

@@ -145,7 +145,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     label: 'Close Follow-Ups',
     report({ followUps = [], detail }, status) {
       const items = groupBy(followUps, ({ kind }) => kind).map(
-        (group) => `"${FOLLOW_UP_TITLES[group[0].kind]}" for ${formatAffected(group, status)}`,
+        (group) =>
+          `"${FOLLOW_UP_TITLES[group[0].kind]}" for ${formatAffected(group, status) || 'this request'}`,
       );
       return `closed ${items.join('; ')}.${detail ? ` Reason: ${escapeText(detail, 500)}` : ''}`;
     },

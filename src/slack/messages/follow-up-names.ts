@@ -13,6 +13,7 @@ export const FOLLOW_UP_TITLES: Readonly<Record<FollowUpKind, string>> = {
   'managed-twice': 'Managed by two OCPs',
   unmanaged: 'Takeover',
   'location-unknown': 'Location unknown',
+  'obproxy-takeover': 'OBProxy takeover',
   'backups-off': 'Backups are off',
   'first-backup': 'First backup needed',
   'backups-unknown': 'Backups unknown',

@@ -10,6 +10,7 @@ import {
   isRoutine,
   needsReason,
 } from '../../domain/follow-up/follow-up.ts';
+import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
@@ -83,6 +84,7 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     const links = Object.keys(view.consoles ?? {}).map((ocp) => formatOcpLink(ocp, view));
     return `Moveout cannot tell whether exactly one OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
   },
+  'obproxy-takeover': ({ view }) => formatProxyTakeover(view),
   'backups-off': ({ names, ocp }) =>
     `Backups are off for ${names}. Set them up in ${ocp} under Backup & Recovery.`,
   'first-backup': ({ names, ocp }) =>
@@ -98,6 +100,18 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
   'backup-pending': ({ names, ocp }) =>
     `Moveout is waiting for ${ocp} to finish the first backup of ${names}. This needs no action.`,
 };
+
+function formatProxyTakeover(view: RequestView): string {
+  const { source, target, phase } = view.status;
+  const proxies = listKnownProxies(view.spec);
+  const ocp = phase === 'completed' ? formatOcpLink(target, view) : 'one OCP';
+  return compact([
+    `Take over each OBProxy of this request once all of its clusters are in ${ocp}. Open or create an OBProxy cluster there and click Take over OBProxy, which interrupts connections.`,
+    '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
+    proxies.length > 0 &&
+      `If OCP ${source} still lists ${formatNames(proxies)}, choose a quiet hour and follow the OBProxy steps in ${formatCode(`/moveout status ${source}`)}.`,
+  ]).join('\n');
+}
 
 /** Groups follow-ups that can share a line, keeping their order. */
 export function groupFollowUps(followUps: readonly FollowUp[]): FollowUpGroup[] {
@@ -203,8 +217,6 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
   switch (step.kind) {
     case 'migrate-neighbors':
       return `Migrate ${formatNames(step.neighbors)} out of ${source} too. Until then, two OCPs manage a shared host.`;
-    case 'move-obproxies':
-      return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections. First check ${formatCode(`/moveout status ${view.status.source}`)} for other clusters that must move at the same time.`;
     case 'stale-record':
       return formatStaleRecordAdvice(step.ocp, [step.cluster]);
     case 'delete-hosts':
@@ -230,6 +242,8 @@ export function formatFollowUpOpening(view: RequestView): string | undefined {
     return `*Next step:* ${owner} *Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.`;
   if (unsettled.length > 0) return `*Next step:* ${formatActNow(view)}`;
   if (followUps.every(isRoutine)) return undefined;
+  if (followUps[0]?.kind === 'obproxy-takeover')
+    return `*Next step:* Finish the OBProxy takeover, and confirm it with ${formatButtonReference('close-follow-ups', view.status)}.`;
   const cost = followUps.some(areBackupsOff)
     ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
     : 'Until then, these backups may be off.';

@@ -133,6 +133,7 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
     serious.every(({ kind }) => kind === 'unmanaged') &&
     listClustersInPhase(view.status, 'moved-out', 'handed-off').some(isUnmanaged);
   if (serious.length === 0 || isAwaitingTakeover) return outcome;
+  if (serious[0]?.kind === 'obproxy-takeover') return `${outcome} · OBProxy takeover open`;
   return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
 }
 

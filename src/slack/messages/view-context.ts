@@ -23,6 +23,6 @@ export function filterFollowUps<View extends RequestView>(
   view: View,
   isShown: (key: string) => boolean,
 ): View {
-  const followUps = view.status.followUps.filter(({ cluster }) => isShown(cluster));
+  const followUps = view.status.followUps.filter(({ cluster }) => cluster !== undefined && isShown(cluster));
   return { ...view, status: { ...view.status, followUps } };
 }

@@ -251,7 +251,8 @@ function formatOtherProblem(problem: Problem, view: RequestView): string {
 function formatTopFollowUps(view: RequestView): TextParts {
   const { followUps } = view.status;
   const unsettled = listUnsettledFollowUps(view.status);
-  const groups = groupFollowUps(unsettled.length > 0 ? unsettled : followUps).slice(0, MAX_FOLLOW_UPS);
+  const urgent = [...unsettled, ...followUps.filter(({ kind }) => kind === 'obproxy-takeover')];
+  const groups = groupFollowUps(unsettled.length > 0 ? urgent : followUps).slice(0, MAX_FOLLOW_UPS);
   const hiddenCount = followUps.length - groups.flat().length;
   return [
     ...groups.map((group) => formatFollowUpItem(group, view)),

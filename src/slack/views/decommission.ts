@@ -54,7 +54,7 @@ function describeVerdict({
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `OCP ${ocp} cannot be shut down yet${doubts && `, and ${doubts}`}`,
-      detail: `${doubts && `${STRAY_ADVICE} `}Complete these steps in order.`,
+      detail: `${doubts && `${STRAY_ADVICE} `}If an OBProxy has just moved out, first migrate its clusters and take it over. Then complete these steps in order.`,
     };
   if (verdict === 'check-clusters')
     return {
@@ -111,12 +111,12 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
     .filter((key) => !suspected.includes(key) && !proxied.includes(key));
   const proxyAdvice =
     proxied.length > 0
-      ? 'Finish the OBProxy steps first. Until then, the button also selects their clusters.'
-      : 'If you have already moved out an OBProxy, migrate its clusters first.';
+      ? ' Finish the OBProxy steps first. Until then, the button also selects their clusters.'
+      : '';
   if (keys.length > 0)
     blocks.push({
       ...buildSection(
-        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}. ${proxyAdvice}`,
+        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}.${proxyAdvice}`,
       ),
       ...(selectAllButton && { accessory: selectAllButton }),
     });

@@ -30,6 +30,7 @@ const STATEMENTS: Readonly<Record<FollowUpKind, string>> = {
   'managed-twice': 'Both OCPs may act on the cluster, and its backups go unchecked.',
   unmanaged: 'Another OCP has it. Otherwise, it has no monitoring or backups.',
   'location-unknown': 'The cluster may have two OCPs, or no monitoring or backups.',
+  'obproxy-takeover': 'Every OBProxy of this request is in the same OCP as its clusters.',
   'backups-off': 'These backups stay off.',
   'first-backup': 'These scheduled backups do not run.',
   'backups-unknown': 'These backups may be off.',

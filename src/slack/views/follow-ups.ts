@@ -53,12 +53,12 @@ function formatEntry(request: ListedRequest): string[] {
 /** Renders Close Follow-Ups. If the status shows the follow-ups of only one cluster, so does the modal. */
 export function renderCloseButton(status: RequestStatus): Button {
   const action = 'close-follow-ups';
-  const [first, second] = listAffectedClusters(status, status.followUps);
+  const [first, ...others] = new Set(status.followUps.map(({ cluster }) => cluster));
   const value = encodeButtonValue({
     action,
     id: status.id,
     versionToken: '',
-    cluster: second ? undefined : first?.key,
+    cluster: others.length === 0 ? first : undefined,
   });
   return buildButton(formatActionLabel(action, status), toCardActionId(action), value);
 }

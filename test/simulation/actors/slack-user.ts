@@ -74,6 +74,7 @@ export async function fillForm(
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
     startsFirstBackups: !form.skipsFirstBackups || undefined,
+    connectionMode: form.connectionMode,
     ...(form.isProxied && { proxied: keys, keepClusterInfo: true }),
   };
   const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;

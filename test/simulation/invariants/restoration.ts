@@ -128,7 +128,7 @@ function wasClosed({ kinds, scope }: Lack, subject: Subject, world: World): bool
     .flatMap(({ event }) => event.followUps)
     .some(
       (closed) =>
-        closed.cluster === subject.key &&
+        (closed.cluster ?? subject.key) === subject.key &&
         kinds.includes(closed.kind) &&
         (scope === undefined || scope === closed.scope),
     );
@@ -179,13 +179,15 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
   );
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP or a first backup, unless a user has closed that. */
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP, its OBProxy or a first backup, unless a user has closed that. */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,
   world: World,
 ): boolean {
   if (!canShutDown || !subject.request.isApproved) return true;
+  if (subject.request.spec.proxied && !wasClosed({ kinds: ['obproxy-takeover'] }, subject, world))
+    return false;
   if (subject.managers.length === 0) return wasClosed({ kinds: ['unmanaged'] }, subject, world);
   return (
     subject.managers.length === 1 &&

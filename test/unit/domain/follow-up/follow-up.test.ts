@@ -32,6 +32,15 @@ testRule('lists the open follow-ups, the most urgent first', listOpen, [
   'batch: settle, check sh backups-unknown, next, settle, check sh first-backup, next, settle, check sh backups-off | backups-off sh pay, first-backup sh pay, backups-unknown sh pay',
 ]);
 
+testRule('opens the OBProxy takeover at the end of an approved request that uses one', listOpen, [
+  'leftovers: migrate, check sh backups-off | obproxy-takeover, backups-off sh pay, credential-import sh',
+  'proxy: settle, check none | unmanaged, obproxy-takeover',
+  'proxy: closed canceled | obproxy-takeover',
+  'proxy, two approvals: closed canceled |',
+  'proxy, batch: settle |',
+  'direct: settle |',
+]);
+
 testRule('keeps exactly the named follow-up closed, until a check shows it gone', listOpen, [
   'settle, check none, close unmanaged, check none |',
   'settle, check none, close unmanaged, check sh, check none | unmanaged',

@@ -54,9 +54,9 @@ testRule(
 );
 
 testRule('lists the manual steps', (script) => playScript(script).status.manualSteps, [
-  'leftovers: migrate | move-obproxies odp9, odp10, retain-hosts orders-1, orders-3',
-  'leftovers: move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | move-obproxies odp9, odp10, retain-hosts orders-1, orders-2, orders-3, payments-a1 isUncertain',
-  'leftovers, no target: move-out, hosts-deleted payments-a1, ended moved-out | move-obproxies odp9, odp10, delete-hosts orders-3, payments-a1',
+  'leftovers: migrate | retain-hosts orders-1, orders-3',
+  'leftovers: move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | retain-hosts orders-1, orders-2, orders-3, payments-a1 isUncertain',
+  'leftovers, no target: move-out, hosts-deleted payments-a1, ended moved-out | delete-hosts orders-3, payments-a1',
   'batch: migrate, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | retain-hosts payments-a1 isUncertain',
   'leftovers: move-out, ended rolled-back stale | stale-record payments:1001 sh',
   'batch: move-out, hosts-deleted payments-a1, ended migrated, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended rolled-back | retain-hosts payments-a1',
