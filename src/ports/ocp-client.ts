@@ -69,9 +69,13 @@ export class UnexpectedResponseError extends OcpError {
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpError}. */
 export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: number): Promise<T> {
   const fallback = () => {
-    throw new OcpError({ message: `OCP ${ocp} did not respond in time.`, ocp }, { outcome: 'unknown' });
+    throw createTimeoutError(ocp);
   };
   return pTimeout(read, { milliseconds: timeoutMs, fallback });
+}
+
+export function createTimeoutError(ocp: string): OcpError {
+  return new OcpError({ message: `OCP ${ocp} did not respond in time.`, ocp }, { outcome: 'unknown' });
 }
 
 /**

@@ -71,6 +71,13 @@ const STRATEGY = { scope: 'points', summary: 'full backup on Sunday at 04:00, wi
 const STILL_IN_SOURCE = { ocps: ['hz'], hasLeft: false };
 const BACKUPS_OFF = { backups: { points: 'backups-off' } } as const;
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
+const RUNNING_TASK = {
+  name: '',
+  status: '',
+  state: 'running',
+  isRollback: false,
+  prohibitRollback: false,
+} as const;
 const SUBTASK = { id: 7, name: 'Install agent' };
 
 const migrated = (story: Story) => story.begin().migrateRest();
@@ -247,11 +254,18 @@ export const PROBLEM_SCENARIOS = {
       reason: 'unreachable',
       failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
     }),
+  'problem-console-task': (story) =>
+    story
+      .begin()
+      .start()
+      .moveOut()
+      .stall({ reason: 'rejected' })
+      .observe({ consoleTask: { ...RUNNING_TASK, id: 4_100, subtasks: [], ocp: 'sh' } }),
   'problem-slow-subtask': (story) => {
-    const since = takingOver(story).now;
-    return story.wait(35).observe({
-      slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
-    });
+    const id =
+      takingOver(story).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
+    const subtasks = [{ ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }];
+    return story.wait(35).observe({ task: { ...RUNNING_TASK, id, subtasks } });
   },
   'problem-no-progress': (story) => {
     const watchedSince = movingOut(story).now;

@@ -182,7 +182,7 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
   ));
 
 it.each([{ isStalled: true }, { isStalled: false }])(
-  'gives an unmanaged cluster the buttons and the pager (the earlier migration is stalled: $isStalled)',
+  'gives an unmanaged cluster the buttons, the reminders and the pager (the earlier migration is stalled: $isStalled)',
   ({ isStalled }) =>
     runStory(
       { clusters: ['payments', 'logistics'], durations: { takeoverMs: 25 * MINUTE } },
@@ -192,6 +192,10 @@ it.each([{ isStalled: true }, { isStalled: false }])(
         await story.waitMinutes(3);
         await story.cause({ do: 'console', ocp: 'hz', action: 'move-out', cluster: 'logistics:1005' });
         await story.waitMinutes(5);
+        if (isStalled) await story.cause(breakOcp('hz', 'refused'));
+        await story.waitMinutes(15);
+        const reminders = story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN));
+        expect(reminders).toMatchObject([{ topic: { migrationIndex: 1 } }]);
         expect(story.getStatus().activeMigrationIndex).toBe(1);
         expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
       },

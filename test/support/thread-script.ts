@@ -24,11 +24,15 @@ const delay =
   (story) =>
     story.observe({ delay: { failure: {}, since: story.now, isStorage, isLasting: true } });
 
-function observeTask(story: Story, subtasks = [SUBTASK], isSlow = false) {
-  const id = story.request.migrations[0]?.history.task?.id ?? 0;
+function observeTask(story: Story, steps = [SUBTASK], isSlow = false) {
+  const subtasks = steps.map((step) => ({
+    ...step,
+    startTime: story.now,
+    timeoutSeconds: isSlow ? 0 : 86_400,
+  }));
+  const id = story.request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
   story.observe({
     task: { ...SUBTASK, id, state: 'running', isRollback: false, prohibitRollback: false, subtasks },
-    slowSubtask: isSlow ? { subtask: SUBTASK, since: story.now } : undefined,
   });
 }
 

@@ -8,8 +8,6 @@ export interface Subtask {
   readonly status: string;
   /** The address of the host it works on, when it works on one. */
   readonly host?: string | undefined;
-  /** How many times OCP has run the subtask. */
-  readonly runTime?: number | undefined;
   readonly prohibitSkip?: boolean | undefined;
   /** OCP's timeout for the subtask, in seconds. */
   readonly timeoutSeconds?: number | undefined;
@@ -43,6 +41,25 @@ export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: n
 /** Returns the first subtask that has not succeeded, if any. */
 export function findCurrentSubtask(task: Task | undefined): Subtask | undefined {
   return task?.subtasks.find(({ status }) => status !== 'SUCCESSFUL');
+}
+
+/** Applies unless OCP reports both a start time and a time limit for the current subtask. */
+const DEFAULT_TIMEOUT_SECONDS = 1_800;
+
+/**
+ * Returns since when an unfinished task has been at its step, if that exceeds the time limit.
+ *
+ * @param notBefore The time of the migration's last event, because a retried subtask may keep its first start time.
+ */
+export function findSlowSince(task: Task, notBefore: string | undefined, now: Date): string | undefined {
+  if (task.state !== 'running' && task.state !== 'unknown') return undefined;
+  const { startTime, timeoutSeconds } = findCurrentSubtask(task) ?? {};
+  const stepTimes = startTime ? [startTime] : task.subtasks.map(({ finishTime }) => finishTime);
+  const since = Math.max(
+    ...[notBefore, task.startTime, ...stepTimes].map((time = '') => Date.parse(time) || 0),
+  );
+  const limitSeconds = (startTime ? timeoutSeconds : undefined) ?? DEFAULT_TIMEOUT_SECONDS;
+  return now.getTime() - since >= limitSeconds * 1_000 ? new Date(since).toISOString() : undefined;
 }
 
 /** The current or latest task of one of a request's migrations. */

@@ -44,7 +44,7 @@ export function foldHistory(
   );
   return {
     departed,
-    ...(!SIDE_NOTES.includes(event.type) && { changeSeq: seq }),
+    ...(!SIDE_NOTES.includes(event.type) && { changeSeq: seq, changedAt: event.at }),
     ...(isProgress(before, event) && { progressAt: event.at }),
     ...foldStallTime(before, after, event),
     ...foldEventDetails(before, after, event, seq),
@@ -127,7 +127,9 @@ function foldEventDetails(
     case 'operation-intended': {
       const { intent, lastTaskId, clusterId, status = history.statuses[intent.cluster] } = event;
       const statuses = { ...history.statuses, [intent.cluster]: status };
-      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId };
+      const isFirst = Object.values(before.knownLocations).every((location) => location === 'source');
+      const moveOutSentAt = isFirst ? at : history.moveOutSentAt;
+      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId, moveOutSentAt };
     }
     case 'operation-accepted':
       if (operation.kind === 'none') return {};

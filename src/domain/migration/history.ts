@@ -32,6 +32,8 @@ export interface MigrationHistory {
   /** The sequence numbers of the last event that is more than an observation, and of the last operator decision. */
   readonly changeSeq?: number;
   readonly decisionSeq?: number;
+  /** When the event with `changeSeq` was stored. */
+  readonly changedAt?: string;
   readonly scheduledFor?: string;
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
@@ -80,6 +82,8 @@ export interface MigrationHistory {
   readonly departed: readonly string[];
   /** Whether a move-out was confirmed after the start. An earlier one was someone else's, in a console. */
   readonly hasMovedOut?: boolean;
+  /** When a move-out was last sent with all clusters still in the source. None was unmanaged before that. */
+  readonly moveOutSentAt?: string | undefined;
   /** When the first move-out was confirmed. */
   readonly movedOutAt?: string;
   /** Each cluster's OCP status before its last operation, by cluster key. */

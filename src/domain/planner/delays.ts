@@ -11,12 +11,20 @@ import { record } from './plan.ts';
 const MAX_BACKOFF_MS = 5 * 60_000;
 
 /** Whether a migration has been held up for long enough to stall. An unmanaged cluster is not monitored, so it has less time. */
-export function hasDelayLasted(
-  { migration, memory, timeouts, now }: PlannerContext,
-  since = memory.delay?.since,
-): boolean {
+export function hasDelayLasted(context: PlannerContext, since = context.memory.delay?.since): boolean {
+  const { migration, timeouts, now } = context;
   const limitMs = hasUnmanagedCluster(migration) ? timeouts.unmanagedStallAfterMs : timeouts.stallAfterMs;
-  return since !== undefined && now - since >= limitMs;
+  return since !== undefined && isOverdue(context, now - since, limitMs);
+}
+
+/**
+ * Whether a wait has reached its limit. The time before a restart counts once this process has waited for a minute
+ * itself and has nothing left to confirm, so that one bad read does not stall the migration.
+ */
+export function isOverdue({ memory, timeouts }: PlannerContext, waitedMs: number, limitMs: number): boolean {
+  const { waitBeforeRestartMs = 0, surprises = [] } = memory;
+  const isConfirmed = waitedMs >= timeouts.debounceMs && surprises.length === 0;
+  return waitedMs + (isConfirmed ? waitBeforeRestartMs : 0) >= limitMs;
 }
 
 /** Notes a failure for the card, and tries again shortly. */
@@ -35,7 +43,9 @@ export function planRetry({ migration, memory, timeouts, now }: PlannerContext, 
 export function planOutage(context: PlannerContext, cause: Failure, since?: number): Plan {
   const { ocp = getResponsibleOcp(context), origin } = cause;
   const failure = { ...getFailureDescription(cause), ocp, ...(origin && { origin }) };
-  return hasDelayLasted(context, since) && context.migration.stallReason !== 'unreachable'
+  // A single precheck can hang for longer than the limit.
+  const start = since ?? context.memory.delay?.since ?? context.snapshot.startedAt;
+  return hasDelayLasted(context, start) && context.migration.stallReason !== 'unreachable'
     ? record({ type: 'stalled', reason: 'unreachable', failure })
     : planRetry(context, failure);
 }

@@ -12,6 +12,7 @@ import { readListingsWithHosts } from '../observation/cluster-facts.ts';
 import { hasEmptyList } from '../observation/presence.ts';
 import { attempt, read, UnknownFactError } from '../observation/snapshot.ts';
 import { getClusterSpec } from '../request/request.ts';
+import { isOverdue } from './delays.ts';
 import type { Timer } from './memory.ts';
 import { trackCondition } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
@@ -54,7 +55,7 @@ export function observeHosts(
   const hosts = {
     remaining,
     isRepeatDue: waitedMs >= timeouts.hostDeletionRepeatMs,
-    isOverdue: waitedMs >= timeouts.hostDeletionMs,
+    isOverdue: isOverdue(context, waitedMs, timeouts.hostDeletionMs),
     failure: 'failure' in inventory ? { ...inventory.failure, ocp: source } : undefined,
   };
   return { hosts, hostWait };

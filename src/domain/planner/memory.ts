@@ -4,7 +4,6 @@
  * Times are milliseconds on the monotonic clock.
  */
 
-import { findCurrentSubtask } from '../cluster/task.ts';
 import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -29,7 +28,13 @@ interface Delay {
 /** The last observation of a migration, as far as the status shows it. */
 type LastObservation = Pick<
   MigrationObservation,
-  'locations' | 'thirdOcps' | 'databaseStates' | 'inconclusiveOcps' | 'missingClusters' | 'task'
+  | 'locations'
+  | 'thirdOcps'
+  | 'databaseStates'
+  | 'inconclusiveOcps'
+  | 'missingClusters'
+  | 'task'
+  | 'consoleTask'
 >;
 
 /** The last observation and the timers of one migration. */
@@ -42,7 +47,8 @@ export interface MigrationMemory extends LastObservation {
   readonly sightings?: readonly Sighting[] | undefined;
   /** One for each surprise in the last observation, which counts only once it has lasted. */
   readonly surprises?: readonly Timer[] | undefined;
-  readonly runningSubtask?: Timer | undefined;
+  /** How long the current step had lasted when this process first saw it. Progress resets it. */
+  readonly waitBeforeRestartMs?: number;
   /** Runs while hosts in the source delay the migration, and starts again with each request to delete them. */
   readonly hostWait?: Timer | undefined;
   readonly delay?: Delay | undefined;
@@ -98,9 +104,6 @@ export function noteStorageFailure(memory: MigrationMemory, failure: Failure, no
   return { ...memory, delay: { failure, since: memory.delay?.since ?? now, isStorage: true } };
 }
 
-/** Applies to subtasks for which OCP reports no time limit. */
-const DEFAULT_SUBTASK_TIMEOUT_SECONDS = 1_800;
-
 /** Converts a migration's memory into what its status is derived from. */
 export function toMigrationObservation(
   memory: MigrationMemory,
@@ -111,15 +114,13 @@ export function toMigrationObservation(
   }: { readonly now: number; readonly wallClock: Date; readonly timeouts: Timeouts },
 ): MigrationObservation {
   const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, surprises = [], delay } = memory;
-  const { runningSubtask, watchedSince, underControlAt } = memory;
+  const { consoleTask, watchedSince, underControlAt } = memory;
   const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
   const isLasting = ({ failure, since, isStorage }: Delay) =>
     isStorage
       ? now - since >= timeouts.stallAfterMs
       : // An unexpected observation must be confirmed before users are warned.
         now - since >= timeouts.warnAfterMs && failure.cause?.code !== 'unexpected-location';
-  const subtask = findCurrentSubtask(task);
-  const subtaskLimitMs = (subtask?.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_SECONDS) * 1_000;
   return {
     locations,
     thirdOcps,
@@ -131,9 +132,6 @@ export function toMigrationObservation(
     watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),
     underControlAt: underControlAt === undefined ? undefined : toTimestamp(underControlAt),
     delay: delay && { ...delay, since: toTimestamp(delay.since), isLasting: isLasting(delay) },
-    slowSubtask:
-      subtask && runningSubtask && now - runningSubtask.since >= subtaskLimitMs
-        ? { subtask, since: toTimestamp(runningSubtask.since) }
-        : undefined,
+    consoleTask,
   };
 }

@@ -29,12 +29,12 @@ import {
   resolveReports,
 } from './reports.ts';
 import {
+  findConsoleTask,
   hasCompetingTask,
   readOperationTask,
   selectTask,
   toListedTask,
   toObservedTask,
-  trackSubtask,
 } from './tasks.ts';
 
 /** An {@link Observation} with the details that the planner and a user's action need. */
@@ -79,6 +79,7 @@ function skipLists(context: PlannerContext): ObservationResult {
     memory: {
       locations: {},
       thirdOcps: undefined,
+      consoleTask: undefined,
       inconclusiveOcps: undefined,
       missingClusters: undefined,
       surprises: undefined,
@@ -102,7 +103,7 @@ function observeTask(
   return {
     // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
     observation: isProgressing ? { ...observation, task } : observation,
-    memory: { ...memory, task: ocpTask, runningSubtask: trackSubtask(context, ocpTask) },
+    memory: { ...memory, task: ocpTask },
   };
 }
 
@@ -241,6 +242,7 @@ function locateClusters(context: PlannerContext): ObservationResult {
       missingClusters: listMissingClusters(migration, sourceAndTarget),
       thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
       databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
+      consoleTask: findConsoleTask(migration, sourceAndTarget),
       locatedAt: now,
     },
   };

@@ -150,7 +150,8 @@ function planPoll(context: PlannerContext, { hosts }: DetailedObservation): Plan
   if (migration.stallReason !== undefined)
     return remember(noDelay, planRecheck(context) ?? { waitMs: timeouts.stalledPollMs });
   if (hosts?.failure !== undefined) return planRetry(context, hosts.failure);
-  return { waitMs: hosts === undefined ? timeouts.taskPollMs : timeouts.retryDelayMs, memory: noDelay };
+  if (hosts !== undefined) return { waitMs: timeouts.retryDelayMs, memory: noDelay };
+  return { waitMs: timeouts.taskPollMs, memory: { ...noDelay, waitBeforeRestartMs: 0 } };
 }
 
 /** Says that an OCP responds, but does not show the open operation or its result yet. */
@@ -161,20 +162,30 @@ function explainLag(context: PlannerContext): Failure {
 }
 
 /** Drops what a migration's new events or its last write have made obsolete. */
-function forgetOutdated({ memory, migration, result }: PlannerContext): MigrationMemory {
+function forgetOutdated({ memory, migration, result, wallClock }: PlannerContext): MigrationMemory {
   const before = memory.migration?.history;
   const { changeSeq, decisionSeq } = migration.history;
   let current: MigrationMemory = { ...memory, migration };
   if (before?.changeSeq !== changeSeq) current = forgetStepTimers(current);
+  if (before === undefined)
+    current = { ...current, waitBeforeRestartMs: getStoredWaitMs(migration, wallClock) };
   if (before?.decisionSeq !== decisionSeq) current = applyDecision(current, migration);
   if (result !== undefined) current = applyWriteResult(current, result);
   return migration.operation.kind === 'sent' ? current : { ...current, rejection: undefined };
+}
+
+/** Returns how long a running migration has been at its step, going by its events. */
+function getStoredWaitMs(migration: Migration, wallClock: Date): number {
+  const { changedAt } = migration.history;
+  if (changedAt === undefined || isPending(migration) || migration.stallReason !== undefined) return 0;
+  return Math.max(0, wallClock.getTime() - Date.parse(changedAt));
 }
 
 function forgetStepTimers(memory: MigrationMemory): MigrationMemory {
   return {
     ...memory,
     delay: undefined,
+    waitBeforeRestartMs: 0,
     recheckTimerStartedAt: undefined,
     backups: undefined,
     dueAt: undefined,

@@ -3,7 +3,7 @@
 import { formatHostName } from '../cluster/cluster.ts';
 import { listSpecHosts } from '../cluster/cluster-plan.ts';
 import type { Task } from '../cluster/task.ts';
-import { findCurrentSubtask, mayBelongToCluster } from '../cluster/task.ts';
+import { mayBelongToCluster } from '../cluster/task.ts';
 import type { ObservedTask } from '../migration/location.ts';
 import { findRelevantTask } from '../migration/location.ts';
 import type { Migration, TaskOperation } from '../migration/migration.ts';
@@ -12,8 +12,7 @@ import type { PresenceReport } from '../migration/sightings.ts';
 import { read } from '../observation/snapshot.ts';
 import type { ClusterLocations, Operation } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
-import type { Timer } from './memory.ts';
-import { trackCondition } from './memory.ts';
+import type { MigrationObservation } from '../status/observations.ts';
 import type { PlannerContext } from './plan.ts';
 import { toReadSource } from './reports.ts';
 
@@ -61,11 +60,15 @@ export function toObservedTask(
   return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
 }
 
-/** Times the current subtask. A retry or a rollback starts the timer again. */
-export function trackSubtask({ memory, now }: PlannerContext, task: Task): Timer | undefined {
-  if (task.state === 'failed') return undefined;
-  const subtask = findCurrentSubtask(task);
-  return trackCondition(`${task.isRollback} ${subtask?.id} ${subtask?.runTime}`, now, memory.runningSubtask);
+/** Finds a running task that cannot be that of the open operation. */
+export function findConsoleTask(
+  { operation }: Migration,
+  reports: readonly PresenceReport[],
+): MigrationObservation['consoleTask'] {
+  return reports
+    .filter(({ role }) => operation.kind === 'none' || role !== operation.intent.ocp)
+    .flatMap(({ ocp, presence }) => ('task' in presence ? { ...presence.task, ocp } : []))
+    .find(({ state }) => state === 'running');
 }
 
 /** Returns the task with which a cluster is leaving or arriving in the source or the target. */

@@ -15,6 +15,8 @@ export const DEFAULT_TIMEOUTS = {
   snapshotAgeMs: 2_000,
   /** How long an OCP may take to report whether it manages a cluster. */
   ocpResponseMs: 10_000,
+  /** How long a migration's precheck may take in all. If two hosts time out, the third is still tried. */
+  precheckMs: 4.5 * 60_000,
   /** How long an unexpected observation must persist before Moveout acts on it. */
   debounceMs: 60_000,
   /** How long a migration may keep failing before it stalls. */

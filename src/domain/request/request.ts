@@ -267,14 +267,16 @@ export function isSettled(request: MigrationRequest): boolean {
 
 /**
  * Finds the index of the migration that the recovery actions apply to. Several are in progress only if someone has
- * moved a cluster in a console. A stalled one then comes first, then an unmanaged one, and then the one that Moveout has started.
+ * moved a cluster in a console. A stalled one then comes first, then an unmanaged one, then one that is managed twice,
+ * and then the one that Moveout has started.
  */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
   const rank = (migration: Migration) =>
-    4 * Number(migration.stallReason === undefined) +
-    2 * Number(!hasUnmanagedCluster(migration)) +
+    8 * Number(migration.stallReason === undefined) +
+    4 * Number(!hasUnmanagedCluster(migration)) +
+    2 * Number(migration.stallReason !== 'managed-twice') +
     Number(migration.history.startedAt === undefined);
   const [active] = sortBy(migrations.filter(isInProgress), rank);
   return active && migrations.indexOf(active);

@@ -53,7 +53,7 @@ export function listClusterStatuses(
         database: deriveDatabaseStatus(evidence, clusterSpec, management),
         management,
         startedAt: history.startedAt,
-        movedOutAt: history.movedOutAt,
+        moveOutSentAt: history.departed.includes(key) ? history.moveOutSentAt : undefined,
         managedAgainAt: findManagedAgainTime(evidence),
         endedAt: history.endedAt,
         handedOffBy: outcome === 'handed-off' ? history.by : undefined,

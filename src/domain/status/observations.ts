@@ -1,5 +1,5 @@
 /** The inputs of the status besides the request's events. The engine collects them from its caches. */
-import type { Subtask, Task } from '../cluster/task.ts';
+import type { Task } from '../cluster/task.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { WatchdogObservation } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
@@ -26,8 +26,8 @@ export interface MigrationObservation extends WatchdogObservation {
         readonly isLasting: boolean;
       }
     | undefined;
-  /** The running subtask, if it has exceeded its time limit. */
-  readonly slowSubtask?: { readonly subtask: Subtask; readonly since: string } | undefined;
+  /** A running move-out or takeover that Moveout does not track as its own, with the name of its OCP. */
+  readonly consoleTask?: (Task & { readonly ocp: string }) | undefined;
 }
 
 /** Everything that was observed about one request. */

@@ -38,6 +38,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'managed-twice': NEEDS_JUDGMENT,
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
   'moved-externally': NEEDS_JUDGMENT,
+  'console-task': { recommended: [], likely: [] },
   'slow-subtask': WAITING,
   'no-progress': WAITING,
   'storage-failed': { ...WAITING, fault: 'moveout' },

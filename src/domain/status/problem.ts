@@ -1,4 +1,5 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
+import { findCurrentSubtask, findSlowSince } from '../cluster/task.ts';
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
 import type { StallRecord } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -41,8 +42,10 @@ type ProblemCause =
   | {
       readonly code: 'slow-subtask';
       readonly ocp: string;
-      readonly subtask: Pick<FailedSubtask, 'name' | 'host'>;
+      readonly subtask: Pick<FailedSubtask, 'name' | 'host'> | undefined;
     }
+  /** A task is running while the migration is stalled, so the stall's own advice does not apply. */
+  | { readonly code: 'console-task'; readonly ocp: string }
   /** The watchdog's alert. `ocp` is the OCP that the migration is waiting for. */
   | { readonly code: 'no-progress'; readonly ocp: string; readonly isAwaitingHosts: boolean }
   | { readonly code: 'storage-failed' | 'internal-error' };
@@ -189,11 +192,11 @@ export function listMigrationProblems(
   if (migration.outcome !== undefined) return [];
   if (migration.stallReason !== undefined) {
     const stall = describeLastStall(route, migration, migrationIndex);
-    return stall === undefined ? [] : [stall];
+    return stall === undefined ? [] : [applyConsoleTask(stall, observation)];
   }
   const ocp = getOcpName(route, getAttemptedOperation(migration, undefined).ocp);
   const delayed = { migrationIndex, state: 'delayed', task: findTask(route, migration.operation) } as const;
-  const { delay, slowSubtask } = observation;
+  const { delay } = observation;
   const idleSince = findIdleSince(migration, observation, now);
   if (idleSince !== undefined) {
     const isAwaitingHosts = listClustersForHostCheck(migration).some(
@@ -211,17 +214,39 @@ export function listMigrationProblems(
       : classifyError(failure, failure.ocp ?? ocp);
     problems.push({ ...cause, ...delayed, since, failure });
   }
-  if (slowSubtask !== undefined) {
-    const { subtask, since } = slowSubtask;
-    problems.push({
-      code: 'slow-subtask',
-      ocp,
-      subtask: { name: subtask.name, host: subtask.host },
-      ...delayed,
-      since,
-    });
-  }
+  const slowTask = describeSlowTask(migration, observation, ocp, now);
+  if (slowTask !== undefined) problems.push({ ...delayed, ...slowTask });
   return problems;
+}
+
+function applyConsoleTask(stall: Problem, { consoleTask }: MigrationObservation): Problem {
+  if (consoleTask === undefined || stall.state === 'blocked' || stall.code === 'managed-twice') return stall;
+  const { migrationIndex, state, since } = stall;
+  const { ocp, id } = consoleTask;
+  return { code: 'console-task', ocp, task: { ocp, id }, migrationIndex, state, since };
+}
+
+/** Describes the task that a started migration waits for, if it is overdue. */
+function describeSlowTask(
+  migration: Migration,
+  { task, consoleTask }: MigrationObservation,
+  operationOcp: string,
+  now: Date,
+) {
+  const { operation, history } = migration;
+  const isTracked = operation.kind === 'task' && task?.id === operation.id;
+  const awaited = isTracked ? { ...task, ocp: operationOcp } : consoleTask;
+  if (awaited === undefined || isPending(migration)) return undefined;
+  const since = findSlowSince(awaited, history.changedAt, now);
+  if (since === undefined) return undefined;
+  const { ocp, id } = awaited;
+  return {
+    code: 'slow-subtask',
+    ocp,
+    task: { ocp, id },
+    subtask: findCurrentSubtask(awaited),
+    since,
+  } as const;
 }
 
 /** Finds the first problem that has stalled a migration. */

@@ -185,7 +185,10 @@ function listProblems(
   // At the same severity, a stall comes first, because it delays the whole request.
   const rank = (problem: Problem) =>
     2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
-  return sortBy(problems, rank);
+  // Among equals, the headline and the reminders follow the buttons.
+  const activeIndex = findActiveMigrationIndex(request);
+  const activeFirst = sortBy(problems, ({ migrationIndex }) => Number(migrationIndex !== activeIndex));
+  return sortBy(activeFirst, rank);
 }
 
 /**

@@ -87,8 +87,8 @@ export interface ClusterStatus {
   readonly database: DatabaseStatus;
   readonly management: Management;
   readonly startedAt?: string | undefined;
-  /** When the first cluster of its migration left the source. */
-  readonly movedOutAt?: string | undefined;
+  /** If it has left the source, the earliest time at which that can have happened. */
+  readonly moveOutSentAt?: string | undefined;
   /** When Moveout learned of its takeover. Known only after its migration. */
   readonly managedAgainAt?: string | undefined;
   readonly endedAt?: string | undefined;

@@ -105,8 +105,14 @@ async function reload(engine: EngineContext, pass: Pass, index: number): Promise
 }
 
 /** Returns the part of a memory whose change Slack must show even without an event. */
-function summarize({ locations, missingClusters, inconclusiveOcps, delay }: MigrationMemory = {}) {
-  return [locations, missingClusters, inconclusiveOcps, delay?.failure.ocp];
+function summarize({
+  locations,
+  missingClusters,
+  inconclusiveOcps,
+  delay,
+  consoleTask,
+}: MigrationMemory = {}) {
+  return [locations, missingClusters, inconclusiveOcps, delay?.failure.ocp, consoleTask?.id];
 }
 
 function readClocks({ clock, monotonicClock, schedulePolicy }: EngineContext) {

@@ -1,4 +1,5 @@
 /** Runs an OCP's takeover precheck, and interprets its result. */
+import pTimeout from 'p-timeout';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/cluster/precheck.ts';
@@ -14,14 +15,17 @@ import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
-import { type OcpClient, OcpError } from '../../ports/ocp-client.ts';
+import { createTimeoutError, type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
 
+const GIVE_UP_POLL_MS = 1_000;
+
 /**
  * Runs the OCP's precheck, trying one host after another until the result is conclusive.
  *
+ * @param shouldGiveUp Asked every second while OCP has not responded.
  * @returns The parameters for the takeover, or why it is not possible.
  * @throws {OcpError} If the call was not sent, or if it got no response and no other host gave a probable
  * cause.
@@ -31,6 +35,7 @@ export async function runPrecheck(
   clusterSpec: ClusterSpec,
   secrets: RequestSecrets,
   stage: PrecheckStage = { kind: 'before-takeover' },
+  shouldGiveUp = async () => false,
 ): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
   const key = getClusterKey(clusterSpec);
   const login = {
@@ -41,7 +46,11 @@ export async function runPrecheck(
   let firstGuess: Failure | undefined;
   for (const { address, sqlPort } of selectPrecheckHosts(clusterSpec)) {
     const params = { address, port: sqlPort, ...login };
-    const result = await fetchPrecheckResult(ocp, params);
+    const result = await waitUnless(shouldGiveUp, fetchPrecheckResult(ocp, params));
+    if (result === undefined) {
+      lastFailure = createTimeoutError(ocp.name);
+      break;
+    }
     if (result instanceof OcpError) {
       lastFailure = result;
       continue;
@@ -59,6 +68,28 @@ export async function runPrecheck(
   const failure = firstGuess ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
   return explainRejection(ocp, clusterSpec, failure);
+}
+
+async function waitUnless<Result>(shouldGiveUp: () => Promise<boolean>, pending: Promise<Result>) {
+  for (;;) {
+    const result = await pTimeout(pending, { milliseconds: GIVE_UP_POLL_MS, message: false });
+    if (result !== undefined || (await shouldGiveUp())) return result;
+  }
+}
+
+/** Ends a migration's precheck at its deadline, or once a change such as an operator's decision makes it useless. */
+function limitPrecheck(
+  { monotonicClock, timeouts, requestStore }: EngineContext,
+  request: MigrationRequest,
+  key: string,
+) {
+  const deadline = monotonicClock.now().getTime() + timeouts.precheckMs;
+  const getChangeSeq = ({ migrations }: MigrationRequest) =>
+    migrations.find(({ clusters }) => clusters.includes(key))?.history.changeSeq;
+  return async () => {
+    const current = (await requestStore.read(request.id))?.request ?? request;
+    return monotonicClock.now().getTime() >= deadline || getChangeSeq(current) !== getChangeSeq(request);
+  };
 }
 
 async function explainRejection(
@@ -103,7 +134,7 @@ export async function precheckWithStoredSecrets(
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
   const missing = findMissingPassword(stored, key, spec.proxied?.includes(key) === true);
   const check = async (secrets: RequestSecrets) => {
-    const result = await runPrecheck(ocp, clusterSpec, secrets, stage);
+    const result = await runPrecheck(ocp, clusterSpec, secrets, stage, limitPrecheck(engine, request, key));
     const sent = { cluster: key, ocp: ocp.name, secrets };
     if ('failure' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);
     return result;

@@ -229,10 +229,21 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       ],
     ],
   },
-  'slow-subtask': {
-    describe: ({ subtask: { name, host }, ocp }, { hostList, taskLink }) => [
+  'console-task': {
+    describe: ({ ocp }, { names, taskLink }) => [
+      [`A task for ${names} is running in OCP ${ocp}. Moveout is waiting for its result.`],
       [
-        `Step ${formatSubtaskName({ name })}${host ? ` on ${hostList([host])}` : ''} has exceeded its time limit in OCP ${ocp}.`,
+        `Open ${taskLink}, and let it finish.`,
+        `If its log shows no progress, contact OCP ${ocp}'s administrator.`,
+      ],
+    ],
+  },
+  'slow-subtask': {
+    describe: ({ subtask, ocp }, { hostList, taskLink }) => [
+      [
+        subtask
+          ? `Step ${formatSubtaskName({ name: subtask.name })}${subtask.host ? ` on ${hostList([subtask.host])}` : ''} has exceeded its time limit in OCP ${ocp}.`
+          : `The task in OCP ${ocp} is taking longer than expected.`,
       ],
       [
         `Open ${taskLink}, and read the step's log. The migration continues when the step finishes.`,

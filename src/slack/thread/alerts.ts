@@ -260,7 +260,7 @@ function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
   const isRejection = !findProblemRule(code)?.isClearedByPreflight;
   if (state === 'blocked' && (isRejection || step !== undefined))
     return listMigrationClusters(status, migrationIndex).some(({ phase }) => phase === 'queued');
-  // A restart resets the subtask's timer, so only progress shows that the subtask has ended.
+  // After a restart the task is unknown at first, so only progress shows that the subtask has ended.
   if (slowStep === undefined || step?.kind !== slowStep.kind) return false;
   return step.subtask === undefined || step.subtask.position === slowStep.position;
 }

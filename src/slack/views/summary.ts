@@ -70,11 +70,11 @@ function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus
 }
 
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
-  const { phase, movedOutAt, managedAgainAt, endedAt, management } = cluster;
-  if (phase === 'migrated' || phase === 'rolled-back')
-    return movedOutAt && endedAt && `Unmanaged for ${formatElapsed(movedOutAt, endedAt)}`;
-  if (management.kind === 'unmanaged')
+  const { phase, moveOutSentAt, managedAgainAt, endedAt, management } = cluster;
+  const hasArrived = phase === 'migrated' || phase === 'rolled-back';
+  if (!hasArrived && management.kind === 'unmanaged')
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
-  // Moveout learns of a takeover in a console only afterward.
-  return movedOutAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(movedOutAt, managedAgainAt)}`;
+  // Moveout learns only afterward that a cluster has left or arrived.
+  const until = hasArrived ? endedAt : managedAgainAt;
+  return moveOutSentAt && until && `Unmanaged for at most ${formatElapsed(moveOutSentAt, until)}`;
 }

@@ -42,6 +42,17 @@ describe('the deletion of hosts', () => {
   ];
   testPlans([
     ['is requested for an approved host that is left', HOST_LEFT, ...DELETES],
+    ['survives a failed read after a restart', { ...MOVED_OUT, hz: DOWN, isRestarted: true }, RETRIES],
+    [
+      'keeps its deadline across a restart',
+      [{ ...MOVED_OUT, hz: DOWN, isRestarted: true }, { atSecond: 60 }],
+      { reason: 'hosts-not-deleted' },
+    ],
+    [
+      'keeps the deadline of an outage across a restart',
+      [{ ...MOVED_OUT, sh: DOWN, isRestarted: true }, { atSecond: 60 }],
+      { reason: 'unreachable' },
+    ],
     ['is complete once the host is gone', MOVED_OUT, { type: 'hosts-deleted', remainingHosts: [] }],
     [
       'needs no source if none was approved',

@@ -360,53 +360,17 @@ describe('the observation for the status', () => {
     [
       'skips the lists for a minute during a task',
       [SLOW, { sh: DOWN, atSecond: 59 }],
-      { inconclusiveOcps: undefined, slowSubtask: undefined },
+      { inconclusiveOcps: undefined },
     ],
     [
       'reads the lists after that minute',
       [SLOW, { hz: DOWN, sh: DOWN, atSecond: 60 }],
       { inconclusiveOcps: ['hz', 'sh'] },
     ],
-    ['reports a subtask after 30 minutes', [SLOW, { atSecond: 1_800 }], { slowSubtask: { since: START } }],
-    [
-      'reports the first unfinished subtask after its own time limit',
-      [
-        {
-          ...SLOW,
-          hz: movingOut('running', {
-            subtasks: [
-              { id: 1, name: '', status: 'SUCCESSFUL' },
-              { id: 2, name: '', status: 'READY', timeoutSeconds: 60 },
-            ],
-          }),
-        },
-        { atSecond: 60 },
-      ],
-      { slowSubtask: { subtask: { id: 2 } } },
-    ],
     [
       'trusts the list for the other cluster of a pair',
       withEvents(PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
       { locations: { 'replica:1001': 'source' } },
-    ],
-    [
-      'times each run of a subtask separately',
-      [
-        SLOW,
-        {
-          atSecond: 1_800,
-          hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING', runTime: 2 }] }),
-        },
-      ],
-      { slowSubtask: undefined },
-    ],
-    [
-      'times each subtask separately',
-      [
-        SLOW,
-        { atSecond: 1_800, hz: movingOut('running', { subtasks: [{ id: 2, name: '', status: 'RUNNING' }] }) },
-      ],
-      { slowSubtask: undefined },
     ],
     [
       'shows a successful move-out before it is stored',

@@ -43,7 +43,7 @@ testRule(
     'see full-disk | error later',
     'moving-out, see full-disk | error now',
     'batch: moving-out, fail-task, next, stall-at none | critical now, error later',
-    'batch: move-out, see slow, next, stall-at other | critical now, error later',
+    'batch: move-out, see console-task, next, stall-at other | critical now, error later',
     'batch: stall blocked, next, stall-at none | critical now, error later',
   ],
 );
@@ -55,7 +55,7 @@ testRule(
     'batch: stall blocked, next, move-out, reject, next, stall-at none | [retry,roll-back,hand-off], [], [retry-blocked]',
     'reversed: next, next, move-out, reject, see in-both | [hand-off]',
     'move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded, stall unreachable, see in-source | [hand-off]',
-    'move-out, see slow | []',
+    'move-out, see console-task | []',
   ],
 );
 

@@ -27,7 +27,9 @@ testRule(
     'move-out, hosts-deleted, see idle | no-progress sh delayed',
     'pair: move-out, hosts-deleted, primary, move-out, see idle | no-progress isAwaitingHosts hz delayed',
     'move-out, see idle bj-delay | no-progress isAwaitingHosts bj delayed',
-    'moving-out, see bj-delay slow | ocp-unreachable bj delayed 1 hz, slow-subtask hz delayed install 1 hz',
+    'moving-out, see bj-delay slow | ocp-unreachable bj delayed 1 hz, slow-subtask hz delayed 1 install 10:00 0 1 hz',
+    'move-out, see console-task | slow-subtask sh delayed 1 install 10:00 0 1 sh',
+    'stall-at both, see console-task | managed-twice stalled',
     'batch: stall blocked, next, stall-at other, next, stall-at none | moved-externally stalled, managed-by-other-ocp stalled, preflight-failed blocked',
   ],
 );

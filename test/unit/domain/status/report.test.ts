@@ -17,7 +17,7 @@ testRule(
     'settle, check none, close unmanaged, crash | payments:1001 10:01 unknown migrated, internal-error payments:1001 error delayed, isAlerting',
     'settle, crash | payments:1001 10:01 target migrated, internal-error payments:1001 error delayed, isAlerting',
     'see bj-delay missing | payments:1001 unknown queued, ocp-unreachable payments:1001 warning 10:00 delayed',
-    'moving-out, see slow | payments:1001 source moving-out, slow-subtask payments:1001 warning 10:00 delayed, isAlerting',
+    'moving-out, see slow | payments:1001 source moving-out, slow-subtask payments:1001 warning 10:01 delayed, isAlerting',
     'stall-at both | payments:1001 both stalled, managed-twice payments:1001 critical 10:01 stalled, isAlerting',
     'batch: settle, next, stall-at other, next, move-out | payments:1001 10:01 target migrated, loyalty:1001 other stalled, cards:1001 none taking-over 10:05, managed-by-other-ocp loyalty:1001 error 10:03 stalled, isAlerting',
     'batch: stall blocked | payments:1001 source blocked, loyalty:1001 source queued, cards:1001 source queued, preflight-failed payments:1001 error 10:01 blocked',

@@ -225,7 +225,7 @@ it.each<ScriptRow>([
     'single',
   ],
   [
-    'clears a slow subtask only when the task has moved on, although a restart resets its timer',
+    'clears a slow subtask only when the task has moved on, although a restart forgets the task',
     `start, run, slow subtask => ⚠️ @operators
      restart => nothing
      2 min, same subtask => nothing

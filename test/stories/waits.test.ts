@@ -1,0 +1,45 @@
+/** Every wait for an OCP ends or alerts in time, even across a restart. */
+
+import { expect, it } from 'vitest';
+import { MINUTE } from '../simulation/virtual-time.ts';
+import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './story.ts';
+
+it('offers the rollback within five minutes of a hanging precheck, and starts it at once', () =>
+  runStory({}, async (story) => {
+    story.on('moved-out', breakOcp('sh', 'timeout', 'precheck'));
+    await story.request();
+    await expectState(story, 'unreachable', { afterMinutes: 5 });
+    await story.click('roll-back');
+    await expectState(story, 'rolled-back', { afterMinutes: 1 });
+  }));
+
+it('reports a slow takeover in the console, instead of recommending a button', () =>
+  runStory({}, async (story) => {
+    await stallOnRejectedTakeover(story);
+    story.world.ocps.delayNextSubtask(25 * MINUTE);
+    await story.useConsole('sh', 'takeover');
+    await story.waitMinutes(15);
+    expect(story.getStatus()).toMatchObject({
+      problems: [{ code: 'console-task', task: { ocp: 'sh' } }],
+      recommendedAction: undefined,
+    });
+    await expectState(story, 'migrated', { afterMinutes: 15 });
+  }));
+
+it('counts downtime during a move-out as time without an OCP', () =>
+  runStory({}, async (story) => {
+    story.on('move-out-accepted', { do: 'restart', seconds: 600 });
+    await story.request();
+    await expectState(story, 'migrated', { afterMinutes: 14 });
+    const { moveOutSentAt = '', endedAt = '' } = story.getStatus().clusters[0] ?? {};
+    expect(Math.ceil((Date.parse(endedAt) - Date.parse(moveOutSentAt)) / MINUTE)).toBe(11);
+  }));
+
+it('keeps the time limit of a subtask across a restart', () =>
+  runStory({}, async (story) => {
+    story.on('move-out-sent', { do: 'slow-subtask', seconds: 2_200 });
+    await story.request();
+    await story.waitMinutes(29);
+    await story.restart();
+    expect(story.listMentions('alert')).toMatchObject([{ topic: { code: 'slow-subtask' } }]);
+  }));
