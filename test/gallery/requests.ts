@@ -234,6 +234,13 @@ export const PROBLEM_SCENARIOS = {
     }),
   'problem-hosts-not-deleted': (story) => stallOnHosts(story),
   'problem-hosts-unreadable': (story) => stallOnHosts(story, { isInventoryUnreadable: true }),
+  'problem-backups-failed': (story) => {
+    const [cluster = ''] = story.begin().moveOut().takeOver().keys;
+    const rejection = 'OCP sh reported: The hosts cannot reach /obbackup/pay.';
+    return story
+      .record({ type: 'strategies-read', cluster, strategies: [{ scope: 'pay', rejection }] })
+      .stall({ reason: 'backups-failed', missingBackups: [{ kind: 'backups-off', cluster, scope: 'pay' }] });
+  },
   'problem-managed-twice': (story) =>
     takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.

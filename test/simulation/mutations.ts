@@ -138,8 +138,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'recreates the backup strategies after a brief outage',
     invariant: 'restoresBackups',
     file: 'domain/planner/backups.ts',
-    search: '!isOverdue && steps.includes(',
-    replacement: 'false && steps.includes(',
+    search: "steps.includes('waiting')",
+    replacement: "false; if (true) return record({ type: 'backups-recreated' })",
   },
   {
     title: 'shows no follow-up for a lost strategy',

@@ -8,12 +8,20 @@ import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
 import { OCP_SCOPES } from '../simulation/scenario.ts';
 import { HOUR, now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { breakOcp, expectState, runAfterMigration, runStory, stallOnRejectedTakeover } from './story.ts';
+import {
+  breakOcp,
+  expectState,
+  runAfterMigration,
+  runStory,
+  runWithoutBackups,
+  skipBackups,
+  stallOnRejectedTakeover,
+} from './story.ts';
 
 const IMPORT = 'credential-import';
 
 it('adds no event in a month of hourly checks, and reports every morning', () =>
-  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+  runWithoutBackups(async (story) => {
     const eventCount = story.countEvents();
     const since = now();
     // Setting the clock forward spares a month of ticks.
@@ -75,7 +83,7 @@ it('believes an empty list only after five minutes, even if the last follow-up i
   }));
 
 it('stores the result of two simultaneous checks once, with its time', () =>
-  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+  runWithoutBackups(async (story) => {
     await story.checkFollowUps();
     const eventCount = story.countEvents();
     await story.sh.setUpBackups();
@@ -89,7 +97,7 @@ it('checks a cluster with the end of its migration, after the next migration, an
   runStory({ clusters: ['loyalty', 'billing'] }, async (story) => {
     const listWithoutBackups = () => story.getStatus().followUps.filter(({ kind }) => kind === 'backups-off');
     await story.request({ hasCanary: true });
-    await expectState(story, 'migrated, open');
+    await skipBackups(story);
     const findTime = (type: string) =>
       story.world.journal.list('event').find(({ event }) => event.type === type)?.at;
     expect(findTime('cluster-checked')).toBe(findTime('ended'));

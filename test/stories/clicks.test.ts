@@ -8,7 +8,7 @@ import { NOTHING_SELECTED } from '../../src/slack/views/follow-up-confirmation.t
 import { listAddresses } from '../simulation/world/inventory.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';
-import { refuse } from './story.ts';
+import { refuse, skipBackups } from './story.ts';
 import { PASSWORD, runTrial, type Trial } from './trial.ts';
 
 const requests = [{ migrations: ['payments', 'orders'] }] as const;
@@ -177,7 +177,7 @@ it('adds an input to a confirmation for a cluster whose password differs, and li
 it('closes only the checked follow-ups of the selected clusters, and asks for a reason only for an override', () =>
   runTrial({ requests: [{ migrations: ['billing', 'loyalty'] }] }, async (trial) => {
     await trial.request();
-    await trial.waitMinutes(8);
+    await skipBackups(trial);
     const check = vi.spyOn(trial.getEngine(), 'checkFollowUps');
     // The second time, the selected cluster no longer has that follow-up.
     for (const error of [undefined, NOTHING_SELECTED]) {

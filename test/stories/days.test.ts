@@ -10,6 +10,7 @@ import {
   expectState,
   runAfterMigration,
   runStory,
+  runWithoutBackups,
   type StoryDriver,
   stallOnRejectedTakeover,
 } from './story.ts';
@@ -84,7 +85,7 @@ it('reports an unmanaged canary every morning while its request is paused', () =
   }));
 
 it('reports missing backups as closed by their user, and says nothing the next morning', () =>
-  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+  runWithoutBackups(async (story) => {
     const { journal, slack } = story.world;
     await story.closeFollowUps('credential-import');
     await story.closeFollowUps('backups-off', ADMIN);
@@ -195,7 +196,7 @@ it('follows a move-out without a target until its takeover, backups and import a
   }));
 
 it('reports missing backups every morning, and archives the request once they are set up', () =>
-  runAfterMigration({ clusters: ['loyalty'] }, async (story) => {
+  runWithoutBackups(async (story) => {
     await story.closeFollowUps('credential-import');
     await story.waitHours(48);
     expect(story.listMentions('daily-reminder')).toHaveLength(2);

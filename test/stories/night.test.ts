@@ -29,6 +29,7 @@ it('alerts no one if calls, prechecks and takeovers are slow, and Moveout restar
 
 it('pauses once after the canary, adds downtime to that pause, and then migrates two clusters of one host in turn', () =>
   runStory({ clusters: ['payments', 'coupons', 'loyalty'] }, async (story) => {
+    await story.repair();
     await story.request({ hasCanary: true });
     await expectState(story, 'migrated, open, open');
     expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
@@ -145,18 +146,6 @@ it('reminds everyone 15 minutes after a retry has failed too', () =>
     await story.click('retry');
     await expectState(story, 'task-failed', { afterMinutes: 20 });
     expect(story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN))).toHaveLength(2);
-  }));
-
-it('starts no further cluster once one has lost a backup that the approval promised', () =>
-  runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
-    await story.request();
-    await expectState(story, 'migrated, open', { afterMinutes: 10 });
-    expect(story.listOperations()).toEqual(ONE_OF_EACH);
-    expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
-    await story.restart();
-    await story.click('resume');
-    await expectState(story, 'migrated, migrated');
-    expect(story.listMentions('unapproved-result')).toHaveLength(1);
   }));
 
 it('goes on without a click if the approvers were warned about the missing backups', () =>

@@ -226,6 +226,22 @@ export function runAfterMigration(setup: StorySetup, script: (story: StoryDriver
   });
 }
 
+/** Runs a script once `loyalty` has migrated, and an operator has accepted that its backups are off. */
+export function runWithoutBackups(script: (story: StoryDriver) => Promise<void>) {
+  return runStory({ clusters: ['loyalty'] }, async (story) => {
+    await story.request();
+    await skipBackups(story);
+    await script(story);
+  });
+}
+
+/** Waits for a stall on backups, and continues without them. */
+export async function skipBackups(story: Pick<StoryDriver, 'waitMinutes' | 'attempt'>): Promise<void> {
+  await story.waitMinutes(4);
+  expect(await story.attempt('skip-backups')).toBeUndefined();
+  await story.waitMinutes(1);
+}
+
 /** Waits some minutes, after which the migrations must be in this state; see {@link StoryDriver.getState}. */
 export async function expectState(
   story: StoryDriver,

@@ -16,6 +16,7 @@ import {
 import {
   findActiveMigration,
   findActiveMigrationIndex,
+  getMigration,
   isPausedAfterDowntime,
   type MigrationRequest,
 } from '../request/request.ts';
@@ -54,6 +55,7 @@ interface ActionSubmission {
   readonly reason: string;
   /** Those that the user has selected, and that are still open. */
   readonly followUps: FollowUpRef[];
+  readonly coversRest?: boolean | undefined;
   /** The silent or inconclusive OCPs that the confirmation named. */
   readonly waivedOcps: readonly string[];
   /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
@@ -103,6 +105,8 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
     isAvailable: ({ request }) => listBlockedIndexes(request).length > 0,
     isHarmless: (request) => findTakeoverNeedingInput('retry-blocked', request) === undefined,
   },
+  'retry-backups': { ...defineBackupRecovery('retry-backups'), isHarmless: () => true },
+  'skip-backups': defineBackupRecovery('skip-backups'),
   resume: {
     role: 'operator',
     isAvailable: ({ request, active, hasPending }) =>
@@ -180,6 +184,20 @@ function defineRecovery(
           ? { migration: index, ...toRecoveryEvent(migration, action, waivedOcps, observations.get(index)) }
           : [],
       ),
+  };
+}
+
+/** These actions move no cluster, so they ask no OCP, and an earlier decision to go on without one still holds. */
+function defineBackupRecovery(action: RecoveryAction): ActionRule {
+  return {
+    ...defineRecovery(action),
+    listObserved: () => [],
+    toEvents: (request, { coversRest }) =>
+      listActiveIndex(request).map((index) => {
+        const migration = getMigration(request, index);
+        const event = toRecoveryEvent(migration, action, migration.waivedOcps ?? []);
+        return { migration: index, ...event, ...(coversRest && { coversRest }) };
+      }),
   };
 }
 

@@ -18,6 +18,8 @@ export interface ActionInput {
   /** The result of {@link createVersionToken} when the card was rendered. */
   readonly versionToken: string;
   readonly reason?: string | undefined;
+  /** Whether Continue Without Backups also applies to the rest of the request. */
+  readonly coversRest?: boolean;
   /** The follow-ups to close. */
   readonly followUps?: readonly FollowUpRef[];
   /** The unreachable OCPs that the confirmation modal warned about. Each may already manage the cluster. */
@@ -87,6 +89,7 @@ export function decideAction(
   const events = ACTIONS[kind].toEvents(request, {
     reason: reason.trim(),
     followUps,
+    coversRest: action.coversRest,
     waivedOcps,
     observations,
   });

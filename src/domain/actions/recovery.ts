@@ -37,6 +37,7 @@ export function listRecoveryActions(
   locations: ClusterLocations = {},
 ): readonly RecoveryAction[] {
   const { operation, stallReason, destination, clusters, knownLocations } = migration;
+  if (stallReason === 'backups-failed') return ['retry-backups', 'skip-backups'];
   const observed = Object.entries(locations).filter(([, location]) => location !== 'unknown');
   const currentLocations = { ...knownLocations, ...Object.fromEntries(observed) };
   const hasClusterLocated = (location: ClusterLocation) =>

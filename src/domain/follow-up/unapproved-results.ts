@@ -1,23 +1,52 @@
 /** Finds the results that are worse than what was approved. They mention everyone, and pause the request. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { Decision } from '../request/decision-log.ts';
+import type { RequestSpec } from '../request/events.ts';
 import type { FollowUp, FollowUpRef } from './follow-up.ts';
+import { areBackupsOff } from './follow-up.ts';
 import type { FollowUpState } from './open-follow-ups.ts';
 import { listFollowUps } from './open-follow-ups.ts';
 
+interface ApprovedRequest extends FollowUpState {
+  readonly spec: RequestSpec;
+  readonly decisions: readonly Decision[];
+}
+
 /** Lists the open follow-ups that neither the approval nor an operator's choice has accepted. Unknown is never one. */
-export function listUnapprovedResults(request: FollowUpState): FollowUp[] {
-  return listFollowUps(request).filter(({ kind, cluster, scope = '' }) => {
-    if (cluster === undefined) return false;
-    const { outcome, clusterSpecs } =
-      request.migrations.find(({ clusters }) => clusters.includes(cluster)) ?? {};
+export function listUnapprovedResults(request: ApprovedRequest): FollowUp[] {
+  return listFollowUps(request).filter((followUp) => {
+    const { kind, cluster = '' } = followUp;
+    const migration = request.migrations.find(({ clusters }) => clusters.includes(cluster));
     if (kind === 'managed-twice') return true;
-    if (kind === 'unmanaged') return outcome !== 'moved-out' && outcome !== 'handed-off';
-    const forecast = clusterSpecs?.find((clusterSpec) => getClusterKey(clusterSpec) === cluster)?.backups;
-    if (outcome !== 'migrated' || forecast?.manual.includes(scope)) return false;
-    const isLeftToUser = !request.spec.startsFirstBackups && forecast?.firstBackups.includes(scope);
-    return kind === 'backups-off' || (kind === 'first-backup' && !isLeftToUser);
+    if (kind === 'unmanaged')
+      return migration?.outcome !== 'moved-out' && migration?.outcome !== 'handed-off';
+    return (
+      migration?.outcome === 'migrated' &&
+      areBackupsOff(followUp) &&
+      !isBackupWaived(request, migration, followUp)
+    );
   });
+}
+
+/** Whether the approvers were warned that this backup would be missing, or an operator has accepted that. */
+export function isBackupWaived(
+  { spec, decisions }: ApprovedRequest,
+  { clusterSpecs, history }: Migration,
+  missing: FollowUpRef,
+): boolean {
+  const { kind, cluster, scope = '' } = missing;
+  const forecast = clusterSpecs.find((clusterSpec) => getClusterKey(clusterSpec) === cluster)?.backups;
+  if (forecast?.manual.includes(scope)) return true;
+  if (kind === 'first-backup' && !spec.startsFirstBackups && forecast?.firstBackups.includes(scope))
+    return true;
+  return decisions
+    .filter(({ action, at }) => action === 'skip-backups' && at <= (history.endedAt ?? at))
+    .some(
+      ({ coversRest, followUps = [] }) =>
+        coversRest || followUps.map(getResultKey).includes(getResultKey(missing)),
+    );
 }
 
 /** Identifies a result. A lost strategy that someone has set up, and that now needs its first backup, is no new one. */

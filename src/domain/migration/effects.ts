@@ -122,7 +122,10 @@ export function stallOnHosts(): TransitionEffect {
 
 /** Recreates the backup strategies in the OCP that now manages the clusters. */
 export function recreateBackups(): TransitionEffect {
-  return { description: 'recreates the backup strategies', step: () => ({ kind: 'recreate-backups' }) };
+  return {
+    description: 'recreates the backup strategies, and stalls while an approved one is missing',
+    step: () => ({ kind: 'recreate-backups' }),
+  };
 }
 
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {

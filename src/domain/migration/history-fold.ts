@@ -14,6 +14,7 @@ const SIDE_NOTES: readonly StoredMigrationEvent['type'][] = [
   'cluster-returned',
   'strategies-read',
   'strategy-updated',
+  'backups-awaited',
 ];
 
 function addClusterId(
@@ -93,6 +94,19 @@ function foldDeletedHosts(migration: Migration, clusters: readonly string[], sti
   };
 }
 
+/** Forgets the failed attempts of a stall on backups, so that each may be made once more. */
+function resetMissingBackups({ history }: Migration): Partial<MigrationHistory> {
+  const strategies = { ...history.strategies };
+  for (const { cluster = '', scope } of history.stall?.missingBackups ?? [])
+    if (strategies[cluster] !== undefined)
+      strategies[cluster] = strategies[cluster].map((strategy) =>
+        strategy.scope === scope
+          ? { ...strategy, rejection: undefined, obstacle: undefined, firstBackup: undefined }
+          : strategy,
+      );
+  return { strategies, backupsAwaitedAt: undefined };
+}
+
 function foldEventDetails(
   before: Migration,
   after: MigrationState,
@@ -129,7 +143,13 @@ function foldEventDetails(
       const statuses = { ...history.statuses, [intent.cluster]: status };
       const isFirst = Object.values(before.knownLocations).every((location) => location === 'source');
       const moveOutSentAt = isFirst ? at : history.moveOutSentAt;
-      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId, moveOutSentAt };
+      return {
+        ids: addClusterId(history, intent, clusterId),
+        statuses,
+        lastTaskId,
+        moveOutSentAt,
+        backupsAwaitedAt: undefined,
+      };
     }
     case 'operation-accepted':
       if (operation.kind === 'none') return {};
@@ -183,7 +203,9 @@ function foldEventDetails(
         remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
         decisionSeq: seq,
         decidedAt: at,
-        retriedAt: ['retry', 'retry-blocked', 'resend'].includes(event.action) ? at : undefined,
+        retriedAt: ['retry', 'retry-blocked', 'retry-backups', 'resend'].includes(event.action)
+          ? at
+          : undefined,
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:
           history.isMoveOutUnconfirmed ||
@@ -193,6 +215,7 @@ function foldEventDetails(
           after.operation.kind === 'none' && {
             unconfirmedTakeovers: [...(history.unconfirmedTakeovers ?? []), operation.intent.ocp],
           }),
+        ...(event.action === 'retry-backups' && resetMissingBackups(before)),
         ...(choosesDestination(event.action) && { firstStallAt: undefined }),
         // A migration that has not left the source goes through the preflight checks again.
         startedAt: mayHaveLeftSource(before) ? history.startedAt : undefined,
@@ -200,6 +223,10 @@ function foldEventDetails(
     }
     case 'ended':
       return { reason: event.reason, endedAt: at, by };
+    case 'backups-awaited':
+      return { backupsAwaitedAt: at };
+    case 'stall-cleared':
+      return { backupsAwaitedAt: undefined };
     case 'backups-recreated':
     case 'hosts-reappeared':
     case 'sightings-changed':
@@ -209,7 +236,6 @@ function foldEventDetails(
     case 'operation-deferred':
     case 'task-recovery-sent':
     case 'operation-succeeded':
-    case 'stall-cleared':
       return {};
   }
 }

@@ -127,7 +127,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
         // The locations of a `managed-twice` stall are only for the status.
         knownLocations: {
           ...migration.knownLocations,
-          ...(event.reason === 'moved-externally' && event.locations),
+          ...(event.reason !== 'managed-twice' && event.locations),
         },
       };
     case 'stall-cleared':
@@ -144,6 +144,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'host-deletion-requested':
     case 'host-deletion-answered':
     case 'host-deletion-deferred':
+    case 'backups-awaited':
     case 'strategies-read':
     case 'strategy-updated':
     case 'cluster-returned':

@@ -3,56 +3,121 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { isClusterScope } from '../follow-up/backup-scope.ts';
+import type { FollowUpRef } from '../follow-up/follow-up.ts';
+import { isBackupWaived } from '../follow-up/unapproved-results.ts';
 import { listPreviousStrategies } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { PresenceReport } from '../migration/sightings.ts';
 import { isManaging } from '../observation/presence.ts';
 import { attempt, read, readEach } from '../observation/snapshot.ts';
 import type { MigrationEvent } from '../request/events.ts';
-import { type ArrivedCluster, type BackupStep, planFirstBackups } from './first-backups.ts';
+import { type ArrivedCluster, type BackupStep, observeBackup, planFirstBackups } from './first-backups.ts';
 import type { MigrationMemory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record } from './plan.ts';
+import { planNewAttempt, record } from './plan.ts';
 
-type Attempts = NonNullable<MigrationMemory['backups']>['attempts'];
+type Attempts = NonNullable<MigrationMemory['backups']>;
 
 /**
- * Sends one missing strategy after another, and then starts their first backups. After five minutes the migration
- * continues, and the rest become follow-ups.
+ * Sends one missing strategy after another, and then starts their first backups. The migration stalls if an approved
+ * one is rejected, or still missing after five minutes. Any other one becomes a follow-up.
  */
-export function planBackups(context: PlannerContext, { reports }: DetailedObservation): Plan {
-  const { migration, memory, timeouts, now } = context;
-  const backups = { since: memory.backups?.since ?? now, attempts: listAttempts(context) };
-  const isOverdue = context.snapshot.startedAt - backups.since >= timeouts.stallAfterMs;
-  const clusters = migration.clusterSpecs.flatMap((clusterSpec) => {
-    const report = reports.findLast(
-      ({ key, role, presence }) =>
-        key === getClusterKey(clusterSpec) && role !== undefined && isManaging(presence),
-    );
-    const listed = report?.presence.record;
-    const strategies = listPreviousStrategies(migration.history, clusterSpec);
-    return listed === undefined ? [] : [{ key: getClusterKey(clusterSpec), clusterSpec, strategies, listed }];
-  });
+export function planBackups(context: PlannerContext, { reports, locations }: DetailedObservation): Plan {
+  const { migration, timeouts, wallClock } = context;
+  const clusters = listArrivedClusters(migration, reports);
+  if (migration.stallReason === 'backups-failed')
+    return hasMissingBackupChanged(context, clusters) ? planNewAttempt() : { waitMs: timeouts.stalledPollMs };
+
+  const { backupsAwaitedAt } = migration.history;
+  const isOverdue =
+    backupsAwaitedAt !== undefined &&
+    Math.abs(wallClock.getTime() - Date.parse(backupsAwaitedAt)) >= timeouts.stallAfterMs;
+  const attempts = listAttempts(context);
+  const memory = { backups: attempts };
   const steps = readEach(clusters, (cluster): BackupStep[] => {
     const result = attempt(() => {
-      const step = planStrategies(context, cluster, { ...backups, isOverdue });
+      const step = planStrategies(context, cluster, { attempts, isOverdue });
       if (Array.isArray(step)) return [step];
-      const getOutcome = (scope: string) => backups.attempts[getAttemptKey(cluster.key, scope)];
-      return [step, ...planFirstBackups(context, cluster, getOutcome)];
+      return [
+        step,
+        ...planFirstBackups(context, cluster, (scope) => attempts[getAttemptKey(cluster.key, scope)]),
+      ];
     });
     return 'value' in result ? result.value : ['waiting'];
   }).flat();
   const commands = steps.find((step) => Array.isArray(step));
-  if (commands !== undefined) return { commands, memory: { backups } };
-  if (!isOverdue && steps.includes('waiting')) return { waitMs: timeouts.retryDelayMs, memory: { backups } };
-  const explanations = clusters.flatMap((cluster) => explainStrategies(cluster, backups.attempts));
-  return record(...explanations, { type: 'backups-recreated' });
+  if (commands !== undefined) return { commands, memory };
+  const isWaiting = steps.includes('waiting');
+  if (isWaiting && backupsAwaitedAt === undefined) return { ...record({ type: 'backups-awaited' }), memory };
+  if (isWaiting && !isOverdue) return { waitMs: timeouts.retryDelayMs, memory };
+
+  const missingBackups = readEach(clusters, (cluster) =>
+    listMissingBackups(context, cluster, { attempts, isWaiting }),
+  ).flat();
+  return record(
+    ...clusters.flatMap((cluster) => explainStrategies(cluster, attempts)),
+    missingBackups.length === 0
+      ? { type: 'backups-recreated' }
+      : { type: 'stalled', reason: 'backups-failed', missingBackups, locations },
+  );
+}
+
+function listArrivedClusters(
+  { clusterSpecs, history }: Migration,
+  reports: readonly PresenceReport[],
+): ArrivedCluster[] {
+  return clusterSpecs.flatMap((clusterSpec) => {
+    const key = getClusterKey(clusterSpec);
+    const listed = reports.findLast(
+      (report) => report.key === key && report.role !== undefined && isManaging(report.presence),
+    )?.presence.record;
+    return listed === undefined
+      ? []
+      : { key, clusterSpec, strategies: listPreviousStrategies(history, clusterSpec), listed };
+  });
+}
+
+/** Lists the approved backups that the target has rejected, or for which Moveout is still waiting. */
+function listMissingBackups(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  { attempts, isWaiting }: { readonly attempts: Attempts; readonly isWaiting: boolean },
+): FollowUpRef[] {
+  const { request, migration } = context;
+  if (cluster.listed.ocp !== request.spec.target) return [];
+  return cluster.strategies.flatMap((strategy) => {
+    const { scope, summary, firstBackup } = strategy;
+    const last = attempts[getAttemptKey(cluster.key, scope)];
+    const isRejected = (last !== undefined && !('set' in last)) || firstBackup?.rejection !== undefined;
+    if (summary === undefined || !(isRejected || isWaiting)) return [];
+    const kind = observeBackup(context, cluster, strategy);
+    if (kind === 'on' || kind === 'backup-pending') return [];
+    const missing = { kind, cluster: cluster.key, scope };
+    return isBackupWaived(request, migration, missing) ? [] : missing;
+  });
+}
+
+/** Whether OCP, or someone in its console, has got further with one of the backups that the migration stalled on. */
+function hasMissingBackupChanged(context: PlannerContext, clusters: readonly ArrivedCluster[]): boolean {
+  const { missingBackups = [] } = context.migration.history.stall ?? {};
+  return clusters.some((cluster) =>
+    cluster.strategies.some((strategy) => {
+      const missing = missingBackups.find(
+        (backup) => backup.cluster === cluster.key && backup.scope === strategy.scope,
+      );
+      return (
+        missing && ![missing.kind, 'backups-unknown'].includes(observeBackup(context, cluster, strategy))
+      );
+    }),
+  );
 }
 
 const getAttemptKey = (cluster: string, scope: string) => `${cluster} ${scope}`;
 
 /** Adds the result of the last write. Without a response, the strategy is sent again like one that OCP is not ready for. */
 function listAttempts({ memory, result, snapshot }: PlannerContext): Attempts {
-  const attempts = memory.backups?.attempts ?? {};
+  const attempts = memory.backups ?? {};
   if (result?.write.kind !== 'create-strategy') return attempts;
   const outcome = (result.outcome === 'accepted' && result.strategy) || { obstacle: 'not-ready' };
   const key = getAttemptKey(result.write.cluster, result.write.strategy.scope);

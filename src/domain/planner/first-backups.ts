@@ -3,10 +3,11 @@
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
+import type { ObservedBackup } from '../follow-up/observed-backup.ts';
 import { classifyBackup } from '../follow-up/observed-backup.ts';
 import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import { getFailureDescription } from '../migration/failure.ts';
-import { read } from '../observation/snapshot.ts';
+import { attempt, read } from '../observation/snapshot.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import type { Write, WriteResult } from './write.ts';
 
@@ -42,20 +43,35 @@ export function planFirstBackups(
     .map((strategy) => planFirstBackup(context, cluster, strategy, getOutcome(strategy.scope)));
 }
 
+/** Returns what has become of a strategy in the OCP that has taken its cluster over. */
+export function observeBackup(
+  { request, migration, snapshot, wallClock }: PlannerContext,
+  { listed: { ocp, id } }: ArrivedCluster,
+  strategy: PreviousStrategy,
+): ObservedBackup {
+  const report = attempt(() => read(snapshot, { kind: 'first-backups', ocp, id }));
+  const leftAt = migration.history.movedOutAt ?? request.requestedAt;
+  return 'value' in report
+    ? classifyBackup(strategy, report.value, { leftAt, now: wallClock })
+    : 'backups-unknown';
+}
+
 function planFirstBackup(
-  { request, migration, snapshot, memory: { backoff }, now, wallClock }: PlannerContext,
-  { key, listed: { ocp, id } }: ArrivedCluster,
+  context: PlannerContext,
+  cluster: ArrivedCluster,
   previous: PreviousStrategy,
   outcome: BackupOutcome | undefined,
 ): BackupStep {
-  if (backoff !== undefined && now <= backoff.until) return 'waiting';
+  const { request, snapshot, memory, now, wallClock } = context;
+  const { key, listed } = cluster;
+  const { ocp, id } = listed;
+  if (memory.backoff !== undefined && now <= memory.backoff.until) return 'waiting';
   const setup = outcome !== undefined && 'set' in outcome ? outcome.set : undefined;
   if (setup?.taskId && read(snapshot, { kind: 'task', ocp, id: setup.taskId })?.state === 'running')
     return 'waiting';
 
   const report = read(snapshot, { kind: 'first-backups', ocp, id });
-  const leftAt = migration.history.movedOutAt ?? request.requestedAt;
-  const state = classifyBackup(previous, report, { leftAt, now: wallClock });
+  const state = observeBackup(context, cluster, previous);
   if (state === 'backups-unknown' || (state === 'backups-off' && setup !== undefined)) return 'waiting';
   const hasScope = (item: { readonly scope: string }) => item.scope === previous.scope;
   const tenant = report.firstBackups?.find(hasScope);

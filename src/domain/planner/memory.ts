@@ -60,13 +60,8 @@ export interface MigrationMemory extends LastObservation {
   readonly recoverySentAt?: number | undefined;
   /** When the wait for a blocked migration's next preflight check began. */
   readonly recheckTimerStartedAt?: number | undefined;
-  /** The attempts to recreate backup strategies, by cluster key and scope, and when the first was due. */
-  readonly backups?:
-    | {
-        readonly since: number;
-        readonly attempts: Readonly<Record<string, BackupOutcome & { readonly at: number }>>;
-      }
-    | undefined;
+  /** The last attempt to recreate each backup strategy, by cluster key and scope. */
+  readonly backups?: Readonly<Record<string, BackupOutcome & { readonly at: number }>> | undefined;
   /** Since when the watchdog has covered the migration, and when it was last seen under control; see watchdog.ts. */
   readonly watchedSince?: number | undefined;
   readonly underControlAt?: number;

@@ -54,6 +54,8 @@ export interface PlannerContext extends Pass {
   readonly now: number;
   /** For timestamps and schedules. */
   readonly wallClock: Date;
+  /** Set while a check of an earlier cluster may be about to pause the request. */
+  readonly isAwaitingSecondRead?: boolean;
   /** Set if a user's action waits for the observation. It then asks every OCP, and waits only briefly for each. */
   readonly isForAction?: boolean;
 }

@@ -80,6 +80,7 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
     if (findStartTime(context) === 'never')
       return record({ ...ended, reason: { cause: { code: 'start-missed' } } });
   }
+  if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
   // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last
   // cluster, which would stay unmanaged without an alert.
   const isSourceBlank = observation.reports.some(

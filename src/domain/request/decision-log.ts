@@ -18,7 +18,9 @@ export interface Decision {
   readonly clusters: readonly string[];
   /** Why the request was rejected, or the follow-ups were closed. */
   readonly detail?: string | undefined;
-  readonly followUps?: readonly FollowUpRef[];
+  /** What was closed, or the missing backups that were accepted. */
+  readonly followUps?: readonly FollowUpRef[] | undefined;
+  readonly coversRest?: boolean;
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
 }
 
@@ -50,6 +52,10 @@ export function toDecision(
     ...entry,
     clusters: migration?.clusters ?? request.migrations.flatMap(({ clusters }) => clusters),
     detail: event.type === 'closed' ? event.reason : undefined,
+    ...(action === 'skip-backups' && {
+      followUps: migration?.history.stall?.missingBackups,
+      coversRest: 'coversRest' in event,
+    }),
     skipped: failed.filter(({ id }) => skip.includes(id)),
   };
 }

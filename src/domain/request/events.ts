@@ -114,6 +114,8 @@ const stallReasonSchema = z.enum([
   'hosts-not-deleted',
   'managed-twice',
   'moved-externally',
+  /** The target has the clusters, but not all of the backups that were approved. */
+  'backups-failed',
 ]);
 /** Why a migration cannot start or continue. */
 export type StallReason = z.infer<typeof stallReasonSchema>;
@@ -131,6 +133,9 @@ const recoveryActionSchema = z.enum([
   /** Skips the failed subtasks. */
   'skip',
   'retry-blocked',
+  'retry-backups',
+  /** Accepts that the backups of the stall are missing. */
+  'skip-backups',
 ]);
 
 /** What an operator can do to let a stalled or blocked migration continue. */
@@ -234,6 +239,8 @@ const migrationEventSchemas = [
    * The backup strategies were recreated in the OCP that took the clusters over, as far as it accepted them.
    */
   defineEvent('backups-recreated', {}),
+  /** Moveout has begun to wait for that OCP to set up the backups. */
+  defineEvent('backups-awaited', {}),
   /** The operation was rolled back or aborted. `location` is where its cluster is now. */
   defineEvent('operation-rolled-back', { location: locationSchema }),
   /**
@@ -245,6 +252,7 @@ const migrationEventSchemas = [
     failure: failureSchema.optional(),
     task: taskFailureSchema.optional(),
     locations: locationsSchema.optional(),
+    missingBackups: z.array(followUpRefSchema).optional(),
     /** Names of hosts that should have been deleted. */
     hosts: z.array(z.string()).optional(),
     /** The source's inventory could not be read, so these hosts may already be gone. */
@@ -267,6 +275,8 @@ const migrationEventSchemas = [
     waivedOcps: z.array(z.string()).readonly().optional(),
     /** The OCP of the open operation is unreachable, and the operator continues without it. */
     isOcpAbandoned: z.literal(true).optional(),
+    /** The operator also accepts missing backups in the migrations that have not ended yet. */
+    coversRest: z.literal(true).optional(),
   }),
   /** Stored before OCP is asked to retry, skip or roll back a failed task, so that it is asked only once. */
   defineEvent('task-recovery-sent', {}),

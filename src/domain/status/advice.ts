@@ -26,6 +26,7 @@ export function getUrgency(problem: Problem, status: RequestStatus): Urgency {
       ? status.problems.filter(({ state }) => state === 'stalled')
       : [problem];
   if (dependents.some((dependent) => getProblemSeverity(dependent, status) === 'critical')) return 'now';
+  if (problem.code === 'backups-failed') return 'now';
   if (isBriefOutage(problem)) return 'automatic';
   // OCP finishes a move-out even while Moveout is unable to follow it with the takeover.
   const isUnattended =

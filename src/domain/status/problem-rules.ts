@@ -35,6 +35,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'non-ocp-failure': { ...WAITING, fault: 'outage' },
   'hosts-not-deleted': { recommended: [], likely: ['take-over-anyway'] },
   'hosts-unreadable': { recommended: [], likely: ['take-over-anyway'] },
+  'backups-failed': { recommended: ['retry-backups'], likely: ['retry-backups', 'skip-backups'] },
   'managed-twice': NEEDS_JUDGMENT,
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
   'moved-externally': NEEDS_JUDGMENT,

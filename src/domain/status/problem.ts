@@ -1,5 +1,6 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
 import { findCurrentSubtask, findSlowSince } from '../cluster/task.ts';
+import type { FollowUpRef } from '../follow-up/follow-up.ts';
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
 import type { StallRecord } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -38,6 +39,7 @@ type ProblemCause =
   | { readonly code: 'non-ocp-failure' }
   /** The source still lists these hosts, or its inventory cannot be read. */
   | { readonly code: 'hosts-not-deleted' | 'hosts-unreadable'; readonly hosts: readonly string[] }
+  | { readonly code: 'backups-failed'; readonly ocp: string; readonly missingBackups: readonly FollowUpRef[] }
   | { readonly code: 'managed-twice' | 'managed-by-other-ocp' | 'moved-externally' }
   | {
       readonly code: 'slow-subtask';
@@ -124,6 +126,8 @@ function classifyStall(route: Route, stall: StallRecord): ProblemCause {
       return {
         code: Object.values(state.knownLocations).includes('other') ? 'managed-by-other-ocp' : reason,
       };
+    case 'backups-failed':
+      return { code: reason, ocp: getOcpName(route, 'target'), missingBackups: stall.missingBackups ?? [] };
     case 'hosts-not-deleted':
       return { code: stall.isInventoryUnreadable ? 'hosts-unreadable' : reason, hosts };
     case 'unreachable':

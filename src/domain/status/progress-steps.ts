@@ -16,8 +16,16 @@ import type { RequestSpec } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
 
-/** The steps that a migration can have, in order. A rollback replaces the three before it. */
-const STEP_KINDS = ['preflight', 'credentials', 'move-out', 'host-deletion', 'takeover', 'rollback'] as const;
+/** The steps that a migration can have, in order. A rollback replaces the four before it. */
+const STEP_KINDS = [
+  'preflight',
+  'credentials',
+  'move-out',
+  'host-deletion',
+  'takeover',
+  'backups',
+  'rollback',
+] as const;
 
 export interface ProgressStep {
   readonly kind: (typeof STEP_KINDS)[number];
@@ -71,7 +79,12 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
   if (destination === 'none') return results;
   const hasArrived =
     outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
-  return [...results, { kind: 'takeover', isDone: hasArrived }];
+  results.push({ kind: 'takeover', isDone: hasArrived });
+  // Once the migration has ended, its checks tell what has become of the backups.
+  const hasBackups = migration.clusterSpecs.some(({ backups }) => backups.recreated.length > 0);
+  return hasArrived && hasBackups && outcome === undefined
+    ? [...results, { kind: 'backups', isDone: false }]
+    : results;
 }
 
 /** Lists the steps before the move-out, except those that will never happen because someone used a console. */

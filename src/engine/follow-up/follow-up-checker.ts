@@ -60,6 +60,17 @@ export function getRecheckDelayMs(engine: EngineContext, request: MigrationReque
   return delays.length === 0 ? undefined : Math.max(0, Math.min(...delays));
 }
 
+/** Whether a check has just seen a change for the worse. If the second read keeps failing, this ends after a while. */
+export function isAwaitingSecondRead(
+  { checkMemories, monotonicClock, timeouts }: EngineContext,
+  requestId: string,
+): boolean {
+  const cutoff = monotonicClock.now().getTime() - 2 * timeouts.debounceMs;
+  return [...(checkMemories.get(requestId)?.values() ?? [])].some(
+    ({ unconfirmed }) => unconfirmed && unconfirmed.since > cutoff,
+  );
+}
+
 /** Lists the clusters that have an open follow-up, or are about to get one. */
 function listSubjects({ checkMemories }: EngineContext, request: MigrationRequest) {
   const keys = listFollowUps(request).map(({ cluster }) => cluster);

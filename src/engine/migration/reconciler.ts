@@ -1,4 +1,5 @@
 /** Runs the loop for a request's migrations: plan, execute the commands, and plan again until each has to wait. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { getPrechecks } from '../../domain/observation/snapshot.ts';
 import type { MigrationMemory } from '../../domain/planner/memory.ts';
@@ -13,6 +14,7 @@ import { isStorageError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import type { EngineContext } from '../context.ts';
 import { getMemory } from '../context.ts';
+import { isAwaitingSecondRead } from '../follow-up/follow-up-checker.ts';
 import { startSnapshot } from '../observation/snapshot-reader.ts';
 import { getTimeAfter } from '../time.ts';
 import { executeCommands } from './executor.ts';
@@ -127,6 +129,7 @@ export function createPlannerContext(engine: EngineContext, pass: Pass, index: n
     index,
     migration: getMigration(pass.request, index),
     memory: getMemory(engine, pass.request.id, index),
+    isAwaitingSecondRead: isAwaitingSecondRead(engine, pass.request.id),
     ocps: engine.ocps.map(({ name }) => name),
     timeouts: engine.timeouts,
   };

@@ -23,7 +23,7 @@ import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
 import { recheckFollowUps } from '../request-list.ts';
 import { createRequestView } from '../request-view.ts';
-import { REASON_BLOCK_ID, renderConfirmation } from '../views/confirmation.ts';
+import { REASON_BLOCK_ID, REST_BLOCK_ID, renderConfirmation } from '../views/confirmation.ts';
 import {
   CLUSTERS_BLOCK_ID,
   FOLLOW_UPS_CLOSED,
@@ -114,7 +114,11 @@ function renderPendingConfirmation(slack: SlackContext, confirmation: PendingCon
         errorResponse ??
         recordDecision(
           slack,
-          { ...decision, reason: getTextValue(state, REASON_BLOCK_ID) },
+          {
+            ...decision,
+            reason: getTextValue(state, REASON_BLOCK_ID),
+            coversRest: getSelectedValues(state, REST_BLOCK_ID).length > 0,
+          },
           prompts && enteredSecrets,
         )
       );

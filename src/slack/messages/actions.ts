@@ -75,6 +75,12 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     shortLabel: () => 'Retry Migration',
     report: reportRetry,
   },
+  'retry-backups': { label: 'Retry Backups', report: ({ names }) => `retried the backups of ${names}.` },
+  'skip-backups': {
+    label: 'Continue Without Backups',
+    report: ({ names, coversRest }) =>
+      `chose to continue without the missing backups of ${names}${coversRest ? ' and of the remaining clusters' : ''}.`,
+  },
   skip: {
     label: 'Skip Failed Step',
     namedLabel: (name) => `Skip Failed Step for ${name}`,

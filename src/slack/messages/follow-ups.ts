@@ -1,7 +1,7 @@
 /** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
 
 import type { BackupObstacle } from '../../domain/follow-up/backup-obstacle.ts';
-import type { FollowUpKind } from '../../domain/follow-up/follow-up.ts';
+import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
 import {
   areBackupsOff,
   type FollowUp,
@@ -14,7 +14,7 @@ import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
-import type { ClusterStatus } from '../../domain/status/status.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import {
   listAffectedClusters,
   listUnsettledClusters,
@@ -46,7 +46,6 @@ import {
   listReleaseSteps,
   OLD_RECORD_WARNING,
 } from './next-step.ts';
-import { formatProblemEnd } from './problems.ts';
 import type { Reply } from './reply.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -185,6 +184,20 @@ function listGroupDetails(group: FollowUpGroup, { status, spec }: RequestView): 
   );
 }
 
+/** Names the backups that a migration has stalled on, and gives the reason for the first. */
+export function formatMissingBackups(missing: readonly FollowUpRef[], status: RequestStatus): string {
+  const [first] = missing;
+  const { rejection, obstacle, firstBackup } =
+    status.clusters
+      .find(({ key }) => key === first?.cluster)
+      ?.strategies.find(({ scope }) => scope === first?.scope) ?? {};
+  const reason =
+    formatFailure(firstBackup?.rejection) ||
+    escapeText(rejection ?? '', 300) ||
+    (obstacle ? BACKUP_OBSTACLES[obstacle] : 'OCP did not confirm them within five minutes.');
+  return `Backups ${first?.kind === 'backups-unknown' ? 'may be' : 'are'} off for ${formatAffected(missing, status)}. ${reason}`;
+}
+
 function formatPreviousStrategy(subject: string, { summary, rejection, obstacle }: PreviousStrategy): string {
   return compact([
     summary === undefined
@@ -284,7 +297,7 @@ export function formatResultAlert(group: FollowUpGroup, view: RequestView, menti
 
 /** Formats the all-clear for clusters that two OCPs managed. */
 export function formatManagedTwiceEnd(clusters: readonly ClusterStatus[]): string {
-  return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, formatClusters(clusters))}`;
+  return `${PHASE_ICONS.completed} Only one OCP manages ${formatClusters(clusters)} now.`;
 }
 
 /** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */

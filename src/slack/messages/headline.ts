@@ -82,6 +82,7 @@ function formatProblemHeadline(
   }
   if (problem.code !== 'managed-twice' && getProblemSeverity(problem, status) === 'critical')
     return `${name(clusters)} may have no monitoring or backups`;
+  if (problem.code === 'backups-failed') return `Moveout could not set up the backups of ${name(clusters)}`;
   if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;

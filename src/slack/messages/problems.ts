@@ -18,6 +18,7 @@ import { compact, type TextParts } from '../blocks/mrkdwn.ts';
 import { ACTION_TEXTS, formatButtonReference } from './actions.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
+import { formatMissingBackups } from './follow-ups.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import {
@@ -208,6 +209,16 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       ],
     ],
     allClear: () => 'Moveout can read the host list again.',
+  },
+  'backups-failed': {
+    describe: ({ missingBackups }, { status, ocpLink, button }) => [
+      [formatMissingBackups(missingBackups, status)],
+      [
+        button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
+        `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery. Moveout then continues.`,
+      ],
+    ],
+    allClear: ({ names }) => `The backups of ${names} are set up.`,
   },
   'managed-twice': {
     describe: (_, { view, status: { source, target = source } }) => [

@@ -135,6 +135,12 @@ function describeStep({ kind, hosts = [] }: ProgressStep, { spec, status }: Requ
         doing: `Taking over in ${target}`,
         pending: `Take over in ${target}`,
       };
+    case 'backups':
+      return {
+        done: 'Backups set up',
+        doing: `Setting up backups in ${target}`,
+        pending: `Set up backups in ${target}`,
+      };
     case 'rollback':
       return {
         done: `Managed by ${source} again`,

@@ -66,6 +66,7 @@ const ROUTINE_TYPES = [
   'hosts-deleted',
   'hosts-reappeared',
   'sightings-changed',
+  'backups-awaited',
   'backups-recreated',
   'task-recovery-sent',
   'stall-cleared',

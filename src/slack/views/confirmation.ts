@@ -14,7 +14,7 @@ import {
   listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { buildSections, buildTextInput } from '../blocks/builders.ts';
+import { buildCheckbox, buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from '../messages/actions.ts';
 import { formatBackupForecast } from '../messages/backups.ts';
@@ -39,6 +39,8 @@ import type { RequestView } from '../messages/view-context.ts';
 /** The block ID of the input in which an approver explains a rejection. */
 export const REASON_BLOCK_ID = 'reason';
 
+/** The block ID of the checkbox that extends Continue Without Backups to the rest of the request. */
+export const REST_BLOCK_ID = 'rest';
 export const CONFIRMATION_CLOSE_LABEL = 'Go Back';
 
 /**
@@ -62,6 +64,14 @@ export function renderConfirmation(
     paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
     { maxBlocks: 20 },
   );
+  if (kind === 'skip-backups' && listWaitingClusters(view.status).length > 0)
+    return [
+      ...blocks,
+      buildCheckbox(
+        { id: REST_BLOCK_ID, label: 'Remaining clusters', optional: true },
+        'Also continue if their backups fail',
+      ),
+    ];
   if (kind !== 'reject') return blocks;
   return [
     ...blocks,
@@ -81,6 +91,11 @@ const DESCRIPTIONS: Readonly<
   'take-over-anyway': describeTakeOverAnyway,
   'retry-blocked': ({ status }) => [
     `Moveout repeats the preflight checks for ${formatClusters(listClustersInPhase(status, 'blocked'))}, and starts the migration if they pass. Other clusters are not affected.`,
+  ],
+  'retry-backups': () => ['Moveout sets up the backups that are missing.'],
+  'skip-backups': ({ status }) => [
+    `⚠️ *The missing backups of ${formatClusters(listActiveClusters(status))} stay off until someone sets them up in OCP ${status.target}.* They become follow-ups, and Moveout can no longer recreate them.`,
+    formatQueueOutlook(status),
   ],
   skip: describeSkip,
   'roll-back': describeRollBack,

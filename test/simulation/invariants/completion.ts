@@ -79,6 +79,8 @@ function hasHappened(step: ProgressStep['kind'], subject: Subject, world: World)
       return hasFinishedTask('hz');
     case 'takeover':
       return hasFinishedTask('sh');
+    case 'backups':
+      return false;
     case 'rollback':
       return subject.managers.includes('hz') || hasFinishedTask('hz');
   }

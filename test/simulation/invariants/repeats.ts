@@ -40,8 +40,17 @@ export function decidesEachStallOnce({ event }: Entry<'event'>, subject: Subject
   return previous !== 'recovery-chosen' && previous !== 'stall-cleared';
 }
 
-/** No backup is asked for twice, whatever became of the first call. */
-export function startsEachBackupOnce(write: Entry<'write'>, _subject: Subject, { journal }: World): boolean {
-  const isSame = ({ ocp, path }: Entry<'write'>) => ocp === write.ocp && path === write.path;
-  return write.call !== 'backupNow' || journal.list('write').filter(isSame).length === 1;
+/** A backup is asked for again only after Retry Backups, and never if it is running or has succeeded. */
+export function startsEachBackupOnce(write: Entry<'write'>, subject: Subject, world: World): boolean {
+  if (write.call !== 'backupNow') return true;
+  const retry = listEvents(subject, world, 'recovery-chosen').findLast(
+    ({ event }) => event.action === 'retry-backups',
+  );
+  return world.journal
+    .list('write')
+    .filter((other) => other !== write && other.ocp === write.ocp && other.path === write.path)
+    .every(
+      ({ position, outcome }) =>
+        position < (retry?.position ?? 0) && (outcome !== 'accepted' || world.setup.hasFailingBackups),
+    );
 }

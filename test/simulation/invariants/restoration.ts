@@ -71,7 +71,7 @@ function listLostStrategies(subject: Subject, world: World): Strategy[] {
   );
 }
 
-/** After a takeover, the OCP has each strategy that can be recreated, unless it kept failing meanwhile. */
+/** After a takeover, the OCP has each strategy that can be recreated, unless it kept failing in a rollback or an operator accepted that. */
 export function restoresBackups(subject: Subject, world: World): boolean {
   const { key, migration, managers, states } = subject;
   const [manager] = managers;
@@ -83,7 +83,12 @@ export function restoresBackups(subject: Subject, world: World): boolean {
     hadOcpFault(world, arrivedAt + 4 * MINUTE, { ocp: manager }) ||
     hadOcpFault(world, arrivedAt, { ocp: manager, modes: ['login-rejected'] }) ||
     world.faults.list('ocp', arrivedAt).some((fault) => fault.ocp === manager && !isRefusal(fault));
-  return wasHindered || !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world));
+  const mayGiveUp =
+    migration.outcome === 'rolled-back' ||
+    subject.request.decisions.some(({ action }) => action === 'skip-backups');
+  return (
+    (wasHindered && mayGiveUp) || !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world))
+  );
 }
 
 /** The example's S3 key is masked, and `/unmounted` is unreachable. */

@@ -43,6 +43,7 @@ function arrivedWith(...saved: BackupStrategy[]): PlannerCase {
   return withEvents(
     { ...TAKEN_OVER, savedStrategies: { [PAYMENTS]: saved } },
     { type: 'strategies-read', cluster: PAYMENTS, strategies },
+    { type: 'backups-awaited', at: atMinute(30).toISOString() },
   );
 }
 
@@ -98,7 +99,7 @@ describe('a backup strategy', () => {
       'is not repeated after a rejection',
       [arrivedWith(TENANT), accepted({ strategy: { rejected: 'No' } })],
       { strategy: { scope: 'pay', rejection: 'No' } },
-      'backups-recreated',
+      'stalled',
     ],
     ['is not repeated at once after a lost response', [BOTH, UNANSWERED], RETRIES],
     [
@@ -118,10 +119,10 @@ describe('a backup strategy', () => {
       { strategy: WHOLE_CLUSTER },
     ],
     [
-      'is given up after five minutes',
+      'stalls the migration after five minutes',
       [arrivedWith(TENANT), { ...UNANSWERED, atSecond: 300 }],
       { strategy: { scope: 'pay', obstacle: 'not-ready' } },
-      'backups-recreated',
+      'stalled',
     ],
     ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
     ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP], { clusterId: 2, strategy: CRM }],
@@ -180,7 +181,7 @@ describe('a first backup', () => {
       'does not wait for a strategy that cannot be created',
       [MISSING, accepted({ strategy: { obstacle: 'separate-log-storage' } })],
       { strategy: { obstacle: 'separate-log-storage' } },
-      FINISHES,
+      'stalled',
     ],
     [
       'waits for the setup of its strategy',

@@ -19,7 +19,7 @@ testRule(
     'moving-out, ended rolled-back aborted | preflight, credentials',
     'move-out | preflight, credentials, move-out, host-deletion running, takeover pending',
     'move-out, stall-at both | preflight, credentials, move-out, host-deletion stalled, takeover pending',
-    'move-out, stall-at target | preflight, credentials, move-out, takeover',
+    'move-out, stall-at target | preflight, credentials, move-out, takeover, backups stalled',
     'move-out, hosts-deleted, stall-at source, choose retry, moving-out | preflight, credentials, move-out running, host-deletion pending, takeover pending',
     'move-out, hosts-deleted | preflight, credentials, move-out, host-deletion payments-a1, takeover running',
     'move-out, hosts-deleted payments-a1 | preflight, credentials, move-out, takeover running',

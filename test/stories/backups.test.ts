@@ -1,0 +1,102 @@
+/** A batch whose backups the target does not set up. It cannot reach the backup storage of `loyalty`. */
+
+import { expect, it } from 'vitest';
+import { loadStatusReport } from '../../src/engine/status-reader.ts';
+import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
+import { MINUTE } from '../simulation/virtual-time.ts';
+import { when } from './ocp-variation.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, type StoryDriver } from './story.ts';
+
+const countWrites = ({ world }: StoryDriver, name: string) =>
+  world.journal.list('write').filter(({ call }) => call === name).length;
+
+it('stalls on a rejected strategy, sends nothing more, and finishes after a repair and Retry Backups', () =>
+  runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
+    await story.request();
+    await expectState(story, 'backups-failed, open');
+    const sent = countWrites(story, 'backupStrategy');
+    await story.restart();
+    await story.waitMinutes(20);
+    expect(countWrites(story, 'backupStrategy')).toBe(sent);
+    expect(story.listOperations()).toEqual(ONE_OF_EACH);
+    expect(story.listMentions('alert')).toHaveLength(2);
+    expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
+
+    await story.click('retry-backups');
+    await expectState(story, 'backups-failed, open');
+    await story.repair();
+    await story.click('retry-backups');
+    await expectState(story, 'migrated, migrated');
+    await story.checkFollowUps();
+    expect(story.listFollowUps()).toEqual(['credential-import', 'credential-import']);
+  }));
+
+it('repeats only the first backup that was rejected', () =>
+  runStory({ clusters: ['billing'] }, async (story) => {
+    await story.hz.updateState((state) => ({
+      ...state,
+      backups: ['invoices', 'ledger'].map((tenantName) =>
+        createBackupStrategy(
+          { clusterName: 'billing', obClusterId: 1010, tenantName },
+          createFileStorage(`/obbackup/${tenantName}`),
+        ),
+      ),
+    }));
+    story.vary({ backupNow: when(() => countWrites(story, 'backupNow') === 1, refuse) });
+    await story.request();
+    await expectState(story, 'backups-failed');
+    await story.click('retry-backups');
+    await expectState(story, 'backups-failed');
+    await story.repair();
+    await story.click('retry-backups');
+    await expectState(story, 'migrated');
+    expect([countWrites(story, 'backupStrategy'), countWrites(story, 'backupNow')]).toEqual([2, 2]);
+  }));
+
+it('stalls five minutes after it began to wait, even across a restart', () =>
+  runStory({}, async (story) => {
+    await story.cause(breakOcp('sh', 'refused', 'backups'));
+    await story.request();
+    await story.waitMinutes(2);
+    await story.restart();
+    expect(story.getState()).toBe('open');
+    await expectState(story, 'backups-failed', { afterMinutes: 3 });
+  }));
+
+it('continues without a click once someone has set the backups up in the console', () =>
+  runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
+    await story.request();
+    await expectState(story, 'backups-failed, open');
+    await story.sh.setUpBackups();
+    await expectState(story, 'migrated, migrated');
+    expect(story.listMentions('all-clear')).toHaveLength(1);
+  }));
+
+it.each([
+  [false, 'migrated, backups-failed'],
+  [true, 'migrated, migrated'],
+])('continues without backups, which become follow-ups (for the rest too: %s)', (coversRest, state) =>
+  runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
+    story.vary({ 'POST .*backupStrategy': refuse });
+    await story.request();
+    await expectState(story, 'backups-failed, open');
+    await story.attempt('skip-backups', { coversRest });
+    await expectState(story, state);
+    expect(story.listFollowUps()).toContain('backups-off');
+    expect(story.listMentions('unapproved-result')).toEqual([]);
+  }),
+);
+
+it('starts no cluster while a second read confirms that an earlier first backup has failed', () =>
+  runStory(
+    {
+      clusters: ['billing', 'logistics', 'payments'],
+      hasFailingBackups: true,
+      durations: { takeoverMs: 5 * MINUTE },
+    },
+    async (story) => {
+      await story.request();
+      await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
+      expect(story.getStatus().pause?.reason).toBe('unapproved-result');
+    },
+  ));
