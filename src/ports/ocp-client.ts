@@ -174,7 +174,11 @@ export interface OcpClient extends OcpDescription {
   /** Idempotent: an existing strategy counts as set. Throws only if OCP does not respond. */
   createBackupStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome>;
   /** Starts a full backup of a tenant to the storage of its strategy in this OCP. Not idempotent. */
-  startBackup(clusterId: number, tenantId: number, strategy: BackupStrategy): Promise<void>;
+  startBackup(
+    clusterId: number,
+    tenantId: number,
+    strategy: BackupStrategy,
+  ): Promise<{ readonly taskId?: number | undefined }>;
   /** Lists the tasks that OCP still has for a cluster, newest first. */
   listTasks(clusterId: number): Promise<readonly Task[]>;
   fetchTask(taskId: number): Promise<Task | undefined>;

@@ -301,7 +301,11 @@ export const FOLLOW_UP_SCENARIOS = {
   'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
   'follow-up-obproxy-takeover': { tell: migrated, spec: { connectionMode: 'proxy' } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
-  'follow-up-first-backup': withFinding({ backups: { points: 'first-backup' } }),
+  'follow-up-first-backup': withFinding({
+    backups: { points: 'first-backup' },
+    firstBackups: { points: { kind: 'failed', reason: 'No space left on device' } },
+  }),
+  'follow-up-backup-overdue': withFinding({ backups: { points: 'backup-overdue' } }),
   'follow-up-backup-pending': withFinding({ backups: { points: 'backup-pending' } }),
   'follow-up-backups-unknown': withFinding({ backups: { points: 'backups-unknown' } }),
   'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },

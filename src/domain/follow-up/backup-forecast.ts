@@ -18,13 +18,16 @@ export function createBackupSpec(
     .map(({ scope }) => scope);
   const strategies = mergeStrategies([], { strategies: backupStrategies, unreadable: unreadBackups });
   const isUnused = (scope: string) => coversAllTenants && isClusterScope(scope);
+  const active = strategies
+    .filter(({ scope, isPaused }) => recreated.includes(scope) && !isPaused)
+    .map(({ scope }) => scope);
   return {
     strategies,
     recreated,
     manual: strategies
       .map(({ scope }) => scope)
       .filter((scope) => !recreated.includes(scope) && !isUnused(scope)),
-    firstBackups: recreated.filter((scope) => needsFirstBackups && !isClusterScope(scope)),
+    firstBackups: active.filter((scope) => needsFirstBackups && !isClusterScope(scope)),
   };
 }
 

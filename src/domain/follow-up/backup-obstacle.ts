@@ -12,6 +12,7 @@ export interface StrategyTraits {
   readonly scope: string;
   readonly summary?: string;
   readonly isKeyMissing: boolean;
+  readonly isPaused?: true | undefined;
   readonly hasSeparateLogStorage?: boolean | undefined;
 }
 

@@ -14,6 +14,8 @@ export const backupStrategySchema = z.object({
   isKeyMissing: z.boolean(),
   /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
   hasSeparateLogStorage: z.literal(true).optional(),
+  /** Its schedule is switched off. */
+  isPaused: z.literal(true).optional(),
   /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
   summary: z.string(),
 });
@@ -31,10 +33,13 @@ export interface BackupSupport {
 
 /** The data backups that an OCP lists for a tenant. */
 export interface BackupActivity {
-  /** When the latest successful one finished, and the latest that failed or was canceled. */
+  /** When the latest successful one began. */
   readonly succeededAt?: Date | undefined;
+  /** When the latest failed or canceled one ended, and OCP's masked reason. */
   readonly failedAt?: Date | undefined;
+  readonly failureReason?: string | undefined;
   readonly isRunning: boolean;
+  readonly runningSince?: Date | undefined;
 }
 
 /** What an OCP reports about a cluster's backups. */
@@ -50,6 +55,8 @@ export interface BackupReport {
   readonly firstBackups?: readonly {
     readonly scope: string;
     readonly tenantId: number;
+    /** Its storage has no key that a task's log could reveal. */
+    readonly isKeyless?: boolean;
     readonly activity: BackupActivity | 'unreadable';
   }[];
   /** The names of all of the cluster's tenants. Absent if they could not be read. */

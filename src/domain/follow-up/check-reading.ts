@@ -1,18 +1,17 @@
 /** Checks where a cluster is after its migration, and whether it has its backups. */
 
-import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { listPreviousStrategies } from '../migration/history.ts';
 import { LOCATION_BY_OUTCOME, listOcpsAt } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import { classifyPresence, hasEmptyList, isManaging, mayHaveCluster } from '../observation/presence.ts';
 import type { ReadSource, Snapshot } from '../observation/snapshot.ts';
-import { attempt, read, readEach } from '../observation/snapshot.ts';
+import { readEach } from '../observation/snapshot.ts';
 import type { MigrationRequest } from '../request/request.ts';
+import { checkBackups } from './backup-check.ts';
 import type { ClusterCheck } from './cluster-check.ts';
 import type { ObservedBackup } from './observed-backup.ts';
-import { classifyBackup, observedBackupSchema } from './observed-backup.ts';
+import { observedBackupSchema } from './observed-backup.ts';
 
 /** A cluster whose migration has ended. */
 export interface CheckSubject {
@@ -54,20 +53,15 @@ export function checkCluster(
       ? ocps === undefined || ocps.includes(source)
       : record.ocp === source && record.id === clusterSpec.id;
   const hasLeft = last?.hasLeft || migration.history.departed.includes(key) || !isOriginal;
-  const lastBackups = (!hasMoved && last?.backups) || {};
-  const observed = hasLeft && record ? readBackups(snapshot, subject, record, now) : [];
-  const backups = Object.fromEntries(
-    observed.map(([scope, state]) => [
-      scope,
-      state === 'backups-unknown' ? (lastBackups[scope] ?? state) : state,
-    ]),
-  );
+  const earlier = hasMoved ? undefined : last;
+  const observed =
+    hasLeft && record ? checkBackups({ snapshot, ...subject, record, now }, earlier) : { backups: {} };
   const hasArrived = listExpectedOcps(subject).length === 0 && record !== undefined && record.ocp !== source;
-  const hasWorseBackups = Object.entries(backups).some(
-    ([scope, state]) => rank(state) > rank(lastBackups[scope] ?? state),
+  const hasWorseBackups = Object.entries<ObservedBackup>(observed.backups).some(
+    ([scope, state]) => rank(state) > rank(earlier?.backups[scope] ?? state),
   );
   return {
-    check: { ...(ocps && { ocps }), ...(silentOcps.length > 0 && { silentOcps }), hasLeft, backups },
+    check: { ...(ocps && { ocps }), ...(silentOcps.length > 0 && { silentOcps }), hasLeft, ...observed },
     needsSecondRead: hasMoved ? !hasArrived : hasWorseBackups,
     isListEmpty,
   };
@@ -122,20 +116,4 @@ function readManagers(snapshot: Snapshot, sources: readonly ReadSource[], subjec
     hasMoved: answers.some(({ ocp, isManaged }) => isManaged !== expected.includes(ocp)),
     isListEmpty: reports.some(({ ocp, presence }) => expected.includes(ocp) && hasEmptyList(presence)),
   };
-}
-
-function readBackups(
-  snapshot: Snapshot,
-  { request, migration: { history }, clusterSpec }: CheckSubject,
-  { ocp, id }: ClusterSummary,
-  now: Date,
-) {
-  const time = { leftAt: history.movedOutAt ?? request.requestedAt, now };
-  return listPreviousStrategies(history, clusterSpec).map((strategy) => {
-    const report = attempt(() => read(snapshot, { kind: 'first-backups', ocp, id }));
-    return [
-      strategy.scope,
-      'value' in report ? classifyBackup(strategy, report.value, time) : 'backups-unknown',
-    ] as const;
-  });
 }

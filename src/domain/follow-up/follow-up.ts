@@ -10,6 +10,8 @@ export const FOLLOW_UP_KINDS = [
   'backups-off',
   /** A strategy exists, but runs only after someone has started a first backup. */
   'first-backup',
+  /** The first backup has been running for over a day. */
+  'backup-overdue',
   'backups-unknown',
   /** An operator is finishing the migration in the consoles. */
   'hand-off',

@@ -8,6 +8,7 @@ import type { PreviousStrategy } from './previous-strategy.ts';
 export const observedBackupSchema = z.enum([
   'on',
   'backup-pending',
+  'backup-overdue',
   'first-backup',
   'backups-off',
   'backups-unknown',
@@ -20,14 +21,15 @@ export type ObservedBackup = z.infer<typeof observedBackupSchema>;
  * assumption that has not been confirmed with a real OCP.
  */
 const BACKUP_START_MS = 10 * 60_000;
+const BACKUP_OVERDUE_MS = 24 * 60 * 60_000;
 
 /**
  * Returns what has become of a strategy in the OCP that manages its cluster now.
  *
- * @param time Only a backup since `leftAt` (ISO 8601) counts as the first one.
+ * @param time Only a backup that began since `leftAt` (ISO 8601) counts as the first one.
  */
 export function classifyBackup(
-  { scope, summary, firstBackup }: PreviousStrategy,
+  { scope, summary, isPaused, firstBackup }: PreviousStrategy,
   { strategies, unreadable, coversAllTenants, firstBackups }: BackupReport,
   { leftAt, now }: { readonly leftAt: string; readonly now: Date },
 ): ObservedBackup {
@@ -35,20 +37,26 @@ export function classifyBackup(
   if (activity === 'unreadable' || unreadable.some((unread) => coversBackupScope(unread, scope)))
     return 'backups-unknown';
   if (activity === undefined) {
+    const current = strategies.find((strategy) => strategy.scope === scope);
+    if (current?.isPaused && !isPaused) return 'backups-off';
     const isCovered = coversAllTenants && [CLUSTER_SCOPE, ALL_TENANTS_SCOPE].includes(scope);
-    if (isCovered || strategies.some((strategy) => strategy.scope === scope)) return 'on';
+    if (isCovered || current !== undefined) return 'on';
     // If the source did not report the strategy, there may never have been one.
     return summary === undefined ? 'backups-unknown' : 'backups-off';
   }
   if (isAtOrAfter(activity.succeededAt, leftAt)) return 'on';
+  if (activity.isRunning) {
+    const startedAt = activity.runningSince ?? new Date(firstBackup?.requestedAt ?? leftAt);
+    return now.getTime() - startedAt.getTime() > BACKUP_OVERDUE_MS ? 'backup-overdue' : 'backup-pending';
+  }
   const isStarting =
     firstBackup !== undefined &&
     firstBackup.rejection === undefined &&
     !isAtOrAfter(activity.failedAt, firstBackup.requestedAt) &&
     Math.abs(now.getTime() - Date.parse(firstBackup.requestedAt)) < BACKUP_START_MS;
-  return activity.isRunning || isStarting ? 'backup-pending' : 'first-backup';
+  return isStarting ? 'backup-pending' : 'first-backup';
 }
 
-function isAtOrAfter(time: Date | undefined, start: string): boolean {
+export function isAtOrAfter(time: Date | undefined, start: string): boolean {
   return time !== undefined && time >= new Date(start);
 }

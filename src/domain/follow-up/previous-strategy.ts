@@ -11,11 +11,18 @@ export const previousStrategySchema = z.object({
   scope: z.string(),
   /** A description without keys; absent if the source did not report the strategy. */
   summary: z.string().optional(),
+  isPaused: z.literal(true).optional(),
   /** What the cluster's new OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
   obstacle: backupObstacleSchema.optional(),
   /** Stored before Moveout asks for the tenant's first backup, so that it never asks twice. */
-  firstBackup: z.object({ requestedAt: z.iso.datetime(), rejection: failureSchema.optional() }).optional(),
+  firstBackup: z
+    .object({
+      requestedAt: z.iso.datetime(),
+      taskId: z.number().optional(),
+      rejection: failureSchema.optional(),
+    })
+    .optional(),
 });
 
 /** A backup strategy that a cluster had before it moved out, and what became of it. */
@@ -37,7 +44,7 @@ export function mergeStrategies(
     ({ scope }) => hasReturned || unreadable.some((unread) => coversBackupScope(unread, scope)),
   );
   const candidates = [
-    ...strategies.map(({ scope, summary }) => ({ scope, summary })),
+    ...strategies.map(({ scope, summary, isPaused }) => ({ scope, summary, ...(isPaused && { isPaused }) })),
     ...remaining,
     ...unreadable.map((scope) => ({ scope })),
   ];

@@ -24,7 +24,7 @@ export function listUnapprovedResults(request: ApprovedRequest): FollowUp[] {
       return migration?.outcome !== 'moved-out' && migration?.outcome !== 'handed-off';
     return (
       migration?.outcome === 'migrated' &&
-      areBackupsOff(followUp) &&
+      (areBackupsOff(followUp) || kind === 'backup-overdue') &&
       !isBackupWaived(request, migration, followUp)
     );
   });

@@ -148,6 +148,7 @@ function foldEventDetails(
         statuses,
         lastTaskId,
         moveOutSentAt,
+        takeoverSentAt: history.takeoverSentAt ?? (intent.kind === 'takeover' ? at : undefined),
         backupsAwaitedAt: undefined,
       };
     }

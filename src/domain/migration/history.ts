@@ -88,6 +88,8 @@ export interface MigrationHistory {
   readonly moveOutSentAt?: string | undefined;
   /** When the first move-out was confirmed. */
   readonly movedOutAt?: string;
+  /** When the first takeover was sent. */
+  readonly takeoverSentAt?: string | undefined;
   /** Each cluster's OCP status before its last operation, by cluster key. */
   readonly statuses: Readonly<Record<string, string | undefined>>;
 }
@@ -110,4 +112,15 @@ export function listPreviousStrategies(
   clusterSpec: ClusterSpec,
 ): readonly PreviousStrategy[] {
   return strategies?.[getClusterKey(clusterSpec)] ?? clusterSpec.backups.strategies;
+}
+
+/**
+ * Returns the time from which a backup counts as made in the new OCP. The takeover's confirmation would be too late,
+ * because someone may back up before Moveout sees it. For a takeover in a console, only earlier times are known.
+ */
+export function getTakeoverTime(
+  { takeoverSentAt, movedOutAt }: MigrationHistory,
+  requestedAt: string,
+): string {
+  return takeoverSentAt ?? movedOutAt ?? requestedAt;
 }

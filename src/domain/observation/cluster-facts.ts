@@ -33,12 +33,7 @@ export function readClusterFacts(
     listings: readListingsWithHosts(snapshot, ocps),
     unreadBackups: backups.unreadable,
     // The settings are left out, because they may contain storage keys.
-    backupStrategies: backups.strategies.map(({ scope, summary, isKeyMissing, hasSeparateLogStorage }) => ({
-      scope,
-      summary,
-      isKeyMissing,
-      hasSeparateLogStorage,
-    })),
+    backupStrategies: backups.strategies.map(({ settings: _settings, ...traits }) => traits),
     coversAllTenants: backups.coversAllTenants,
     standbyTenants: backups.standbyTenants ?? [],
     tenantNames: backups.tenantNames,

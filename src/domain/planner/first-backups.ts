@@ -94,7 +94,7 @@ function planFirstBackup(
   return [createIntentUpdate(write, { requestedAt: wallClock.toISOString() }), { kind: 'send', write }];
 }
 
-/** Withdraws the intent of a call that was not sent, or notes a rejection. Any other result shows in OCP's list of backups. */
+/** Withdraws the intent of a call that was not sent, or notes its task or rejection. Any other result shows in OCP's list of backups. */
 export function planAfterFirstBackup(
   context: PlannerContext,
   write: BackupWrite,
@@ -109,10 +109,12 @@ export function planAfterFirstBackup(
     const backoff = { failure: result.failure, since: now, intervalMs, until: now + intervalMs };
     return { commands: [createIntentUpdate(write, undefined)], memory: { backoff } };
   }
+  const requestedAt = context.wallClock.toISOString();
+  if (result.outcome === 'accepted' && result.task !== undefined)
+    return { commands: [createIntentUpdate(write, { requestedAt, taskId: result.task.id })] };
   if (result.outcome !== 'rejected') return undefined;
   const rejection = getFailureDescription(result.failure);
-  return {
-    commands: [createIntentUpdate(write, { requestedAt: context.wallClock.toISOString(), rejection })],
+  return { commands: [createIntentUpdate(write, { requestedAt, rejection })],
   };
 }
 

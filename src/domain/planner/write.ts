@@ -47,7 +47,7 @@ export type Write = { readonly ocp: string } & (
 
 /** What an OCP returned for a write that it accepted. */
 export interface Receipt {
-  /** The task of a move-out or takeover. */
+  /** The task of a move-out, takeover or backup. */
   readonly task?: Pick<Task, 'id' | 'clusterId'>;
   /** The name of the credential file. */
   readonly file?: string;

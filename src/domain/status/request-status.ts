@@ -1,6 +1,7 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import { countBackups } from '../follow-up/backup-counts.ts';
 import { isRoutine } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { listUnapprovedResults } from '../follow-up/unapproved-results.ts';
@@ -95,6 +96,7 @@ export function deriveRequestStatus(
     ),
     problems,
     followUps,
+    backupCounts: countBackups(request),
     unapprovedResults: listUnapprovedResults(request),
     closedFollowUps: request.closedFollowUps,
     manualSteps: listManualSteps(request),

@@ -1,5 +1,7 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
 
+import type { BackupCounts } from '../follow-up/backup-counts.ts';
+import type { ClusterCheck } from '../follow-up/cluster-check.ts';
 import type { FollowUp, FollowUpRef } from '../follow-up/follow-up.ts';
 import { areBackupsOff, isAboutLocation } from '../follow-up/follow-up.ts';
 import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
@@ -99,6 +101,7 @@ export interface ClusterStatus {
   /** The last problem of a migration that was rolled back, handed off or given up. */
   readonly lastProblem?: Problem | undefined;
   readonly strategies: readonly PreviousStrategy[];
+  readonly firstBackups?: ClusterCheck['firstBackups'];
   /** The name of the file that the requester has received. */
   readonly credentialFile?: string | undefined;
   /** When it was last checked for follow-ups. */
@@ -187,6 +190,7 @@ export interface RequestStatus {
   readonly followUps: readonly FollowUp[];
   /** Those of them that are worse than what was approved. */
   readonly unapprovedResults: readonly FollowUp[];
+  readonly backupCounts: BackupCounts;
   /** Those that a user has closed, and that Moveout has not seen fixed. */
   readonly closedFollowUps: readonly FollowUpRef[];
   readonly manualSteps: readonly ManualStep[];

@@ -88,6 +88,7 @@ export function toBackupReport(
         storageId,
         isKeyMissing,
         summary,
+        ...(settings.obBackupScheduleConfig.backupScheduleEnabled === false && { isPaused: true }),
         ...(logStorage && { hasSeparateLogStorage: true }),
       },
     ],

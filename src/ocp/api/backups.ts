@@ -14,7 +14,6 @@ import { createMasker } from '../../lib/redaction.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { ignoreOperationalError, toErrorMessage } from '../../ports/errors.ts';
 import {
-  ignoreReportedFailure,
   OcpError,
   requireLastingFailure,
   requireRejection,
@@ -23,8 +22,9 @@ import {
 import { describeRejection } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
-import { fetchAllPages, fetchFirstPage } from '../pagination.ts';
+import { fetchAllPages } from '../pagination.ts';
 import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
+import { fetchBackupActivity } from './backup-activity.ts';
 import {
   backupSettingsSchema,
   createUnreadableBackups,
@@ -81,21 +81,24 @@ export function createBackupApi(
     const report = mergeBackups(
       await queue.addAll(tenants.map((tenant) => () => fetchTenantStrategy(tenant))),
     );
-    const tenantsWithStrategy = tenants.filter(({ name }) =>
-      report.strategies.some(({ scope }) => scope === name),
+    const tenantsWithStrategy = tenants.flatMap(({ id, name }) =>
+      report.strategies.filter(({ scope }) => scope === name).map((strategy) => ({ id, strategy })),
     );
-    const tenantsToCheck = includeLatestBackup && needsFirstBackups ? tenantsWithStrategy : [];
+    const tenantsToCheck =
+      includeLatestBackup && needsFirstBackups
+        ? tenantsWithStrategy.filter(({ strategy }) => !strategy.isPaused)
+        : [];
     return {
       ...report,
       tenantNames: allTenants.map(({ name }) => name),
       standbyTenants: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
       firstBackups: await queue.addAll(
-        tenantsToCheck.map(({ id, name }) => async () => ({
-          scope: name,
-          tenantId: id,
-          activity: await fetchBackupActivity(api, getBackupPath(clusterId, id)),
-        })),
+        tenantsToCheck.map(
+          ({ id, strategy }) =>
+            () =>
+              fetchFirstBackup(api, clusterId, id, strategy),
+        ),
       ),
     };
   }
@@ -159,7 +162,7 @@ export function createBackupApi(
       })),
     async startBackup(clusterId: number, tenantId: number, { settings, storageId }: BackupStrategy) {
       const { backupMode, obBackupServiceStorageConfig: storage } = backupSettingsSchema.parse(settings);
-      await postBackupOperation(api, `${getBackupPath(clusterId, tenantId)}/backupNow`, {
+      return postBackupOperation(api, `${getBackupPath(clusterId, tenantId)}/backupNow`, {
         obBackupObject: { clusterId, tenantId, backupDimension: 'TENANT' },
         backupMode,
         dataBackupMode: 'FULL_BACKUP',
@@ -182,21 +185,15 @@ function getBackupPath(clusterId: number, tenantId?: number): string {
   return `/api/v2/ob/clusters/${clusterId}${tenantId === undefined ? '' : `/tenants/${tenantId}`}/backup`;
 }
 
-const backupTaskSchema = z.object({ status: z.string(), finishTime: z.coerce.date().optional() });
-
-const RUNNING_BACKUP_STATUSES = ['BEGINNING', 'INITIALIZING', 'DOING', 'CANCELING'];
-
-async function fetchBackupActivity(api: OcpHttpClient, backupPath: string) {
-  const path = `${backupPath}/task/dataBackupTasks`;
-  const listed = await ignoreReportedFailure(fetchFirstPage(api, path, backupTaskSchema));
-  if (listed === undefined) return 'unreadable' as const;
-  const tasks = sortBy(listed, ({ finishTime }) => finishTime?.getTime() ?? 0);
-  const ended = tasks.filter(({ status }) => !RUNNING_BACKUP_STATUSES.includes(status));
-  return {
-    succeededAt: ended.findLast(({ status }) => status === 'DONE')?.finishTime,
-    failedAt: ended.findLast(({ status }) => status !== 'DONE')?.finishTime,
-    isRunning: ended.length < tasks.length,
-  };
+async function fetchFirstBackup(
+  api: OcpHttpClient,
+  clusterId: number,
+  tenantId: number,
+  { scope, settings, isKeyMissing }: BackupStrategy,
+) {
+  const secrets = extractSecrets(settings);
+  const activity = await fetchBackupActivity(api, getBackupPath(clusterId, tenantId), secrets);
+  return { scope, tenantId, isKeyless: !isKeyMissing && secrets.length === 0, activity };
 }
 
 const STRATEGY_PATH = 'config/backupStrategy';

@@ -2,6 +2,7 @@
 import { countFirstBackups, forecastBackups } from '../../domain/follow-up/backup-forecast.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts';
 
@@ -14,13 +15,17 @@ export function formatBackupForecast(spec: RequestSpec, maxNames?: number): stri
   const select = (forecast: ReturnType<typeof forecastBackups>) =>
     clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
   const scheduleCount = clusters.flatMap(({ backups }) => backups.recreated).length;
+  const pausedCount = clusters.flatMap(({ backups: { strategies, recreated } }) =>
+    strategies.filter(({ scope, isPaused }) => isPaused && recreated.includes(scope)),
+  ).length;
   const [manual, none] = [select('manual'), select('none')];
   const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
     `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
   const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
   const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
   const sentences = compact([
-    scheduleCount > 0 && `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}.`,
+    scheduleCount > 0 &&
+      `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}${formatPaused(pausedCount)}.`,
     manual.length > 0 &&
       `${formatClause(manual, 'needs', 'need')} someone to set up or start backups in ${formatTarget(spec)}${names}.`,
     none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,
@@ -36,4 +41,22 @@ function formatFirstBackups(spec: RequestSpec): string | undefined {
   return spec.startsFirstBackups
     ? `${need} Moveout starts ${object} right after the takeover. ${FIRST_BACKUP_LOAD}`
     : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
+}
+
+function formatPaused(count: number): string {
+  return count === 0 ? '' : ` (${count} paused, as before)`;
+}
+
+/** Says what became of the schedules and first backups; `undefined` if no cluster with a schedule has left. */
+export function formatBackupResult({ backupCounts }: RequestStatus): string | undefined {
+  const { schedules, recreated, paused, succeeded, pending, needed } = backupCounts;
+  if (schedules === 0) return undefined;
+  const share = recreated < schedules ? `${recreated} of ` : '';
+  const parts = compact([
+    `${share}${formatCount(schedules, 'schedule')} recreated${formatPaused(paused)}`,
+    succeeded > 0 && `${formatCount(succeeded, 'first backup')} succeeded`,
+    pending > 0 && `${formatCount(pending, 'first backup')} pending`,
+    needed > 0 && `${formatCount(needed, 'first backup')} still needed`,
+  ]);
+  return `*Backups:* ${parts.join(', ')}.`;
 }

@@ -16,6 +16,7 @@ export const FOLLOW_UP_TITLES: Readonly<Record<FollowUpKind, string>> = {
   'obproxy-takeover': 'OBProxy takeover',
   'backups-off': 'Backups are off',
   'first-backup': 'First backup needed',
+  'backup-overdue': 'First backup overdue',
   'backups-unknown': 'Backups unknown',
   'hand-off': 'Manual migration',
   'credential-import': 'Credential import',

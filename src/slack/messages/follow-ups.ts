@@ -27,7 +27,7 @@ import { formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { formatAffected, formatBackupScope } from './follow-up-names.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
-import { formatHosts, formatOcpLink } from './links.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import {
   formatClusters,
   formatCount,
@@ -88,6 +88,8 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     `Backups are off for ${names}. Set them up in ${ocp} under Backup & Recovery.`,
   'first-backup': ({ names, ocp }) =>
     `A first backup is needed for ${names} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+  'backup-overdue': ({ names, ocp }) =>
+    `The first backup of ${names} has been running for over a day. Check its progress in ${ocp} under Backup & Recovery.`,
   'backups-unknown': ({ names, ocp }) =>
     `Moveout cannot tell whether backups are on for ${names}. Check them in ${ocp} under Backup & Recovery.`,
   'hand-off': ({ names, ocps, ocp, view }) =>
@@ -163,7 +165,8 @@ export function formatChecklistLines(view: RequestView, formatLine = formatFollo
   ]);
 }
 
-function listGroupDetails(group: FollowUpGroup, { status, spec }: RequestView): string[] {
+function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
+  const { status, spec } = view;
   const [{ kind }] = group;
   const clusters = listAffectedClusters(status, group);
   if (kind === 'credential-import') {
@@ -175,12 +178,12 @@ function listGroupDetails(group: FollowUpGroup, { status, spec }: RequestView): 
         `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
     ]);
   }
-  if (kind === 'backup-pending') return [];
-  const format = kind === 'first-backup' ? formatFirstBackup : formatPreviousStrategy;
+  if (kind === 'backup-pending' || kind === 'backup-overdue') return [];
+  if (kind === 'first-backup') return group.map((followUp) => formatFirstBackup(followUp, view));
   return clusters.flatMap(({ key, label, strategies }) =>
     strategies
       .filter(({ scope }) => kind === 'unmanaged' || includesFollowUp(group, { kind, cluster: key, scope }))
-      .map((strategy) => format(formatBackupScope(label, strategy.scope), strategy)),
+      .map((strategy) => formatPreviousStrategy(formatBackupScope(label, strategy.scope), strategy)),
   );
 }
 
@@ -208,12 +211,24 @@ function formatPreviousStrategy(subject: string, { summary, rejection, obstacle 
   ]).join(' ');
 }
 
-function formatFirstBackup(tenant: string, { firstBackup }: PreviousStrategy): string {
+function formatFirstBackup(followUp: FollowUp, view: RequestView): string {
+  const {
+    scope = '',
+    ocps: [ocp],
+  } = followUp;
+  const [cluster] = listAffectedClusters(view.status, [followUp]);
+  const tenant = formatAffected([followUp], view.status);
+  const { firstBackup } = cluster?.strategies.find((strategy) => strategy.scope === scope) ?? {};
+  const result = cluster?.firstBackups?.[scope];
+  const id = firstBackup?.taskId;
+  const link = ocp && id ? formatTaskLink({ ocp, id }, view) : formatOcpLink(ocp, view);
+  if (result?.kind === 'failed')
+    return `The first backup of ${tenant} failed. See ${link}, which reports: ${escapeText(result.reason, 300)}`;
   if (firstBackup === undefined) return `Back up ${tenant}.`;
-  const result =
+  const reason =
     formatFailure(firstBackup.rejection) ||
-    'OCP lists no running backup, and no successful one since the move-out.';
-  return `Moveout tried to start a backup of ${tenant}. ${result}`;
+    `OCP lists no running backup, and no successful one since the takeover. See ${link}.`;
+  return `Moveout tried to start a backup of ${tenant}. ${reason}`;
 }
 
 /** Formats the manual steps under their own heading; empty if there are none. */
@@ -277,6 +292,7 @@ export function formatUnsettledLines(
 const IMPACTS: Partial<Record<FollowUpKind, string>> = {
   'managed-twice': 'Two OCPs manage',
   unmanaged: 'No OCP that Moveout knows manages',
+  'backup-overdue': 'A first backup is overdue in',
 };
 
 /** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
@@ -285,10 +301,13 @@ export function formatResultAlert(group: FollowUpGroup, view: RequestView, menti
   const prefix = `${SEVERITY_ICONS[isCritical ? 'critical' : 'warning']} ${mentions}`;
   const impact = IMPACTS[group[0].kind] ?? 'Backups are off in';
   const labels = listAffectedClusters(view.status, group).map(({ label }) => label);
+  const example = group[0].kind === 'first-backup' ? [formatFirstBackup(group[0], view)] : [];
   return {
-    text: [`${prefix} *${impact} ${formatNames(labels, 3)}*`, ...formatUnsettledLines(view, group)].join(
-      '\n',
-    ),
+    text: [
+      `${prefix} *${impact} ${formatNames(labels, 3)}*`,
+      ...example,
+      ...formatUnsettledLines(view, group),
+    ].join('\n'),
     notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
     topic: { kind: 'unapproved-result' },
     isBroadcast: isCritical,

@@ -9,6 +9,7 @@ import {
   listUnsettledClusters,
 } from '../../domain/status/status.ts';
 import { compact, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
+import { formatBackupResult } from './backups.ts';
 import { formatAbortedMoveOut } from './cluster-notes.ts';
 import { formatElapsed, formatTime } from './dates.ts';
 import { formatDecision } from './decisions.ts';
@@ -132,6 +133,7 @@ export function formatFinalMessage(view: RequestView): Reply {
   return formatHeadlineReply(view, formatOperatorMentions(view), [
     decision && formatDecision(decision, status),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
+    formatBackupResult(status),
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
     ...new Set(clusters.map(formatAbortedMoveOut)),
     ...(unsettled.length === 0

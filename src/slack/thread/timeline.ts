@@ -1,9 +1,11 @@
 /** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
 
+import { countBackups } from '../../domain/follow-up/backup-counts.ts';
 import type { RequestEvent } from '../../domain/request/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
 import { compact } from '../blocks/mrkdwn.ts';
+import { formatBackupResult } from '../messages/backups.ts';
 import type { Reply } from '../messages/reply.ts';
 import {
   formatFinalMessage,
@@ -97,15 +99,15 @@ export function planTimeline(
   let before: MigrationRequest | undefined;
   for (const [index, event] of events.entries()) {
     if (index < cursor.postedSeq) continue;
+    if (index > 0) before ??= foldRequest(request.id, events.slice(0, index));
     const time = new Date(event.at);
     // A problem may have been gone for a minute before this event, which matters if it is posted late.
-    if (index > 0 && episodes.some(({ state, goneAt }) => goneAt !== undefined && state !== 'delayed'))
-      add(
-        planAllClears(createView(before ?? foldRequest(request.id, events.slice(0, index))), episodes, time),
-      );
+    if (before && episodes.some(({ state, goneAt }) => goneAt !== undefined && state !== 'delayed'))
+      add(planAllClears(createView(before), episodes, time));
     const after: MigrationRequest = before
       ? applyEvent(before, event)
       : foldRequest(request.id, events.slice(0, index + 1));
+    const reportsBackups = before?.endedAt !== undefined && haveFirstBackupsFinished(before, after);
     before = after;
     const seq = index + 1;
     // Most events need no reply, and so no view, which is expensive.
@@ -125,6 +127,8 @@ export function planTimeline(
     const followsProgress =
       isStall(event) || ['ended', 'scheduled'].includes(event.type) || endsRequest(event, view);
     const replies = plan.replies.map((reply): Reply => ({ topic: { kind: 'event', seq }, ...reply }));
+    const backupResult = reportsBackups && formatBackupResult(view.status);
+    if (backupResult) replies.push({ text: backupResult, topic: { kind: 'event', seq } });
     add({ ...plan, replies }, { postedSeq: seq }, followsProgress && replies.length > 0 ? view : undefined);
   }
   const view = createView(request);
@@ -140,6 +144,12 @@ function endsRequest(event: RequestEvent, { status }: RequestView): boolean {
   return (
     status.endedAt === event.at && event.type !== 'follow-ups-closed' && event.type !== 'cluster-checked'
   );
+}
+
+/** Whether the last pending first backup has just succeeded. */
+function haveFirstBackupsFinished(before: MigrationRequest, after: MigrationRequest): boolean {
+  const [earlier, current] = [countBackups(before), countBackups(after)];
+  return earlier.pending > 0 && current.pending === 0 && current.succeeded > earlier.succeeded;
 }
 
 function isStall(event: RequestEvent): boolean {

@@ -33,6 +33,7 @@ const STATEMENTS: Readonly<Record<FollowUpKind, string>> = {
   'obproxy-takeover': 'Every OBProxy of this request is in the same OCP as its clusters.',
   'backups-off': 'These backups stay off.',
   'first-backup': 'These scheduled backups do not run.',
+  'backup-overdue': 'These scheduled backups may never run.',
   'backups-unknown': 'These backups may be off.',
   'hand-off': 'It is finished or rolled back, and no task is running.',
   'credential-import': 'The credentials are imported, or are not needed.',

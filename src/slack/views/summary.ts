@@ -3,6 +3,7 @@
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { isWatchedCluster } from '../../domain/status/status.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
+import { formatBackupResult } from '../messages/backups.ts';
 import { formatElapsed, formatFullTime } from '../messages/dates.ts';
 import { formatDecision } from '../messages/decisions.ts';
 import { formatManagement } from '../messages/facts.ts';
@@ -24,6 +25,7 @@ export function formatSummary(view: RequestView): string[] {
     ...formatRequestRecord(view),
     startedAt && `Started on ${formatFullTime(startedAt, view)}`,
     endedAt && `${closed?.outcome === 'expired' ? 'Expired' : 'Ended'} on ${formatFullTime(endedAt, view)}`,
+    formatBackupResult(status),
     ...formatSection('Clusters', [
       ...clusters.map((cluster) => formatCluster(cluster, view)),
       ...formatSkippedClusters(spec),

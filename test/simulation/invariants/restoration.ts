@@ -141,7 +141,13 @@ function wasClosed({ kinds, scope }: Lack, subject: Subject, world: World): bool
 
 /** With these closed, Moveout can no longer see what becomes of the cluster or its first backups. */
 const LOCATION_KINDS = ['managed-twice', 'unmanaged', 'location-unknown'] as const;
-const BACKUP_KINDS = ['first-backup', 'backup-pending', 'backups-unknown', 'backups-off'] as const;
+const BACKUP_KINDS = [
+  'first-backup',
+  'backup-pending',
+  'backup-overdue',
+  'backups-unknown',
+  'backups-off',
+] as const;
 
 /** Whether Moveout's responsibility has ended: a user has taken it on, or has moved a cluster that lacked nothing. */
 function isReleased(subject: ShownSubject, world: World): boolean {

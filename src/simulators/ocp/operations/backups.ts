@@ -90,9 +90,14 @@ export function withBackupStrategy(
 export function listBackupTasks(backup: StoredBackup | undefined, now: Date) {
   const finishTimes = { DONE: backup?.newestBackup, FAILED: backup?.failedBackup };
   return Object.entries(finishTimes).flatMap(
-    ([status, finishTime]): { status: string; finishTime?: string }[] => {
+    ([status, finishTime]): { status: string; startTime: string; finishTime?: string }[] => {
       if (finishTime == null) return [];
-      return [new Date(finishTime) > now ? { status: 'DOING' } : { status, finishTime }];
+      const latestStart = backup?.backupStartedAt ?? finishTime;
+      const startTime = latestStart < finishTime ? latestStart : finishTime;
+      if (new Date(finishTime) > now) return [{ status: 'DOING', startTime }];
+      return [
+        { status, startTime, finishTime, ...(status === 'FAILED' && { errorMsg: 'The storage is full.' }) },
+      ];
     },
   );
 }
@@ -111,7 +116,11 @@ export function withStartedBackup(
   if (listBackupTasks(backup, now).some(({ status }) => status === 'DOING'))
     throw createOcpRejection('illegalArgument', `A backup of ${backup.tenantName} is running.`);
   const finishTime = new Date(now.getTime() + durationMs).toISOString();
-  const started = { ...backup, [state.behavior.failsBackups ? 'failedBackup' : 'newestBackup']: finishTime };
+  const started = {
+    ...backup,
+    backupStartedAt: now.toISOString(),
+    [state.behavior.failsBackups ? 'failedBackup' : 'newestBackup']: finishTime,
+  };
   return { ...state, backups: state.backups.map((other) => (other === backup ? started : other)) };
 }
 

@@ -37,6 +37,8 @@ export const storedBackupSchema = z.looseObject({
   newestBackup: z.string().nullish(),
   /** The same for a backup that fails. */
   failedBackup: z.string().nullish(),
+  /** When the latest backup began. Without it, a backup takes no time. */
+  backupStartedAt: z.string().nullish(),
 });
 export type StoredBackup = z.infer<typeof storedBackupSchema>;
 

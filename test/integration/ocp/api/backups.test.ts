@@ -41,7 +41,7 @@ const connect = (routes: StubRoutes) =>
     [PAY_STRATEGY]: SETTINGS,
     ...routes,
   });
-const backup = (status: string, finishTime?: number) => ({ status, finishTime });
+const backup = (status: string, finishTime?: number) => ({ status, startTime: finishTime, finishTime });
 
 it.each<[string, StubRoutes, object]>([
   ['an OCP before V4.3.2', { [INFO]: { buildVersion: '4.3.1' } }, { unreadable: ['pay'] }],
@@ -91,6 +91,11 @@ it.each<[string, StubRoutes, object]>([
     'backups in any order',
     { [PAY_BACKUPS]: [backup('DONE', 4), backup('CANCELED', 3), backup('DONE', 2), backup('FAILED', 1)] },
     { firstBackups: [{ activity: { succeededAt: new Date(4), failedAt: new Date(3), isRunning: false } }] },
+  ],
+  [
+    'a success without a start',
+    { [PAY_BACKUPS]: [backup('DONE')] },
+    { firstBackups: [{ activity: 'unreadable' }] },
   ],
   [
     'running backups',

@@ -1,0 +1,82 @@
+/** What Moveout observes of first backups, and what it says about them. */
+
+import { expect, it } from 'vitest';
+import { HOUR } from '../simulation/virtual-time.ts';
+import { type ApiData, patchRows, respondWith } from './ocp-variation.ts';
+import { runStory, type StoryDriver } from './story.ts';
+
+/** Migrates `payments`, with these changes to its only strategy, and waits for the next check. */
+async function migrate(story: StoryDriver, change = (_: ApiData): ApiData => ({ tenantName: 'checkout' })) {
+  await story.hz.updateState((state) => ({
+    ...state,
+    backups: state.backups.map((backup) => ({ ...backup, ...change(backup) })),
+  }));
+  await story.request();
+  await story.waitHours(2);
+  expect(story.getState()).toBe('migrated');
+}
+
+const countStarts = ({ world }: StoryDriver) =>
+  world.journal.list('write').filter(({ call }) => call === 'backupNow').length;
+const readThread = ({ world }: StoryDriver) => JSON.stringify(world.slack.messages);
+
+it('reports once that the last first backup has succeeded', () =>
+  runStory({}, async (story) => {
+    await migrate(story);
+    await story.restart();
+    expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, succeeded: 1, pending: 0 });
+    expect(
+      story.world.slack.messages.filter((message) =>
+        JSON.stringify(message).includes('1 first backup succeeded'),
+      ),
+    ).toHaveLength(1);
+  }));
+
+it('does not count a backup that began before the takeover and ended after it', () =>
+  runStory({}, async (story) => {
+    const startTime = story.world.bot.clock.now();
+    story.vary({ dataBackupTasks: patchRows(() => ({ startTime })) });
+    await migrate(story);
+    expect(story.listFollowUps()).toContain('first-backup');
+  }));
+
+it('mentions everyone once a first backup has run for a day, and starts no second one', () =>
+  runStory({ durations: { backupMs: 7 * 24 * HOUR } }, async (story) => {
+    await migrate(story);
+    await story.waitHours(21);
+    expect(story.listMentions('unapproved-result')).toEqual([]);
+    await story.waitHours(4);
+    expect(story.getStatus().unapprovedResults).toMatchObject([{ kind: 'backup-overdue' }]);
+    expect(story.listMentions('unapproved-result')).toHaveLength(1);
+    expect(countStarts(story)).toBe(1);
+  }));
+
+it('shows why a first backup failed, without the keys of its storage', () =>
+  runStory({ hasFailingBackups: true }, async (story) => {
+    story.vary({ dataBackupTasks: patchRows(() => ({ errorMsg: 'OB-9011 s3://pay?access_id=hidden' })) });
+    await migrate(story);
+    expect(readThread(story)).toContain('OB-9011');
+    expect(readThread(story)).not.toContain('hidden');
+  }));
+
+it('links the failed task of a first backup that never began', () =>
+  runStory({}, async (story) => {
+    const subtasks = [{ id: 1, name: 'Start log backup', status: 'FAILED' }];
+    story.vary({
+      backupNow: respondWith({ backupObjectOpsResultList: [{ beSuccessful: true, taskIdList: [77] }] }),
+      'instances/77': respondWith({ id: 77, name: 'Back up', status: 'FAILED', subtasks }),
+      '77/subtasks/1/log': respondWith({ log: '2026-01-06 02:41:00.000 ERROR OB-9011' }),
+    });
+    await migrate(story);
+    expect(readThread(story)).toMatch(/task 77[^"]*Start log backup[^"]*OB-9011/);
+  }));
+
+it('recreates a paused schedule as paused, without a first backup', () =>
+  runStory({}, async (story) => {
+    await migrate(story, ({ obBackupScheduleConfig }) => ({
+      tenantName: 'checkout',
+      obBackupScheduleConfig: { ...obBackupScheduleConfig, backupScheduleEnabled: false },
+    }));
+    expect(countStarts(story)).toBe(0);
+    expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, paused: 1, needed: 0 });
+  }));
