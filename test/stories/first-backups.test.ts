@@ -80,3 +80,27 @@ it('recreates a paused schedule as paused, without a first backup', () =>
     expect(countStarts(story)).toBe(0);
     expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, paused: 1, needed: 0 });
   }));
+
+it.each([[[]], [['checkout', 'ledger']]])(
+  "backs up the tenants to which the target gives the cluster's strategy: %j",
+  (tenants) =>
+    runStory({}, async (story) => {
+      story.vary({
+        async 'sh POST .*backupStrategy'({ forward }) {
+          const response = await forward();
+          if (tenants.length > 0)
+            await story.sh.updateState((state) => ({
+              ...state,
+              backups: state.backups.flatMap((backup) =>
+                tenants.map((tenantName) => ({ ...backup, tenantName })),
+              ),
+            }));
+          return response;
+        },
+      });
+      await migrate(story, () => ({}));
+      expect(countStarts(story)).toBe(tenants.length);
+      expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, succeeded: tenants.length });
+      expect(story.listFollowUps()).toEqual(['credential-import']);
+    }),
+);

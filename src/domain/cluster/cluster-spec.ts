@@ -36,7 +36,7 @@ export const clusterSpecSchema = z.object({
     strategies: z.array(previousStrategySchema),
     recreated: z.array(z.string()),
     manual: z.array(z.string()),
-    /** The recreated ones that the target runs only after a first backup. */
+    /** The tenants that need a first backup. Those not in `recreated` do only if the target converts the cluster's strategy. */
     firstBackups: z.array(z.string()),
   }),
   /** Set if the takeover adds hosts to the target, which then checks their clocks. */

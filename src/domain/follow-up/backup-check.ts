@@ -9,7 +9,7 @@ import type { MigrationRequest } from '../request/request.ts';
 import type { BackupReport } from './backup-strategy.ts';
 import type { ClusterCheck, FirstBackupResult } from './cluster-check.ts';
 import { classifyBackup, isAtOrAfter, type ObservedBackup } from './observed-backup.ts';
-import type { PreviousStrategy } from './previous-strategy.ts';
+import { addConvertedStrategies, type PreviousStrategy } from './previous-strategy.ts';
 
 interface BackupCheckContext {
   readonly snapshot: Snapshot;
@@ -29,9 +29,11 @@ export function checkBackups(context: BackupCheckContext, earlier: BackupCheck |
   if (previous.length === 0) return { backups: {} };
   const answer = attempt(() => read(snapshot, { kind: 'first-backups', ocp: record.ocp, id: record.id }));
   const report = 'value' in answer ? answer.value : undefined;
+  const tenants = report?.firstBackups?.map(({ scope }) => scope) ?? [];
+  const strategies = addConvertedStrategies(previous, [...Object.keys(earlier?.backups ?? {}), ...tenants]);
   const backups: Record<string, ObservedBackup> = {};
   const firstBackups: Record<string, FirstBackupResult> = {};
-  for (const strategy of previous) {
+  for (const strategy of strategies) {
     const { scope } = strategy;
     const reading = report && checkStrategy(context, strategy, report);
     backups[scope] = reading?.state ?? earlier?.backups[scope] ?? 'backups-unknown';

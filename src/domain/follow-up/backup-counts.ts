@@ -11,7 +11,7 @@ export function countBackups({ migrations, checks }: FollowUpState) {
       const check = checks[getClusterKey(clusterSpec)];
       if (!check?.hasLeft) return [];
       return listPreviousStrategies(history, clusterSpec)
-        .filter(({ summary }) => summary !== undefined)
+        .filter(({ summary, isConverted }) => summary !== undefined && !isConverted)
         .map(({ scope, isPaused }) => ({ isPaused, state: check.backups[scope] ?? 'backups-unknown' }));
     }),
   );

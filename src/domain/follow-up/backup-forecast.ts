@@ -9,7 +9,7 @@ import { mergeStrategies } from './previous-strategy.ts';
 
 /** Determines which of a cluster's strategies must be set up manually, and which need a first backup. */
 export function createBackupSpec(
-  { backupStrategies = [], unreadBackups, coversAllTenants }: ClusterFacts,
+  { backupStrategies = [], unreadBackups, coversAllTenants, inheritingTenants = [] }: ClusterFacts,
   { target, backupSupport }: Pick<MigrationPlan, 'target' | 'backupSupport'>,
 ): ClusterSpec['backups'] {
   const { hasTenantStrategyApi = true, needsFirstBackups = false } = backupSupport ?? {};
@@ -27,7 +27,9 @@ export function createBackupSpec(
     manual: strategies
       .map(({ scope }) => scope)
       .filter((scope) => !recreated.includes(scope) && !isUnused(scope)),
-    firstBackups: active.filter((scope) => needsFirstBackups && !isClusterScope(scope)),
+    firstBackups: needsFirstBackups
+      ? active.flatMap((scope) => (isClusterScope(scope) ? inheritingTenants : scope))
+      : [],
   };
 }
 
@@ -40,7 +42,7 @@ export function forecastBackups(
   return recreated.length > 0 ? 'kept' : 'none';
 }
 
-/** Counts the first backups that the target needs, whoever starts them. */
+/** Counts the first backups that the target may need, whoever starts them. */
 export function countFirstBackups({ migrations }: Pick<RequestSpec, 'migrations'>): number {
   return migrations.flat().flatMap(({ backups }) => backups.firstBackups).length;
 }

@@ -51,6 +51,8 @@ export interface BackupReport {
   readonly parseError?: string | undefined;
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
+  /** The tenants that could have a strategy of their own, but have none. */
+  readonly inheritingTenants?: readonly string[];
   /** The tenants whose strategy runs only after a first backup, whether or not they have had it. */
   readonly firstBackups?: readonly {
     readonly scope: string;

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { groupBy } from '../../lib/grouping.ts';
 import { failureSchema } from '../migration/failure.ts';
 import { backupObstacleSchema } from './backup-obstacle.ts';
-import { coversBackupScope } from './backup-scope.ts';
+import { coversBackupScope, isClusterScope } from './backup-scope.ts';
 
 export const previousStrategySchema = z.object({
   /** The key of its scope; see `backup-scope.ts`. */
@@ -12,6 +12,8 @@ export const previousStrategySchema = z.object({
   /** A description without keys; absent if the source did not report the strategy. */
   summary: z.string().optional(),
   isPaused: z.literal(true).optional(),
+  /** The tenant used the cluster's strategy, which its new OCP has turned into one of its own. */
+  isConverted: z.literal(true).optional(),
   /** What the cluster's new OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
   obstacle: backupObstacleSchema.optional(),
@@ -49,4 +51,20 @@ export function mergeStrategies(
     ...unreadable.map((scope) => ({ scope })),
   ];
   return groupBy(candidates, ({ scope }) => scope).map(([best]) => best);
+}
+
+/**
+ * Adds those of these tenants that used the cluster's strategy. V4.3.5 may give each a strategy of its own instead,
+ * which has not been confirmed with a real OCP.
+ */
+export function addConvertedStrategies(
+  previous: readonly PreviousStrategy[],
+  tenants: readonly string[],
+): readonly PreviousStrategy[] {
+  const origin = previous.find(({ scope }) => isClusterScope(scope));
+  if (origin === undefined) return previous;
+  const converted = [...new Set(tenants)]
+    .filter((tenant) => !previous.some(({ scope }) => scope === tenant))
+    .map((scope): PreviousStrategy => ({ scope, summary: origin.summary, isConverted: true }));
+  return [...previous, ...converted];
 }

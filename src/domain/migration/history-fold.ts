@@ -2,6 +2,7 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
+import { addConvertedStrategies } from '../follow-up/previous-strategy.ts';
 import type { Operation, StoredMigrationEvent } from '../request/events.ts';
 import type { MigrationHistory, StallRecord } from './history.ts';
 import { listPreviousStrategies } from './history.ts';
@@ -185,7 +186,9 @@ function foldEventDetails(
     case 'strategy-updated': {
       const updated = before.clusterSpecs
         .filter((clusterSpec) => getClusterKey(clusterSpec) === event.cluster)
-        .flatMap((clusterSpec) => listPreviousStrategies(history, clusterSpec))
+        .flatMap((clusterSpec) =>
+          addConvertedStrategies(listPreviousStrategies(history, clusterSpec), [event.strategy.scope]),
+        )
         .map((strategy) => (strategy.scope === event.strategy.scope ? event.strategy : strategy));
       return { strategies: { ...history.strategies, [event.cluster]: updated } };
     }

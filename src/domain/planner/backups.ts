@@ -5,6 +5,7 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import { isClusterScope } from '../follow-up/backup-scope.ts';
 import type { FollowUpRef } from '../follow-up/follow-up.ts';
 import { isBackupWaived } from '../follow-up/unapproved-results.ts';
+import { addConvertedStrategies } from '../follow-up/previous-strategy.ts';
 import { listPreviousStrategies } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
@@ -129,13 +130,21 @@ function planStrategies(
   { key, strategies, listed: { ocp, id } }: ArrivedCluster,
   { attempts, isOverdue }: { readonly attempts: Attempts; readonly isOverdue: boolean },
 ): BackupStep {
-  const { strategies: existing, unreadable } = read(snapshot, { kind: 'backups', ocp, id });
+  const { strategies: existing, unreadable, coversAllTenants } = read(snapshot, { kind: 'backups', ocp, id });
   const saved = read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key] ?? [];
+  // Sending the cluster's strategy again could overwrite the tenant strategies that OCP has made of it.
+  const isConverted =
+    coversAllTenants &&
+    addConvertedStrategies(
+      strategies,
+      existing.map(({ scope }) => scope),
+    ).some((strategy) => strategy.isConverted);
   // Only settings that match the signed events are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
   const missing = saved.filter(
     ({ scope, summary }) =>
       strategies.some((strategy) => strategy.scope === scope && strategy.summary === summary) &&
+      !(isConverted && isClusterScope(scope)) &&
       !existing.some((strategy) => strategy.scope === scope),
   );
   let isWaiting = false;

@@ -2,11 +2,13 @@
 
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { CLUSTER_SCOPE } from '../follow-up/backup-scope.ts';
 import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
 import type { ObservedBackup } from '../follow-up/observed-backup.ts';
 import { classifyBackup } from '../follow-up/observed-backup.ts';
-import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
+import { addConvertedStrategies, type PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import { getFailureDescription } from '../migration/failure.ts';
+import { getTakeoverTime } from '../migration/history.ts';
 import { attempt, read } from '../observation/snapshot.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import type { Write, WriteResult } from './write.ts';
@@ -38,9 +40,20 @@ export function planFirstBackups(
   const { startsFirstBackups, target } = context.request.spec;
   const { clusterSpec, strategies, listed } = cluster;
   if (!startsFirstBackups || listed.ocp !== target) return [];
-  return strategies
+  if (clusterSpec.backups.firstBackups.length === 0) return [];
+  // The snapshot's `backups` were read before the strategies were sent, so they would not show a conversion.
+  const report = read(context.snapshot, { kind: 'first-backups', ocp: listed.ocp, id: listed.id });
+  return addConvertedStrategies(
+    strategies,
+    report.strategies.map(({ scope }) => scope),
+  )
     .filter(({ scope, firstBackup }) => !firstBackup && clusterSpec.backups.firstBackups.includes(scope))
-    .map((strategy) => planFirstBackup(context, cluster, strategy, getOutcome(strategy.scope)));
+    .map((strategy) => planFirstBackup(context, cluster, strategy, getOutcome(getSavedScope(strategy))));
+}
+
+/** Returns the scope of the source's strategy from which this one was made. */
+function getSavedScope({ scope, isConverted }: PreviousStrategy): string {
+  return isConverted ? CLUSTER_SCOPE : scope;
 }
 
 /** Returns what has become of a strategy in the OCP that has taken its cluster over. */
@@ -50,7 +63,7 @@ export function observeBackup(
   strategy: PreviousStrategy,
 ): ObservedBackup {
   const report = attempt(() => read(snapshot, { kind: 'first-backups', ocp, id }));
-  const leftAt = migration.history.movedOutAt ?? request.requestedAt;
+  const leftAt = getTakeoverTime(migration.history, request.requestedAt);
   return 'value' in report
     ? classifyBackup(strategy, report.value, { leftAt, now: wallClock })
     : 'backups-unknown';
@@ -78,7 +91,10 @@ function planFirstBackup(
   const current = report.strategies.find(hasScope);
   // If the target masks the storage key, the saved settings stand in, but only for the strategy that was made from them.
   const withKeys = current?.isKeyMissing
-    ? setup && read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(hasScope)
+    ? setup &&
+      read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
+        ({ scope }) => scope === getSavedScope(previous),
+      )
     : current;
   if (state !== 'first-backup' || tenant === undefined || withKeys === undefined) return 'done';
 
@@ -114,8 +130,7 @@ export function planAfterFirstBackup(
     return { commands: [createIntentUpdate(write, { requestedAt, taskId: result.task.id })] };
   if (result.outcome !== 'rejected') return undefined;
   const rejection = getFailureDescription(result.failure);
-  return { commands: [createIntentUpdate(write, { requestedAt, rejection })],
-  };
+  return { commands: [createIntentUpdate(write, { requestedAt, rejection })] };
 }
 
 function createIntentUpdate(

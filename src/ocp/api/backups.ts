@@ -92,6 +92,12 @@ export function createBackupApi(
       ...report,
       tenantNames: allTenants.map(({ name }) => name),
       standbyTenants: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
+      inheritingTenants: tenants
+        .map(({ name }) => name)
+        .filter(
+          (name) =>
+            !report.unreadable.includes(name) && !report.strategies.some(({ scope }) => scope === name),
+        ),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
       firstBackups: await queue.addAll(
         tenantsToCheck.map(

@@ -36,7 +36,10 @@ export function formatBackupForecast(spec: RequestSpec, maxNames?: number): stri
 function formatFirstBackups(spec: RequestSpec): string | undefined {
   const count = countFirstBackups(spec);
   if (count === 0) return undefined;
-  const need = `${formatTarget(spec)} needs a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
+  const isCertain = spec.migrations
+    .flat()
+    .every(({ backups }) => backups.firstBackups.every((scope) => backups.recreated.includes(scope)));
+  const need = `${formatTarget(spec)} ${isCertain ? 'needs' : 'may need'} a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
   const object = selectPlural(count, 'this backup', 'these backups');
   return spec.startsFirstBackups
     ? `${need} Moveout starts ${object} right after the takeover. ${FIRST_BACKUP_LOAD}`
