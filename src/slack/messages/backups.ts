@@ -50,16 +50,16 @@ function formatPaused(count: number): string {
   return count === 0 ? '' : ` (${count} paused, as before)`;
 }
 
-/** Says what became of the schedules and first backups; `undefined` if no cluster with a schedule has left. */
+/** Says what became of the schedules and first backups; `undefined` if none has been checked. */
 export function formatBackupResult({ backupCounts }: RequestStatus): string | undefined {
-  const { schedules, recreated, paused, succeeded, pending, needed } = backupCounts;
-  if (schedules === 0) return undefined;
-  const share = recreated < schedules ? `${recreated} of ` : '';
+  const { recreated, paused, off, unknown, succeeded, pending, needed } = backupCounts;
   const parts = compact([
-    `${share}${formatCount(schedules, 'schedule')} recreated${formatPaused(paused)}`,
+    recreated > 0 && `${formatCount(recreated, 'schedule')} recreated${formatPaused(paused)}`,
+    off > 0 && `${formatCount(off, 'schedule')} off`,
+    unknown > 0 && `${formatCount(unknown, 'schedule')} unconfirmed`,
     succeeded > 0 && `${formatCount(succeeded, 'first backup')} succeeded`,
     pending > 0 && `${formatCount(pending, 'first backup')} pending`,
     needed > 0 && `${formatCount(needed, 'first backup')} still needed`,
   ]);
-  return `*Backups:* ${parts.join(', ')}.`;
+  return parts.length === 0 ? undefined : `*Backups:* ${parts.join(', ')}.`;
 }
