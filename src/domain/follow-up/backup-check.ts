@@ -49,8 +49,8 @@ function checkStrategy(
   report: BackupReport,
 ): { readonly state: ObservedBackup; readonly result?: FirstBackupResult } | undefined {
   const { migration, request, now } = context;
-  const leftAt = getTakeoverTime(migration.history, request.requestedAt);
-  const state = classifyBackup(strategy, report, { leftAt, now });
+  const takeoverAt = getTakeoverTime(migration.history, request.requestedAt);
+  const state = classifyBackup(strategy, report, { takeoverAt, now });
   const { activity, isKeyless = false } =
     report.firstBackups?.find(({ scope }) => scope === strategy.scope) ?? {};
   if (state === 'backups-unknown' || activity === 'unreadable') return undefined;
@@ -58,7 +58,7 @@ function checkStrategy(
   if (state === 'on') return { state, result: { kind: 'succeeded' } };
   if (activity.isRunning) return { state };
 
-  const { requestedAt = leftAt, taskId } = strategy.firstBackup ?? {};
+  const { requestedAt = takeoverAt, taskId } = strategy.firstBackup ?? {};
   const reason = isAtOrAfter(activity.failedAt, requestedAt)
     ? activity.failureReason
     : readTaskFailure(context, taskId, isKeyless);

@@ -14,7 +14,9 @@ export function countBackups({ migrations, checks }: FollowUpState) {
         .map(({ scope, isPaused }) => ({ isPaused, state: check?.backups[scope] }));
     }),
   );
-  const recreated = schedules.filter(({ state }) => state && state !== 'backups-off' && state !== 'backups-unknown');
+  const recreated = schedules.filter(
+    ({ state }) => state && state !== 'backups-off' && state !== 'backups-unknown',
+  );
   const states = Object.values(checks).flatMap(({ backups }) => Object.values(backups));
   const results = Object.values(checks).flatMap(({ firstBackups = {} }) => Object.values(firstBackups));
   return {

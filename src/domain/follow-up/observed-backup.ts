@@ -26,12 +26,12 @@ const BACKUP_OVERDUE_MS = 24 * 60 * 60_000;
 /**
  * Returns what has become of a strategy in the OCP that manages its cluster now.
  *
- * @param time Only a backup that began since `leftAt` (ISO 8601) counts as the first one.
+ * @param time Only a backup that began since `takeoverAt` (ISO 8601) counts as the first one.
  */
 export function classifyBackup(
   { scope, summary, isPaused, firstBackup }: PreviousStrategy,
   { strategies, unreadable, coversAllTenants, firstBackups }: BackupReport,
-  { leftAt, now }: { readonly leftAt: string; readonly now: Date },
+  { takeoverAt, now }: { readonly takeoverAt: string; readonly now: Date },
 ): ObservedBackup {
   const activity = firstBackups?.find((tenant) => tenant.scope === scope)?.activity;
   if (activity === 'unreadable' || unreadable.some((unread) => coversBackupScope(unread, scope)))
@@ -44,9 +44,9 @@ export function classifyBackup(
     // If the source did not report the strategy, there may never have been one.
     return summary === undefined ? 'backups-unknown' : 'backups-off';
   }
-  if (isAtOrAfter(activity.succeededAt, leftAt)) return 'on';
+  if (isAtOrAfter(activity.succeededAt, takeoverAt)) return 'on';
   if (activity.isRunning) {
-    const startedAt = activity.runningSince ?? new Date(firstBackup?.requestedAt ?? leftAt);
+    const startedAt = activity.runningSince ?? new Date(firstBackup?.requestedAt ?? takeoverAt);
     return now.getTime() - startedAt.getTime() > BACKUP_OVERDUE_MS ? 'backup-overdue' : 'backup-pending';
   }
   const isStarting =

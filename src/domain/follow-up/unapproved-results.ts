@@ -4,6 +4,7 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { RequestSpec } from '../request/events.ts';
+import { CLUSTER_SCOPE } from './backup-scope.ts';
 import type { FollowUp, FollowUpRef } from './follow-up.ts';
 import { areBackupsOff } from './follow-up.ts';
 import type { FollowUpState } from './open-follow-ups.ts';
@@ -38,14 +39,20 @@ export function isBackupWaived(
 ): boolean {
   const { kind, cluster, scope = '' } = missing;
   const forecast = clusterSpecs.find((clusterSpec) => getClusterKey(clusterSpec) === cluster)?.backups;
-  if (forecast?.manual.includes(scope)) return true;
+  // A tenant that had no strategy of its own shares the fate of the cluster's.
+  const hadOwn = (history.strategies?.[cluster ?? ''] ?? forecast?.strategies)?.some(
+    (strategy) => strategy.scope === scope,
+  );
+  const scopes = hadOwn ? [scope] : [scope, CLUSTER_SCOPE];
+  const keys = scopes.map((covering) => getResultKey({ ...missing, scope: covering }));
+  if (forecast?.manual.some((manual) => scopes.includes(manual))) return true;
   if (kind === 'first-backup' && !spec.startsFirstBackups && forecast?.firstBackups.includes(scope))
     return true;
   return decisions
     .filter(({ action, at }) => action === 'skip-backups' && at <= (history.endedAt ?? at))
     .some(
       ({ coversRest, followUps = [] }) =>
-        coversRest || followUps.map(getResultKey).includes(getResultKey(missing)),
+        coversRest || followUps.some((followUp) => keys.includes(getResultKey(followUp))),
     );
 }
 

@@ -63,9 +63,9 @@ export function observeBackup(
   strategy: PreviousStrategy,
 ): ObservedBackup {
   const report = attempt(() => read(snapshot, { kind: 'first-backups', ocp, id }));
-  const leftAt = getTakeoverTime(migration.history, request.requestedAt);
+  const takeoverAt = getTakeoverTime(migration.history, request.requestedAt);
   return 'value' in report
-    ? classifyBackup(strategy, report.value, { leftAt, now: wallClock })
+    ? classifyBackup(strategy, report.value, { takeoverAt, now: wallClock })
     : 'backups-unknown';
 }
 

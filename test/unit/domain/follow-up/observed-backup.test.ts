@@ -28,12 +28,12 @@ const REPORTS: Record<string, Partial<BackupReport>> = {
 };
 
 testRule(
-  'judges a strategy at a given minute, after a move-out at minute 0 and any request at minute 5',
+  'judges a strategy at a given minute, after a takeover at minute 0 and any request at minute 5',
   (strategy, report, minute) =>
     classifyBackup(
       { scope: 'pay', summary: 'daily', ...combine(STRATEGIES, strategy) },
       { strategies: [], unreadable: [], ...combine(REPORTS, report) },
-      { leftAt: atMinute(0).toISOString(), now: atMinute(Number(minute)) },
+      { takeoverAt: atMinute(0).toISOString(), now: atMinute(Number(minute)) },
     ),
   [
     'cluster | all tenants covered | 7 | on',
