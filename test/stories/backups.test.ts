@@ -27,6 +27,9 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
     await story.repair();
     await story.click('retry-backups');
     await expectState(story, 'migrated, migrated');
+    expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(
+      story.getRequest().migrations[0]?.history.stall?.at,
+    );
     await story.checkFollowUps();
     expect(story.listFollowUps()).toEqual(['credential-import', 'credential-import']);
   }));

@@ -208,7 +208,13 @@ function deriveDatabaseStatus(
 }
 
 /** Moveout learns of a takeover in a console from a check, or from a user's confirmation. */
-function findManagedAgainTime({ request: { checks, decisions }, key }: ClusterEvidence): string | undefined {
+function findManagedAgainTime({
+  request: { checks, decisions },
+  migration: { outcome, history },
+  key,
+}: ClusterEvidence): string | undefined {
+  if (history.stall?.reason === 'backups-failed') return history.stall.at;
+  if (outcome === 'migrated' || outcome === 'rolled-back') return history.endedAt;
   if (checks[key]?.ocps?.length) return checks[key].since;
   return decisions.findLast(({ followUps = [] }) =>
     includesFollowUp(followUps, { kind: 'unmanaged', cluster: key }),

@@ -72,11 +72,12 @@ function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus
 }
 
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
-  const { phase, moveOutSentAt, managedAgainAt, endedAt, management } = cluster;
+  const { phase, moveOutSentAt, managedAgainAt, management } = cluster;
   const hasArrived = phase === 'migrated' || phase === 'rolled-back';
   if (!hasArrived && management.kind === 'unmanaged')
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
   // Moveout learns only afterward that a cluster has left or arrived.
-  const until = hasArrived ? endedAt : managedAgainAt;
-  return moveOutSentAt && until && `Unmanaged for at most ${formatElapsed(moveOutSentAt, until)}`;
+  return (
+    moveOutSentAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(moveOutSentAt, managedAgainAt)}`
+  );
 }
