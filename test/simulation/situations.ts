@@ -275,7 +275,7 @@ export const SITUATIONS = {
     ],
   },
   'keeps reporting the follow-ups that a user has not closed': {
-    setup: { requests: [{ migrations: ['loyalty'] }] },
+    setup: { requests: [{ migrations: ['billing'] }] },
     steps: [{ on: 'ended', after: 30, do: 'click', button: 'close-follow-ups' }],
   },
   'recreates the backup strategies after a takeover in the console': {

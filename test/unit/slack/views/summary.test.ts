@@ -10,14 +10,14 @@ it.each([
   ['Moveout saw', 'recheck'],
   ['a user confirmed', 'closeFollowUps'],
 ] as const)('gives the unmanaged time of a handed-off cluster until a takeover that %s', (_, step) => {
-  // The three events from the confirmed move-out to the hand-off take two minutes.
+  // The six events from the sent move-out to the hand-off take four minutes.
   const story = startThreadStory('single')
     .approve()
     .moveOut()
     .check({ ocps: [] })
     .record({ type: 'ended', outcome: 'handed-off' })
     .wait(38);
-  expect(summarize(story[step]()).join()).toContain('at most 40m');
+  expect(summarize(story[step]()).join()).toContain('at most 42m');
 });
 
 it('lists the import without a file when no delivery is recorded, as after restoring a backup', () => {
