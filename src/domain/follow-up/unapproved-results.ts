@@ -3,15 +3,12 @@
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';
-import type { RequestSpec } from '../request/events.ts';
 import { CLUSTER_SCOPE } from './backup-scope.ts';
-import type { FollowUp, FollowUpRef } from './follow-up.ts';
-import { areBackupsOff } from './follow-up.ts';
+import { areBackupsOff, type FollowUp, type FollowUpRef } from './follow-up.ts';
 import type { FollowUpState } from './open-follow-ups.ts';
 import { listFollowUps } from './open-follow-ups.ts';
 
 interface ApprovedRequest extends FollowUpState {
-  readonly spec: RequestSpec;
   readonly decisions: readonly Decision[];
 }
 

@@ -143,12 +143,11 @@ function foldEventDetails(
       const { intent, lastTaskId, clusterId, status = history.statuses[intent.cluster] } = event;
       const statuses = { ...history.statuses, [intent.cluster]: status };
       const isFirst = Object.values(before.knownLocations).every((location) => location === 'source');
-      const moveOutSentAt = isFirst ? at : history.moveOutSentAt;
       return {
         ids: addClusterId(history, intent, clusterId),
         statuses,
         lastTaskId,
-        moveOutSentAt,
+        ...(isFirst && { moveOutSentAt: at }),
         takeoverSentAt: history.takeoverSentAt ?? (intent.kind === 'takeover' ? at : undefined),
         backupsAwaitedAt: undefined,
       };

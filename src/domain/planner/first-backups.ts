@@ -4,8 +4,7 @@ import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { CLUSTER_SCOPE } from '../follow-up/backup-scope.ts';
 import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
-import type { ObservedBackup } from '../follow-up/observed-backup.ts';
-import { classifyBackup } from '../follow-up/observed-backup.ts';
+import { classifyBackup, type ObservedBackup } from '../follow-up/observed-backup.ts';
 import { addConvertedStrategies, type PreviousStrategy } from '../follow-up/previous-strategy.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import { getTakeoverTime } from '../migration/history.ts';
@@ -39,8 +38,8 @@ export function planFirstBackups(
 ): BackupStep[] {
   const { startsFirstBackups, target } = context.request.spec;
   const { clusterSpec, strategies, listed } = cluster;
-  if (!startsFirstBackups || listed.ocp !== target) return [];
-  if (clusterSpec.backups.firstBackups.length === 0) return [];
+  if (!startsFirstBackups || listed.ocp !== target || clusterSpec.backups.firstBackups.length === 0)
+    return [];
   // The snapshot's `backups` were read before the strategies were sent, so they would not show a conversion.
   const report = read(context.snapshot, { kind: 'first-backups', ocp: listed.ocp, id: listed.id });
   return addConvertedStrategies(

@@ -100,11 +100,11 @@ export function createBackupApi(
         ),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
       firstBackups: await queue.addAll(
-        tenantsToCheck.map(
-          ({ id, strategy }) =>
-            () =>
-              fetchFirstBackup(api, clusterId, id, strategy),
-        ),
+        tenantsToCheck.map(({ id, strategy: { scope, settings, isKeyMissing } }) => async () => {
+          const secrets = extractSecrets(settings);
+          const activity = await fetchBackupActivity(api, getBackupPath(clusterId, id), secrets);
+          return { scope, tenantId: id, isKeyless: !isKeyMissing && secrets.length === 0, activity };
+        }),
       ),
     };
   }
@@ -189,17 +189,6 @@ async function fetchTenants(api: OcpHttpClient, clusterId: number): Promise<read
 
 function getBackupPath(clusterId: number, tenantId?: number): string {
   return `/api/v2/ob/clusters/${clusterId}${tenantId === undefined ? '' : `/tenants/${tenantId}`}/backup`;
-}
-
-async function fetchFirstBackup(
-  api: OcpHttpClient,
-  clusterId: number,
-  tenantId: number,
-  { scope, settings, isKeyMissing }: BackupStrategy,
-) {
-  const secrets = extractSecrets(settings);
-  const activity = await fetchBackupActivity(api, getBackupPath(clusterId, tenantId), secrets);
-  return { scope, tenantId, isKeyless: !isKeyMissing && secrets.length === 0, activity };
 }
 
 const STRATEGY_PATH = 'config/backupStrategy';

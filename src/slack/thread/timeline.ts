@@ -104,9 +104,7 @@ export function planTimeline(
     // A problem may have been gone for a minute before this event, which matters if it is posted late.
     if (before && episodes.some(({ state, goneAt }) => goneAt !== undefined && state !== 'delayed'))
       add(planAllClears(createView(before), episodes, time));
-    const after: MigrationRequest = before
-      ? applyEvent(before, event)
-      : foldRequest(request.id, events.slice(0, index + 1));
+    const after: MigrationRequest = before ? applyEvent(before, event) : foldRequest(request.id, [event]);
     const reportsBackups = before?.endedAt !== undefined && haveFirstBackupsFinished(before, after);
     before = after;
     const seq = index + 1;
