@@ -118,7 +118,6 @@ export const apiSubtaskSchema = z.object({
   name: displayNameSchema,
   status: wordSchema,
   operation: taskOperationSchema,
-  runTime: z.int().catch(0),
   /** In seconds. */
   timeout: tolerate(z.int().positive()),
   /** Position among parallel subtasks, or -1 if it runs alone. */

@@ -139,7 +139,7 @@ it.each<[string, Conditions]>([
   ],
 
   ['subtasks have other names', { ocp: { [TASK]: patchSubtasks({ name: '任务' }) } }],
-  ['a subtask has an odd field', { ocp: { [TASK]: patchSubtasks({ runTime: 0.5 }) } }],
+  ['a subtask has an odd field', { ocp: { [TASK]: patchSubtasks({ parallelIdx: 0.5 }) } }],
   ['tasks are unreadable', { ocp: { [TASK]: respondWith({ id: 'odd' }) } }],
   [
     'the task loses its cluster',

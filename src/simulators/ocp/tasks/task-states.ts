@@ -115,10 +115,9 @@ function listRunnableSubtaskIds({ subtasks, operation }: SimulatedTask): readonl
 
 /** Marks a subtask as running. A rerun keeps the first start time, as in OCP. */
 function startSubtask(subtask: SimulatedSubtask, task: SimulatedTask, now: string): SimulatedSubtask {
-  const runTime = subtask.runTime + 1;
   const startTime = subtask.startTime ?? now;
   const operation = task.operation === 'ROLLBACK' ? 'ROLLBACK' : subtask.operation;
-  return { ...subtask, status: 'RUNNING', operation, runTime, startTime, finishTime: undefined };
+  return { ...subtask, status: 'RUNNING', operation, startTime, finishTime: undefined };
 }
 
 function isActive({ status }: SimulatedSubtask): boolean {

@@ -44,12 +44,11 @@ it('orders subtasks by their upstreams and parallel index, despite cycles and un
   const task = await fetchTask({
     tasks: [
       { id: 1, upstreams: [3], parallelIdx: 1, name, status: 'DISREGARDED' },
-      { id: 2, upstreams: '', parallelIdx: 0, name, status: 'FAILED', runTime: 0.5, startTime: 7 },
+      { id: 2, upstreams: '', parallelIdx: 0, name, status: 'FAILED', startTime: 7 },
       {
         id: 3,
         upstreams: [77, 4, 5],
         tags: [{}, { svrIp: 'a' }],
-        runTime: 2,
         timeout: 60,
         prohibitSkip: true,
       },
@@ -58,9 +57,9 @@ it('orders subtasks by their upstreams and parallel index, despite cycles and un
     ],
   });
   expect(task?.subtasks).toMatchObject([
-    { id: 4, host: undefined, runTime: 0, timeoutSeconds: undefined, prohibitSkip: false },
+    { id: 4, host: undefined, timeoutSeconds: undefined, prohibitSkip: false },
     { id: 5 },
-    { id: 3, host: 'a', runTime: 2, timeoutSeconds: 60, prohibitSkip: true },
+    { id: 3, host: 'a', timeoutSeconds: 60, prohibitSkip: true },
     { id: 2, failureKind: 'host-check-failed' },
     { id: 1, failureKind: undefined, status: 'SUCCESSFUL' },
   ]);
