@@ -14,6 +14,7 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
   runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
     await story.request();
     await expectState(story, 'backups-failed, open');
+    const { attentionSince } = story.getStatus();
     const sent = countWrites(story, 'backupStrategy');
     await story.restart();
     await story.waitMinutes(20);
@@ -27,9 +28,7 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
     await story.repair();
     await story.click('retry-backups');
     await expectState(story, 'migrated, migrated');
-    expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(
-      story.getRequest().migrations[0]?.history.stall?.at,
-    );
+    expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(attentionSince);
     await story.checkFollowUps();
     expect(story.listFollowUps()).toEqual(['credential-import', 'credential-import']);
   }));

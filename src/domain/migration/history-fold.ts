@@ -161,7 +161,10 @@ function foldEventDetails(
     case 'operation-rejected':
       return foldFailure(history, after, { ...circumstances, reason: 'rejected', failure: event.failure });
     case 'stalled':
-      return foldFailure(history, after, { ...event, ...circumstances });
+      return {
+        ...foldFailure(history, after, { ...event, ...circumstances }),
+        backupsFailedAt: event.missingBackups && (history.backupsFailedAt ?? at),
+      };
     case 'operation-rolled-back':
       // Keep the earlier reason: it is more specific.
       return after.stallReason === undefined && history.stall

@@ -58,6 +58,8 @@ export interface MigrationHistory {
   readonly credentialFiles: Readonly<Record<string, string>>;
   /** By cluster key; see {@link listPreviousStrategies}. */
   readonly strategies?: Readonly<Record<string, readonly PreviousStrategy[]>>;
+  /** When it first stalled on its backups. Its clusters were in the target by then. */
+  readonly backupsFailedAt?: string | undefined;
   /** Since when the current attempt has been waiting for the backups to be set up. */
   readonly backupsAwaitedAt?: string | undefined;
   /** The names of hosts that were approved for deletion but remain in the source. */

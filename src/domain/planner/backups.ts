@@ -91,7 +91,8 @@ function listMissingBackups(
     const { scope, summary, firstBackup } = strategy;
     const last = attempts[getAttemptKey(cluster.key, scope)];
     const isRejected = (last !== undefined && !('set' in last)) || firstBackup?.rejection !== undefined;
-    if (summary === undefined || !(isRejected || isWaiting)) return [];
+    const isHeldBack = isClusterScope(scope) && last === undefined && Object.keys(attempts).length > 0;
+    if (summary === undefined || !(isRejected || isHeldBack || isWaiting)) return [];
     const kind = observeBackup(context, cluster, strategy);
     if (kind === 'on' || kind === 'backup-pending') return [];
     const missing = { kind, cluster: cluster.key, scope };
@@ -126,7 +127,7 @@ function listAttempts({ memory, result, snapshot }: PlannerContext): Attempts {
 }
 
 function planStrategies(
-  { snapshot, request }: PlannerContext,
+  { snapshot, request, migration }: PlannerContext,
   { key, strategies, listed: { ocp, id } }: ArrivedCluster,
   { attempts, isOverdue }: { readonly attempts: Attempts; readonly isOverdue: boolean },
 ): BackupStep {
@@ -148,9 +149,10 @@ function planStrategies(
       !existing.some((strategy) => strategy.scope === scope),
   );
   let isWaiting = false;
+  let lacksApproved = false;
   // Tenant strategies come first, because the tenants would otherwise inherit the cluster's.
   for (const strategy of sortBy(missing, ({ scope }) => Number(isClusterScope(scope)))) {
-    if (isClusterScope(strategy.scope) && isWaiting && !isOverdue) break;
+    if (isClusterScope(strategy.scope) && (lacksApproved || (isWaiting && !isOverdue))) break;
     const last = attempts[getAttemptKey(key, strategy.scope)];
     const isNotReady = last !== undefined && 'obstacle' in last && last.obstacle === 'not-ready';
     if (last === undefined || (isNotReady && last.at < snapshot.startedAt))
@@ -160,6 +162,10 @@ function planStrategies(
           write: { kind: 'create-strategy', ocp, clusterId: id, cluster: key, strategy },
         },
       ];
+    lacksApproved ||=
+      !('set' in last) &&
+      ocp === request.spec.target &&
+      !isBackupWaived(request, migration, { kind: 'backups-off', cluster: key, scope: strategy.scope });
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
     isWaiting ||= isNotReady || ('set' in last && last.set.taskId !== undefined && unreadable.length === 0);
   }

@@ -90,9 +90,8 @@ function planFirstBackup(
   const current = report.strategies.find(hasScope);
   // If the target masks the storage key, the saved settings stand in, but only for the strategy that was made from them.
   const withKeys = current?.isKeyMissing
-    ? setup &&
-      read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
-        ({ scope }) => scope === getSavedScope(previous),
+    ? read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
+        ({ scope, summary }) => scope === getSavedScope(previous) && (setup || summary === current.summary),
       )
     : current;
   if (state !== 'first-backup' || tenant === undefined || withKeys === undefined) return 'done';

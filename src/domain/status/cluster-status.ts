@@ -213,7 +213,7 @@ function findManagedAgainTime({
   migration: { outcome, history },
   key,
 }: ClusterEvidence): string | undefined {
-  if (history.stall?.reason === 'backups-failed') return history.stall.at;
+  if (history.backupsFailedAt !== undefined) return history.backupsFailedAt;
   if (outcome === 'migrated' || outcome === 'rolled-back') return history.endedAt;
   if (checks[key]?.ocps?.length) return checks[key].since;
   return decisions.findLast(({ followUps = [] }) =>

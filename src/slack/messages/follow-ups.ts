@@ -197,7 +197,9 @@ export function formatMissingBackups(missing: readonly FollowUpRef[], status: Re
   const reason =
     formatFailure(firstBackup?.rejection) ||
     escapeText(rejection ?? '', 300) ||
-    (obstacle ? BACKUP_OBSTACLES[obstacle] : 'OCP did not confirm them within five minutes.');
+    (obstacle
+      ? BACKUP_OBSTACLES[obstacle]
+      : 'OCP did not confirm them within five minutes. Its Task Center may show why.');
   return `Backups ${first?.kind === 'backups-unknown' ? 'may be' : 'are'} off for ${formatAffected(missing, status)}. ${reason}`;
 }
 

@@ -101,6 +101,12 @@ describe('a backup strategy', () => {
       { strategy: { scope: 'pay', rejection: 'No' } },
       'stalled',
     ],
+    [
+      'of the cluster does not replace that of a tenant which was rejected',
+      [BOTH, accepted({ strategy: { rejected: 'No' } })],
+      'strategy-updated',
+      { missingBackups: [{ scope: CLUSTER_SCOPE }, { scope: 'pay' }] },
+    ],
     ['is not repeated at once after a lost response', [BOTH, UNANSWERED], RETRIES],
     [
       'is repeated if a later read does not show it',
@@ -194,7 +200,12 @@ describe('a first backup', () => {
       'strategy-updated',
       { strategy: { ...TENANT, storageId: 40 } },
     ],
-    ['does not use the saved key for another strategy', { ...DUE, sh: MASKED }, FINISHES],
+    ['uses the saved key in a later attempt', { ...DUE, sh: MASKED }, 'strategy-updated', 'start-backup'],
+    [
+      'does not use the saved key for another strategy',
+      { ...DUE, sh: listing({ ...TENANT, summary: 'weekly', isKeyMissing: true }) },
+      FINISHES,
+    ],
     [
       'is withdrawn if it was not sent',
       [DUE, NOT_SENT],
