@@ -39,7 +39,7 @@ async function startApp(options?: AppHarnessOptions) {
   return app;
 }
 
-/** Migrates clusters to OCP sh, which rejects the backup strategy of the tenant `points` of `loyalty`. */
+/** Migrates clusters to OCP sh, where the backups of the tenant `ledger` of `billing` cannot be recreated. */
 async function migrate(app: AppHarness, clusters: string) {
   await openForm(app.ada, clusters);
   await submitMigrationForm(app.ada);
@@ -80,7 +80,7 @@ it('closes the OBProxy takeover from the status of the old OCP, without a reason
 
 it('needs a reason for an override, and reports who closed what in the thread and the audit log', async () => {
   const app = await startApp();
-  const card = await migrate(app, 'loyalty');
+  const card = await migrate(app, 'billing');
   const modal = await openCardModal(app.linus, card, CLOSE);
   expect(modal.listFieldIds()).toEqual([FIELDS.followUpKinds, FIELDS.reason]);
   expect(modal.listChecked(FIELDS.followUpKinds)).toEqual([]);
@@ -90,7 +90,7 @@ it('needs a reason for an override, and reports who closed what in the thread an
 
   await modal.type(FIELDS.reason, 'The tenant is retired');
   await modal.submit();
-  await app.ada.waitForReply(card, /@U0LINUS(?=.*points)(?=.*The tenant is retired)/s);
+  await app.ada.waitForReply(card, /@U0LINUS(?=.*ledger)(?=.*The tenant is retired)/s);
   const auditLines = app
     .log()
     .split('\n')
@@ -99,22 +99,22 @@ it('needs a reason for an override, and reports who closed what in the thread an
     {
       request: getRequestId(card),
       user: 'U0LINUS',
-      clusters: 'loyalty:1007',
-      followUps: 'backups-off loyalty:1007 points, credential-import loyalty:1007',
+      clusters: 'billing:1010',
+      followUps: 'backups-off billing:1010 ledger, credential-import billing:1010',
     },
   ]);
 });
 
 it('offers closing in every list after a restart, and archives the request once nothing is open', async () => {
   const app = await startApp();
-  const card = await migrate(app, 'loyalty');
+  const card = await migrate(app, 'billing');
   await app.restart();
-  for (const command of ['list', 'status loyalty', 'status hz', 'status sh', `status ${getRequestId(card)}`])
+  for (const command of ['list', 'status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`])
     expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
   const status = await runSubcommand(app, 'status');
 
   // Only the check that the click starts can notice this fix.
-  await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007');
+  await app.controls.runConsoleActions('set-up-backups/sh/billing:1010');
   const modal = await openCardModal(app.ada, status, CLOSE);
   expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import']);
   await submitKinds(modal, 'credential-import');
