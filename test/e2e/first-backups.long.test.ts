@@ -6,7 +6,12 @@ import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
 import { captureEphemeralReply, openForm, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, confirmCredentialImport, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  confirmCredentialImport,
+  confirmFollowUps,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
@@ -29,9 +34,9 @@ async function startRehearsal(clusterCount: number) {
   const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
 
   /** Takes a form to the end of its request, and returns how many schedules were promised, or 0 if it forecast manual work. */
-  async function migrate(form: ModalDriver): Promise<number> {
+  async function migrate(form: ModalDriver, connectionMode = 'direct'): Promise<number> {
     const [forecast = 'no forecast'] = /Backups:.*/.exec(form.text()) ?? [];
-    await submitMigrationForm(ada);
+    await submitMigrationForm(ada, { connectionMode });
     const card = await waitForCardAction(ada, 'approve', 'OCP sh', PATIENT);
     expect(getMessageText(card)).toContain(forecast);
     await clickCardAction(grace, card, 'approve');
@@ -39,6 +44,7 @@ async function startRehearsal(clusterCount: number) {
       await clickCardAction(ada, await waitForCardAction(ada, 'resume', card, PATIENT), 'resume');
     const finished = await waitForCardAction(ada, 'summary', card, PATIENT);
     await confirmCredentialImport(ada, finished);
+    if (connectionMode === 'proxy') await confirmFollowUps(ada, finished, 'obproxy-takeover');
     return Number(/(\d+) schedules?\.$/.exec(forecast)?.[1] ?? 0);
   }
   const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
@@ -52,7 +58,7 @@ it('leaves no backup work in the console, as the approvers were told', { timeout
   expect(commands).toHaveLength(3);
   for (const [, clusters = ''] of commands) {
     await controls.runConsoleActions(`move-proxy-out/hz/${clusters.split(' ')[0]}`);
-    keptCount += await migrate(await openForm(ada, clusters));
+    keptCount += await migrate(await openForm(ada, clusters), 'proxy');
   }
   keptCount += await migrate(await selectAllClusters(ada));
 

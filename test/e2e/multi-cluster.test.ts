@@ -11,7 +11,12 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, listCardActions, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  listCardActions,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
@@ -31,8 +36,9 @@ it('migrates five clusters in sequence', async () => {
   expect(getMessageText(card)).toContain('search');
   expect(await listRequestedKeys(card)).not.toContain('search:1006');
   await clickCardAction(grace, card, 'approve');
-  // The request pauses, because sh has rejected a backup strategy of loyalty.
-  await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
+  // The migration stalls, because sh has rejected a backup strategy of loyalty.
+  const backupsCard = await waitForCardAction(ada, 'skip-backups', card);
+  await (await openCardModal(grace, backupsCard, 'skip-backups')).submit();
 
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 60_000 });
   expect(getMessageText(stalledCard)).toContain('logistics-c1');

@@ -86,7 +86,9 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     const pendingCard = await waitForCardAction(ada, 'approve', 'clusters');
     const grace = new UserDriver(url, 'U0GRACE');
     await clickCardAction(grace, pendingCard, 'approve');
-    await clickCardAction(grace, await waitForCardAction(ada, 'resume', pendingCard), 'resume');
+    const backupsCard = await waitForCardAction(ada, 'retry-backups', pendingCard, { timeoutMs: 120_000 });
+    await page.getByRole('button', { name: /^Mount / }).click();
+    await clickCardAction(grace, backupsCard, 'retry-backups');
     const stalledCard = await waitForCardAction(ada, 'retry', pendingCard, { timeoutMs: 120_000 });
     await page.getByRole('button', { name: /^Bring / }).click();
     await clickCardAction(grace, stalledCard, 'retry');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished } from 'vitest';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { callApi } from '../../simulators/slack/harness.ts';
-import { CHANNEL, startAppHarness } from '../../support/app-harness.ts';
+import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../../support/app-harness.ts';
 import { test } from '../../support/browser-test.ts';
 import {
   hasFocus,
@@ -14,6 +14,7 @@ import {
   openDemoPage,
   tabTo,
 } from '../../support/demo-page.ts';
+import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const app = await startAppHarness();
@@ -126,4 +127,18 @@ test('opens the OCP panel from a console link on a phone', async ({ browser }) =
   await page.getByRole('link', { name: 'Task 7' }).click();
   await page.getByRole('button', { name: 'Hide OCPs' }).waitFor();
   expect(await hasFocus(locatePanel(page))).toBe(true);
+});
+
+test('mounts an unreachable backup storage, after which Retry Backups succeeds', async ({ browser }) => {
+  await openForm(app.ada, 'loyalty');
+  await submitMigrationForm(app.ada);
+  const card = await waitForCardAction(app.ada, 'approve', 'loyalty');
+  await clickCardAction(app.grace, card, 'approve');
+  await waitForCardAction(app.ada, 'retry-backups', card);
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
+  const mountButton = page.getByRole('button', { name: 'Mount Backup Storage' });
+  await mountButton.click();
+  await mountButton.waitFor({ state: 'detached' });
+  await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name: 'Retry Backups' }).click();
+  await app.waitForStatus(card, 'completed');
 });

@@ -5,6 +5,7 @@ import { spawnBot } from '../../support/bot-process.ts';
 import {
   clickCardAction,
   confirmCredentialImport,
+  confirmFollowUps,
   waitForCardAction,
 } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
@@ -41,9 +42,9 @@ function waitForResponse(command: string, predicate: (text: string) => boolean):
 }
 
 /** Requests and approves a migration, and returns its card, which shows `name`, once it has ended. */
-async function migrate(clusters: string, name: string) {
+async function migrate(clusters: string, name: string, connectionMode = 'direct') {
   await openForm(ada, clusters);
-  await submitMigrationForm(ada);
+  await submitMigrationForm(ada, { connectionMode });
   const card = await waitForCardAction(ada, 'approve', name, PATIENT);
   await clickCardAction(grace, card, 'approve');
   return waitForCardAction(ada, 'summary', card, PATIENT);
@@ -60,14 +61,15 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   );
 
   // 2. Migrate the first cluster
-  const earlierCards = [await migrate('search', 'search')];
+  const firstCard = await migrate('search', 'search');
 
   // 4. Move each OBProxy with its clusters
+  const proxyCards = [];
   for (const key of ['orders:1002', 'archive_2024:1004']) {
     const [, clusters = ''] = /^\/moveout (.+)$/m.exec(await runCommand('/moveout status hz')) ?? [];
     expect(clusters).toContain(key);
     await controls.runConsoleActions(`move-proxy-out/hz/${key}`);
-    earlierCards.push(await migrate(clusters, key.replace(/:.*/, '')));
+    proxyCards.push(await migrate(clusters, key.replace(/:.*/, ''), 'proxy'));
   }
 
   // 5. Migrate the other clusters
@@ -78,12 +80,9 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await clickCardAction(grace, card, 'approve');
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
-  // OCP sh rejects a backup strategy of loyalty, which pauses the request again.
-  await clickCardAction(
-    ada,
-    await waitForCardAction(ada, 'resume', 'worse than approved', PATIENT),
-    'resume',
-  );
+  const backupsCard = await waitForCardAction(ada, 'retry-backups', card, PATIENT);
+  await controls.runConsoleActions('mount-storage/sh/loyalty:1007');
+  await clickCardAction(ada, backupsCard, 'retry-backups');
   const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
   await controls.runConsoleActions('bring-hosts-online/hz/logistics:1005');
   await clickCardAction(ada, stalledCard, 'retry');
@@ -91,12 +90,16 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
 
   // 3. Resolve the follow-ups, here for all requests at once
   await waitForResponse('/moveout status hz', (text) => text.includes('Backup & Recovery'));
-  const backupActions = ['set-up-backups/sh/loyalty:1007', 'set-up-backups/sh/billing:1010'];
-  expect((await controls.listConsoleActions()).toSorted()).toEqual(backupActions.toSorted());
+  const backupActions = ['set-up-backups/sh/billing:1010'];
+  expect(await controls.listConsoleActions()).toEqual(backupActions);
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
-  for (const requestCard of [...earlierCards, card]) await confirmCredentialImport(ada, requestCard);
+  for (const requestCard of [firstCard, ...proxyCards, card]) await confirmCredentialImport(ada, requestCard);
+  for (const proxyCard of proxyCards) {
+    expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
+    await confirmFollowUps(ada, proxyCard, 'obproxy-takeover');
+  }
 
   // 6. Shut the old OCP down
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));

@@ -1,4 +1,5 @@
 /** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
+import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
 import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
 import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/follow-up-confirmation.ts';
@@ -127,10 +128,19 @@ export async function openCardModal(
 }
 
 /** Closes the credential import of all clusters of a request. */
-export async function confirmCredentialImport(user: UserDriver, card: MessageSnapshot): Promise<void> {
+export function confirmCredentialImport(user: UserDriver, card: MessageSnapshot): Promise<void> {
+  return confirmFollowUps(user, card, 'credential-import');
+}
+
+/** Closes a request's follow-ups of a kind that needs no reason. */
+export async function confirmFollowUps(
+  user: UserDriver,
+  card: MessageSnapshot,
+  kind: FollowUpKind,
+): Promise<void> {
   const action = 'close-follow-ups';
   const modal = await openCardModal(user, await waitForCardAction(user, action, card), action);
-  await modal.check(FIELDS.followUpKinds, 'credential-import');
+  await modal.check(FIELDS.followUpKinds, kind);
   await modal.submit();
   await modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
   await modal.close();

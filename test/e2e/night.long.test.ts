@@ -1,0 +1,92 @@
+/** One night in which a single request migrates 40 generated clusters, which have three OBProxies. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { ocpSimulatorStateSchema } from '../../src/simulators/ocp/state/state.ts';
+import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
+import {
+  captureEphemeralReply,
+  openForm,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/app-harness.ts';
+import {
+  clickCardAction,
+  confirmCredentialImport,
+  confirmFollowUps,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
+import { createTempDir } from '../support/temp-directory.ts';
+
+const INVENTORY = buildRehearsalInventory(40);
+const PATIENT = { timeoutMs: 300_000 };
+
+/** Requests every cluster of an inventory file with this text, and resumes the request after the canary. */
+async function startNight(inventory: string) {
+  const file = join(await createTempDir(), 'rehearsal.json');
+  await writeFile(file, inventory);
+  const app = await startAppHarness({
+    env: { MOVEOUT_INVENTORY: file, MOVEOUT_METRICS_PORT: '0' },
+    timeouts: { stallAfterMs: 60_000, unmanagedStallAfterMs: 60_000 },
+  });
+  onTestFinished(app.stop);
+  const { ada, grace } = app;
+  await openForm(ada, INVENTORY.clusters.map(({ name }) => name).join(' '));
+  await (await submitMigrationForm(ada)).close();
+  const card = await waitForCardAction(ada, 'approve', '40 clusters', PATIENT);
+  await clickCardAction(grace, card, 'approve');
+  await clickCardAction(ada, await waitForCardAction(ada, 'resume', card, PATIENT), 'resume');
+  const healthUrl = `${/"url":"(http:[^"]+)/.exec(app.log())?.[1]}/healthz`;
+  return { ...app, card, fetchHealthCode: async () => (await fetch(healthUrl)).status };
+}
+
+it('needs no click between the canary and the end', { timeout: 600_000 }, async () => {
+  const { card, waitForStatus } = await startNight(JSON.stringify(INVENTORY));
+  const { clusters } = await waitForStatus(card, 'completed', PATIENT);
+  expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
+});
+
+it('stops at the first rejected backup storage, and finishes after one repair', {
+  timeout: 600_000,
+}, async () => {
+  // The storage of shop07 and of every later cluster is unreachable.
+  const inventory = JSON.stringify(INVENTORY).replaceAll(/\/obbackup(?!\/shop0[1-6])/g, '/unmounted');
+  const night = await startNight(inventory);
+  const { ada, card, controls, fetchHealthCode } = night;
+  const stalledCard = await waitForCardAction(ada, 'retry-backups', card, PATIENT);
+  await expect.poll(fetchHealthCode).toBe(503);
+  await night.reconcile(card);
+  expect((await night.getStatus(card)).problems).toMatchObject([
+    { code: 'backups-failed', migrationIndex: 6 },
+  ]);
+  expect(night.getOcpState().clusters.filter(({ status }) => status === 'RUNNING')).toHaveLength(33);
+
+  await controls.runConsoleActions('mount-storage/sh/shop07:1');
+  await clickCardAction(ada, stalledCard, 'retry-backups');
+  const finishedCard = await waitForCardAction(ada, 'summary', card, PATIENT);
+  await expect.poll(fetchHealthCode).toBe(200);
+  const target = ocpSimulatorStateSchema.parse(
+    JSON.parse(await readFile(join(night.dataDir, 'ocp-sh.json'), 'utf8')),
+  );
+  expect(target.backups).toMatchObject(
+    (INVENTORY.backups ?? []).map(({ clusterName, tenantName }) => ({
+      clusterName,
+      tenantName,
+      newestBackup: expect.any(String),
+    })),
+  );
+  await confirmCredentialImport(ada, card);
+  const summary = await openCardModal(ada, finishedCard, 'summary');
+  expect(summary.text()).toContain('60 schedules recreated, 60 first backups succeeded');
+  await summary.close();
+
+  // Once the OBProxies have moved out, only their takeover is left.
+  const fetchVerdict = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
+  await controls.runConsoleActions(...[2, 3, 4].map((index) => `move-proxy-out/hz/shop0${index}:1`));
+  expect((await night.getStatus(card)).followUps).toMatchObject([{ kind: 'obproxy-takeover' }]);
+  expect(await fetchVerdict()).toContain('cannot be shut down');
+  await confirmFollowUps(ada, card, 'obproxy-takeover');
+  await expect.poll(fetchVerdict, { interval: 500 }).toContain('can be shut down');
+  expect(await controls.listRejectedCalls()).toEqual([]);
+});
