@@ -30,13 +30,14 @@ async function fetchTakeoverRequirements(
   const { known: knownHosts, ...hostOptions } = await ocp.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
-  const isLinked = (cluster: ClusterSpec | Cluster) =>
-    proxied.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
+  const isLinked = (cluster: ClusterSpec | Cluster) => (listLinkedProxies([cluster])?.length ?? 0) > 0;
   return {
     ocp: ocp.name,
     hostOptions,
     clusters: clusters.map(getClusterKey),
-    proxied: primaries.filter(isLinked).map(getClusterKey),
+    proxied: primaries
+      .filter((cluster) => isLinked(cluster) || proxied.includes(getClusterKey(cluster)))
+      .map(getClusterKey),
     unlinked: primaries.filter((cluster) => !isLinked(cluster)).map(getClusterKey),
     newHosts: [...new Set(hosts.map(({ address }) => address))].filter(
       (address) => !knownHosts.includes(address),
@@ -60,7 +61,6 @@ export async function fetchTargetRequirements(
   ocp: OcpClient,
   clusters: readonly Cluster[],
 ) {
-  // With its password at hand, a cluster is safe however applications connect, so the form need not ask about that.
   const provided = await findProvidedProxyroPasswords(engine, clusters);
   const requirements = await fetchTakeoverRequirements(ocp, clusters, provided);
   const { clusters: keys } = requirements;

@@ -130,7 +130,7 @@ export function getFormTakeoverPrompts({
   const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const unlinked = takeoverRequirements.unlinked.filter((key) => clusters.includes(key));
   const linked = takeoverRequirements.proxied.filter((key) => clusters.includes(key));
-  const proxied = values.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
+  const proxied = values.connectionMode === 'proxy' ? [...new Set([...linked, ...unlinked])] : linked;
   const passwords = takeoverRequirements.passwords.flatMap((prompt) => {
     const covered = prompt.clusters.filter((key) => clusters.includes(key));
     const isRequired = prompt.isRequired || covered.some((key) => proxied.includes(key));

@@ -1,3 +1,4 @@
+import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { ClusterStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
@@ -91,12 +92,9 @@ export function formatExpectedDuration(view: RequestView): string | undefined {
 }
 
 /** Formats the requester's answer on how applications connect; `undefined` if the form did not ask. */
-export function formatConnectionMode({
-  connectionMode,
-  requester,
-  proxied = [],
-}: RequestSpec): string | undefined {
+export function formatConnectionMode(spec: RequestSpec): string | undefined {
+  const { connectionMode, requester } = spec;
   if (connectionMode === undefined) return undefined;
-  const direct = proxied.length > 0 ? 'Directly to some clusters' : 'Directly';
+  const direct = listKnownProxies(spec).length > 0 ? 'Directly to some clusters' : 'Directly';
   return `*Applications connect:* ${connectionMode === 'direct' ? direct : 'Through an OBProxy'}, according to ${formatMention(requester)}.`;
 }

@@ -62,7 +62,7 @@ it('asks in the form for what the target and the password command lack', async (
     (await fetchTargetRequirements(engine, engine.sh, clusters)).takeoverRequirements;
   expect(await fetchRequirements()).toMatchObject({
     proxied: ['orders:1002', 'linked:1002'],
-    unlinked: ['direct:1002'],
+    unlinked: ['orders:1002', 'direct:1002'],
     newHosts: ['10.0.0.1', '10.0.0.3'],
     isOcpEmpty: true,
     passwords: [
