@@ -16,8 +16,8 @@ import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { formatPlainFailure } from '../slack/messages/failures.ts';
-import { formatCount } from '../slack/messages/lists.ts';
+import { formatPlainFailure } from '../slack/text/failures.ts';
+import { formatCount } from '../slack/text/lists.ts';
 import { logFailedChecks } from './slack-checks.ts';
 
 interface OcpCheckOptions {

@@ -12,10 +12,10 @@ import type { CallInterceptor, Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
-import { registerHomeListener } from '../slack/app-home.ts';
-import { registerCardListeners } from '../slack/card/listeners.ts';
+import { reportError } from '../slack/client/error-reporter.ts';
 import { createMessageQueue } from '../slack/client/rate-limiter.ts';
 import { SHARED_APP_MESSAGE } from '../slack/client/socket-monitor.ts';
+import { createUserDirectory } from '../slack/client/user-directory.ts';
 import type { SlackClientConfig, SlackClients } from '../slack/client/web-client.ts';
 import {
   createBoltLogger,
@@ -23,15 +23,15 @@ import {
   InterceptedWebClient,
   type SlackConnectionConfig,
 } from '../slack/client/web-client.ts';
-import { registerCommands } from '../slack/commands/router.ts';
 import type { SlackContext } from '../slack/context.ts';
-import { reportError } from '../slack/error-reporter.ts';
-import { registerFormListeners } from '../slack/form/listeners.ts';
 import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts';
+import { registerHomeListener } from '../slack/listeners/app-home.ts';
+import { registerCardListeners } from '../slack/listeners/card.ts';
+import { registerCommands } from '../slack/listeners/commands.ts';
+import { registerFormListeners } from '../slack/listeners/form.ts';
 import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
-import { createCredentialDelivery } from '../slack/thread/direct-messages.ts';
-import { createPublisher } from '../slack/thread/publisher.ts';
-import { createUserDirectory } from '../slack/users/user-directory.ts';
+import { createCredentialDelivery } from '../slack/publisher/direct-messages.ts';
+import { createPublisher } from '../slack/publisher/publisher.ts';
 import { createDiagnosticChecks } from './doctor.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
 import { logSlackProblems } from './slack-checks.ts';

@@ -8,12 +8,12 @@ import { CheckFailedError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 import { getPlatformErrorCode, wrapSlackError } from '../slack/client/errors.ts';
 import { formatSetupAdvice, isChannelHidden, type TokenSetting } from '../slack/client/setup-advice.ts';
-import { toBotIdentity } from '../slack/client/web-client.ts';
 import {
   fetchChannelMembers,
   fetchGroupMembers,
   fetchGroupWorkspace,
-} from '../slack/users/user-directory.ts';
+} from '../slack/client/user-directory.ts';
+import { toBotIdentity } from '../slack/client/web-client.ts';
 
 export interface SlackCheckOptions {
   /** A client with the bot token. */

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
+import { formatActionError, reportError } from './client/error-reporter.ts';
 import { isTokenError, wrapSlackError } from './client/errors.ts';
 import { createInvalidTokenError, formatSetupAdvice } from './client/setup-advice.ts';
 import { createSocketMonitor } from './client/socket-monitor.ts';
@@ -14,7 +15,6 @@ import {
   sendPrivateMessage,
 } from './client/web-client.ts';
 import type { SlackContext } from './context.ts';
-import { formatActionError, reportError } from './error-reporter.ts';
 
 /** Tracks this process's Socket Mode connections, for health and diagnostic checks. */
 export type SocketMonitor = ReturnType<typeof createSocketMonitor>;

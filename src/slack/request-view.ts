@@ -1,7 +1,7 @@
 /** Gathers what the views render. This is the only path from the engine to a view. */
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SlackContext } from './context.ts';
-import type { RequestView, ViewContext } from './messages/view-context.ts';
+import type { RequestView, ViewContext } from './text/view-context.ts';
 
 export function createViewContext({
   clock,

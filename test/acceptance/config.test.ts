@@ -2,7 +2,7 @@
 
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
-import { OFF_PEAK_WARNING } from '../../src/slack/messages/findings.ts';
+import { OFF_PEAK_WARNING } from '../../src/slack/text/findings.ts';
 import {
   CHANNEL,
   fillRequestForm,

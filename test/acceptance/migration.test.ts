@@ -7,7 +7,7 @@ import type { Task } from '../../src/domain/cluster/task.ts';
 import { DEFAULT_TIMEOUTS } from '../../src/domain/planner/timeouts.ts';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
 import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
-import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import {
   captureEphemeralReply,
   ENCRYPTION_KEY,

@@ -115,7 +115,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: "View Task shows OCP's task and its subtasks",
-    file: 'slack/views/task.ts',
+    file: 'slack/views/modals/task.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
     failure: /to match \/Move out primary OB cluster/,
@@ -129,7 +129,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: '`/moveout status` shows where a request stands',
-    file: 'slack/commands/status.ts',
+    file: 'slack/listeners/status.ts',
     search: 'const openRequests = await slack.engine.loadOpenRequests();',
     replacement: 'const openRequests = [];',
     failure: /expected 'Moveout found no open requests/,

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import PQueue from 'p-queue';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
-import type { CardAction } from '../../src/slack/wire-ids.ts';
+import type { CardAction } from '../../src/slack/ids.ts';
 import { ENCRYPTION_KEY, selectNoTarget, submitMigrationForm } from '../support/app-harness.ts';
 import { createSeed, createSeededRandom } from '../support/random.ts';
 import { getMessageText } from '../support/slack/block-text.ts';

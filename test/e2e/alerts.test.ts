@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
+import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import {
   type AppHarness,
   CHANNEL,

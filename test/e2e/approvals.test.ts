@@ -1,7 +1,7 @@
 /** A deployment with allowlists, two required approvals and off-peak hours. */
 
 import { afterAll, expect, it } from 'vitest';
-import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
+import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
 import { fillRequestForm, openForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
+import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   openForm,

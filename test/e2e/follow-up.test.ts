@@ -4,8 +4,8 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
-import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
-import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/follow-up-confirmation.ts';
+import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
+import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import {
   type AppHarness,
   type AppHarnessOptions,

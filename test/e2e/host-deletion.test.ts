@@ -3,7 +3,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { formatDecision } from '../../src/slack/messages/decisions.ts';
+import { formatDecision } from '../../src/slack/text/decisions.ts';
 import { failWith, NO_RESPONSE } from '../fixtures/engine.ts';
 import {
   fillRequestForm,

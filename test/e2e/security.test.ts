@@ -3,7 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
+import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
 import { callApi, RawSocketClient } from '../simulators/slack/harness.ts';
 import {
   CHANNEL,

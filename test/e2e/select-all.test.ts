@@ -2,8 +2,8 @@
 import { afterAll, afterEach, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import { type OcpClient, OcpError } from '../../src/ports/ocp-client.ts';
-import { formatClusterWarning } from '../../src/slack/messages/findings.ts';
-import { formatSelectionLimit } from '../../src/slack/views/form/preselection.ts';
+import { formatSelectionLimit } from '../../src/slack/form/preselection.ts';
+import { formatClusterWarning } from '../../src/slack/text/findings.ts';
 import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands.ts';
+import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands/commands.ts';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 

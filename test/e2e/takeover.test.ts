@@ -1,7 +1,7 @@
 /** Migrations to another OCP, and the recovery actions when the target rejects the takeover. */
 
 import { afterAll, expect, it } from 'vitest';
-import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
+import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import {
   captureEphemeralReply,
   openForm,

@@ -1,5 +1,5 @@
 /** The card of a request in every state and size. */
-import { renderCard } from '../../src/slack/views/card.ts';
+import { renderCard } from '../../src/slack/views/card/card.ts';
 import { buildFixture, type FixtureName, listFixtures, type Size } from './requests.ts';
 import type { Sample } from './sample.ts';
 

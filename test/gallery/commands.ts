@@ -1,19 +1,14 @@
 /** Samples of follow-ups, command responses and App Home. */
 
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
-import { buildButton, buildSections } from '../../src/slack/blocks/builders.ts';
-import { formatTypoHint, listSimilarCommands } from '../../src/slack/messages/commands.ts';
+import { buildButton, buildSections } from '../../src/slack/text/blocks.ts';
 import {
   formatAdviceLines,
   formatChecklistLines,
   formatDailyReminder,
-} from '../../src/slack/messages/follow-ups.ts';
-import {
-  formatListEntry,
-  formatListLine,
-  type ListedRequest,
-} from '../../src/slack/messages/request-list.ts';
-import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/app-home.ts';
+} from '../../src/slack/text/follow-ups.ts';
+import { formatTypoHint, listSimilarCommands } from '../../src/slack/text/usage.ts';
+import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/commands/app-home.ts';
 import {
   renderAmbiguousStatus,
   renderClusterList,
@@ -24,10 +19,18 @@ import {
   renderRequestControls,
   renderRequestStatus,
   renderStatusOverview,
-} from '../../src/slack/views/commands.ts';
-import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
-import { renderFollowUps } from '../../src/slack/views/follow-ups.ts';
-import { renderReply } from '../../src/slack/views/reply.ts';
+} from '../../src/slack/views/commands/commands.ts';
+import {
+  type DecommissionReport,
+  renderDecommissionReport,
+} from '../../src/slack/views/commands/decommission.ts';
+import { renderFollowUps } from '../../src/slack/views/commands/follow-ups.ts';
+import {
+  formatListEntry,
+  formatListLine,
+  type ListedRequest,
+} from '../../src/slack/views/commands/request-list.ts';
+import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
 import { ADA, PAYMENTS } from '../fixtures/requests.ts';
 import {

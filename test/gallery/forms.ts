@@ -6,7 +6,13 @@ import { validateFields } from '../../src/slack/form/fields/fields.ts';
 import { renderHostsField } from '../../src/slack/form/fields/hosts.ts';
 import { OBPROXY_FIELD } from '../../src/slack/form/fields/obproxy.ts';
 import { renderTakeoverFields } from '../../src/slack/form/fields/takeover.ts';
+import { formatSubmissionError } from '../../src/slack/form/intro.ts';
 import { type FormModel, toRequestPreview } from '../../src/slack/form/model.ts';
+import {
+  formatBlockedCluster,
+  formatExistingRequest,
+  formatLockedClusters,
+} from '../../src/slack/form/notices.ts';
 import { toPasswordErrors } from '../../src/slack/form/password-check.ts';
 import {
   renderForm,
@@ -14,15 +20,9 @@ import {
   renderNoticeModal,
   renderStandbyButtons,
 } from '../../src/slack/form/view.ts';
-import { formatTargetRejection } from '../../src/slack/messages/failures.ts';
 import { withNotice } from '../../src/slack/modals/lifecycle.ts';
-import { renderCloseButton } from '../../src/slack/views/follow-ups.ts';
-import { formatSubmissionError } from '../../src/slack/views/form/intro.ts';
-import {
-  formatBlockedCluster,
-  formatExistingRequest,
-  formatLockedClusters,
-} from '../../src/slack/views/form/notices.ts';
+import { formatTargetRejection } from '../../src/slack/text/failures.ts';
+import { renderCloseButton } from '../../src/slack/views/commands/follow-ups.ts';
 import { createTestCalendar } from '../fixtures/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../fixtures/forms.ts';

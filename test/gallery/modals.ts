@@ -4,8 +4,8 @@ import { needsOcpCheck } from '../../src/domain/actions/actions.ts';
 import type { Denial } from '../../src/domain/actions/decision.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
 import type { ActionKind } from '../../src/domain/request/events.ts';
-import { buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
-import { formatSubmitLabel } from '../../src/slack/messages/actions.ts';
+import { formatSubmitLabel } from '../../src/slack/text/actions.ts';
+import { buildModal, buildSections } from '../../src/slack/text/blocks.ts';
 import {
   ACTION_FAILURES,
   formatDenial,
@@ -13,12 +13,12 @@ import {
   formatOutdatedCard,
   SESSION_EXPIRED_MESSAGE,
   WRONG_USER_MESSAGE,
-} from '../../src/slack/messages/errors.ts';
-import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/confirmation.ts';
-import { formatDetails } from '../../src/slack/views/details.ts';
-import { renderClosingInputs } from '../../src/slack/views/follow-up-confirmation.ts';
-import { formatSummary } from '../../src/slack/views/summary.ts';
-import { formatTask } from '../../src/slack/views/task.ts';
+} from '../../src/slack/text/errors.ts';
+import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/modals/confirmation.ts';
+import { formatDetails } from '../../src/slack/views/modals/details.ts';
+import { renderClosingInputs } from '../../src/slack/views/modals/follow-up-confirmation.ts';
+import { formatSummary } from '../../src/slack/views/modals/summary.ts';
+import { formatTask } from '../../src/slack/views/modals/task.ts';
 import { buildFixture, type FixtureName, listFixtures, type RequestFixture } from './requests.ts';
 import { nameSamples, type Sample } from './sample.ts';
 

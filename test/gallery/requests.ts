@@ -9,7 +9,7 @@ import type { MigrationRequest } from '../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
 import type { Pause, RequestPhase } from '../../src/domain/status/status.ts';
-import type { RequestView } from '../../src/slack/messages/view-context.ts';
+import type { RequestView } from '../../src/slack/text/view-context.ts';
 import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, PAYMENTS } from '../fixtures/requests.ts';
 import { createSnapshotView } from '../support/memory-thread.ts';
 import { Story } from './story.ts';

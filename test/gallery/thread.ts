@@ -1,18 +1,18 @@
 /** Threads, alerts and direct messages. */
-import { buildSections } from '../../src/slack/blocks/builders.ts';
+import { buildSections } from '../../src/slack/text/blocks.ts';
 import {
   formatAlert,
   formatAllClear,
   formatReplacedAlert,
   formatStaleClickNotice,
-} from '../../src/slack/messages/alerts.ts';
+} from '../../src/slack/views/thread/alerts.ts';
 import {
   formatChannelFallback,
   formatCredentialComment,
   formatCredentialThreadIntro,
-} from '../../src/slack/messages/direct-messages.ts';
-import { formatOperatorMentions, formatPublishFailure } from '../../src/slack/messages/timeline.ts';
-import { renderReply } from '../../src/slack/views/reply.ts';
+} from '../../src/slack/views/thread/direct-messages.ts';
+import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
+import { formatOperatorMentions, formatPublishFailure } from '../../src/slack/views/thread/timeline.ts';
 import { MemoryThread } from '../support/memory-thread.ts';
 import { buildFixture, listFixtures, type RequestFixture } from './requests.ts';
 import { nameSamples, type Sample } from './sample.ts';

@@ -14,13 +14,21 @@ interface Layer {
 }
 
 /** Views are pure functions of the status, so they cannot reach the engine or a port. */
-const VIEW_FOLDERS = ['slack/views', 'slack/messages', 'slack/blocks'];
+const VIEW_FOLDERS = ['slack/views', 'slack/text'];
 
 /** The form's views live next to its listeners, and share its model with them. */
-const FORM_VIEWS = ['slack/form/view.ts', 'slack/form/cluster-picker.ts', 'slack/form/fields'];
+const FORM_VIEWS = [
+  'slack/form/intro.ts',
+  'slack/form/notices.ts',
+  'slack/form/preselection.ts',
+  'slack/form/input-errors.ts',
+  'slack/form/view.ts',
+  'slack/form/cluster-picker.ts',
+  'slack/form/fields',
+];
 const FORM_VIEW_IMPORTS = [
   'domain',
-  'slack/wire-ids.ts',
+  'slack/ids.ts',
   'slack/form/model.ts',
   'slack/modals/modal-sessions.ts',
   'slack/modals/view-state.ts',
@@ -44,7 +52,7 @@ const LAYERS: readonly Layer[] = [
   { name: 'secrets', imports: ADAPTER },
   { name: 'observability', imports: ADAPTER },
   { name: 'slack', imports: ADAPTER },
-  ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/wire-ids.ts', ...VIEW_FOLDERS] })),
+  ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/ids.ts', ...VIEW_FOLDERS] })),
   ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
   { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },

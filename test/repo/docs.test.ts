@@ -7,7 +7,7 @@ import { createProgram } from '../../src/cli/program.ts';
 import { SETTING_NAMES } from '../../src/config/config.ts';
 import { OCP_SETTING_SUFFIXES } from '../../src/config/ocp-config.ts';
 import { createMetrics } from '../../src/observability/metrics.ts';
-import { SUBCOMMANDS } from '../../src/slack/commands/router.ts';
+import { SUBCOMMANDS } from '../../src/slack/listeners/commands.ts';
 import {
   findMatches,
   listAnchors,

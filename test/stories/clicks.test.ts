@@ -3,8 +3,8 @@
 import { assert, expect, it, vi } from 'vitest';
 import { PreconditionError } from '../../src/ports/errors.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
-import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
-import { NOTHING_SELECTED } from '../../src/slack/views/follow-up-confirmation.ts';
+import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
+import { NOTHING_SELECTED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';

@@ -2,7 +2,7 @@
 
 import { WebAPIPlatformError } from '@slack/web-api';
 import { assert, expect, it, vi } from 'vitest';
-import { ACTION_FAILURES } from '../../src/slack/messages/errors.ts';
+import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
 import { submitForm } from '../simulation/actors/slack-user.ts';
 import { ADMIN, APPROVER, REQUESTER } from '../simulation/world/slack.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';

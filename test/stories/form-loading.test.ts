@@ -1,6 +1,6 @@
 /** What `/moveout <clusters>` opens, and how the open form follows the user's choices. */
 import { expect, it, vi } from 'vitest';
-import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
+import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import { sleep } from '../simulation/virtual-time.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';

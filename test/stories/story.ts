@@ -6,7 +6,7 @@ import type { FollowUpKind } from '../../src/domain/follow-up/follow-up.ts';
 import type { ActionKind } from '../../src/domain/request/events.ts';
 import type { RequestSecrets } from '../../src/domain/request/secrets.ts';
 import { loadRequestSecrets } from '../../src/engine/secrets/request-secrets.ts';
-import type { ReplyTopic } from '../../src/slack/messages/reply.ts';
+import type { ReplyTopic } from '../../src/slack/views/thread/reply.ts';
 import { useConsole } from '../simulation/actors/console-user.ts';
 import { performAction, repairOcp, startScript } from '../simulation/actors/script.ts';
 import { click, ENCRYPTION_KEY, submitForm } from '../simulation/actors/slack-user.ts';

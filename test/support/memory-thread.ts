@@ -4,10 +4,10 @@ import { foldRequest, type MigrationRequest } from '../../src/domain/request/req
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../src/ports/storage.ts';
-import type { Reply } from '../../src/slack/messages/reply.ts';
-import { syncReplies } from '../../src/slack/thread/replies.ts';
-import type { EditResult, Thread } from '../../src/slack/thread/thread.ts';
-import { planTimeline } from '../../src/slack/thread/timeline.ts';
+import { syncReplies } from '../../src/slack/publisher/replies.ts';
+import type { EditResult, Thread } from '../../src/slack/publisher/thread.ts';
+import { planTimeline } from '../../src/slack/publisher/timeline.ts';
+import type { Reply } from '../../src/slack/views/thread/reply.ts';
 import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
 
 /** The administrator whom reminders mention. */

@@ -4,7 +4,7 @@
  */
 import { assert, expect } from 'vitest';
 import type { Failure } from '../../src/domain/migration/failure.ts';
-import type { Reply } from '../../src/slack/messages/reply.ts';
+import type { Reply } from '../../src/slack/views/thread/reply.ts';
 import { buildFixture, type Size } from '../gallery/requests.ts';
 import { Story } from '../gallery/story.ts';
 

@@ -1,4 +1,4 @@
-/** The rules for who may do what. `slack/users/user-directory.ts` fetches the facts from Slack. */
+/** The rules for who may do what. `slack/client/user-directory.ts` fetches the facts from Slack. */
 
 import type { ActionKind } from '../request/events.ts';
 import { ACTIONS } from './actions.ts';

@@ -1,4 +1,4 @@
-/** The warnings about a cluster, as codes. `slack/messages/findings.ts` words them. */
+/** The warnings about a cluster, as codes. `slack/text/findings.ts` words them. */
 import * as z from 'zod';
 import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
 import {

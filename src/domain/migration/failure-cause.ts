@@ -1,4 +1,4 @@
-/** The causes of failure that Moveout detects itself, as codes. `slack/messages/failures.ts` words them. */
+/** The causes of failure that Moveout detects itself, as codes. `slack/text/failures.ts` words them. */
 import * as z from 'zod';
 import { databaseAccountSchema } from '../request/secrets.ts';
 

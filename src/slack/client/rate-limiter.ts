@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
 import { SlackError } from '../../ports/errors.ts';
-import type { MessageContent } from '../blocks/builders.ts';
+import type { MessageContent } from '../text/blocks.ts';
 import { getRetryAfterSeconds, isResponseLost } from './errors.ts';
 
 /** Below Slack's limits of 60 and 50, because network jitter can bunch calls together. */

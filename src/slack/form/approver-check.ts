@@ -1,9 +1,9 @@
 import { checkPermission, isLookupFailure } from '../../domain/actions/permissions.ts';
 import { fetchActor } from '../../ports/slack.ts';
+import { reportError } from '../client/error-reporter.ts';
+import { fetchUserName } from '../client/user-directory.ts';
 import type { SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
-import { formatCount } from '../messages/lists.ts';
-import { fetchUserName } from '../users/user-directory.ts';
+import { formatCount } from '../text/lists.ts';
 import type { FormModel } from './model.ts';
 
 export const APPROVERS_UNKNOWN_MESSAGE =

@@ -9,7 +9,9 @@ import {
   type Preselection,
 } from '../../domain/cluster/selection.ts';
 import { naturalCollator } from '../../lib/text.ts';
-import type { InputOptions } from '../blocks/builders.ts';
+import type { RenderedModal } from '../modals/modal-sessions.ts';
+import { getSelectedValue, getSelectedValues, type ViewState } from '../modals/view-state.ts';
+import type { InputOptions } from '../text/blocks.ts';
 import {
   buildInput,
   buildModal,
@@ -18,14 +20,12 @@ import {
   buildSection,
   buildSections,
   buildSelectOptions,
-} from '../blocks/builders.ts';
-import { compact } from '../blocks/mrkdwn.ts';
-import { formatOcpConstant } from '../messages/facts.ts';
-import { selectPlural } from '../messages/lists.ts';
-import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { getSelectedValue, getSelectedValues, type ViewState } from '../modals/view-state.ts';
-import { formatOmissionLabel, formatPreselection, formatSelectionLimit } from '../views/form/preselection.ts';
+} from '../text/blocks.ts';
+import { formatOcpConstant } from '../text/facts.ts';
+import { selectPlural } from '../text/lists.ts';
+import { compact } from '../text/mrkdwn.ts';
 import { type ClusterSelection, encodeSelection, parseSelection } from './model.ts';
+import { formatOmissionLabel, formatPreselection, formatSelectionLimit } from './preselection.ts';
 import { renderSelectAllButton } from './view.ts';
 
 /** The callback ID of the cluster picker, and the block and action ID of its select. */

@@ -13,22 +13,20 @@ import { findClusterByName, toExcludedClusters } from '../../domain/cluster/clus
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { reportError } from '../client/error-reporter.ts';
 import type { SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
-import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
-import { formatFailure } from '../messages/failures.ts';
-import { formatSkippedClusters } from '../messages/findings.ts';
-import { SEVERITY_ICONS } from '../messages/icons.ts';
-import { filterFollowUps } from '../messages/view-context.ts';
+import { loadListedRequests } from '../listeners/request-list.ts';
+import { reportAccessDenial } from '../listeners/view-access.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { loadListedRequests } from '../request-list.ts';
 import { createRequestView, createViewContext } from '../request-view.ts';
-import { reportAccessDenial } from '../users/view-access.ts';
-import { renderCloseButton } from '../views/follow-ups.ts';
-import { formatBlockedCluster, formatExistingRequest, formatLockedClusters } from '../views/form/notices.ts';
-import { formatSelectionLimit } from '../views/form/preselection.ts';
+import { formatFailure } from '../text/failures.ts';
+import { formatSkippedClusters } from '../text/findings.ts';
+import { SEVERITY_ICONS } from '../text/icons.ts';
+import { compact, escapeText, formatCode } from '../text/mrkdwn.ts';
+import { formatTypoHint, listSimilarCommands } from '../text/usage.ts';
+import { filterFollowUps } from '../text/view-context.ts';
+import { renderCloseButton } from '../views/commands/follow-ups.ts';
 import { renderClusterPicker, renderFilledPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
 import { getDefaultTargetOcp } from './fields/target-ocp.ts';
@@ -42,6 +40,8 @@ import {
   listBlockers,
   MANUAL_TAKEOVER,
 } from './model.ts';
+import { formatBlockedCluster, formatExistingRequest, formatLockedClusters } from './notices.ts';
+import { formatSelectionLimit } from './preselection.ts';
 import { loadTargetRequirements } from './target-loader.ts';
 import { renderForm, renderLoadingView, renderNoticeModal, renderStandbyButtons } from './view.ts';
 

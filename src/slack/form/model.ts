@@ -27,8 +27,8 @@ import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { SchedulePolicy } from '../../domain/status/observations.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpDescription } from '../../ports/ocp-client.ts';
-import type { RequestView, ViewContext } from '../messages/view-context.ts';
 import type { ViewState } from '../modals/view-state.ts';
+import type { RequestView, ViewContext } from '../text/view-context.ts';
 import type { TakeoverInputs } from './fields/takeover.ts';
 
 const clusterSelectionSchema = z.object({

@@ -7,10 +7,10 @@ import {
 } from '../../domain/request/takeover-prompts.ts';
 import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
 import type { SlackContext } from '../context.ts';
-import { formatPlainFailure } from '../messages/failures.ts';
-import { joinItems } from '../messages/lists.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
+import { formatPlainFailure } from '../text/failures.ts';
+import { joinItems } from '../text/lists.ts';
 import { getPasswordBlockId } from './fields/takeover.ts';
 import { MAX_WRONG_PASSWORDS } from './password-attempts.ts';
 

@@ -9,18 +9,18 @@ import {
 } from '../../domain/request/takeover-prompts.ts';
 import type { RequestSubmission, SecretCheckResult } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
-import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
-import { formatAccessDenied } from '../messages/errors.ts';
-import { formatTargetRejection } from '../messages/failures.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
-import { formatSubmissionError } from '../views/form/intro.ts';
+import { formatAccessDenied } from '../text/errors.ts';
+import { formatTargetRejection } from '../text/failures.ts';
+import { escapeText } from '../text/mrkdwn.ts';
 import { validateApprovers } from './approver-check.ts';
 import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
+import { formatSubmissionError } from './intro.ts';
 import { explainExistingRequest } from './loader.ts';
 import {
   excludeMigrations,

@@ -1,7 +1,8 @@
 /** Loads what the chosen target OCP needs for the takeover. */
+
+import { reportError } from '../client/error-reporter.ts';
 import type { SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
-import { formatPlainFailure } from '../messages/failures.ts';
+import { formatPlainFailure } from '../text/failures.ts';
 import {
   excludeMigrations,
   type FormModel,

@@ -2,6 +2,7 @@
 
 import type { Button, KnownBlock, ModalView } from '@slack/types';
 import { type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { RenderedModal } from '../modals/modal-sessions.ts';
 import {
   buildButton,
   buildButtonRow,
@@ -9,13 +10,12 @@ import {
   buildModal,
   buildSection,
   buildSections,
-} from '../blocks/builders.ts';
-import { escapeText } from '../blocks/mrkdwn.ts';
-import { selectPlural } from '../messages/lists.ts';
-import type { RequestView } from '../messages/view-context.ts';
-import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { CHECK_AGAIN_LABEL, formatFormIntro, formatTargetError, SUBMIT_LABEL } from '../views/form/intro.ts';
+} from '../text/blocks.ts';
+import { selectPlural } from '../text/lists.ts';
+import { escapeText } from '../text/mrkdwn.ts';
+import type { RequestView } from '../text/view-context.ts';
 import { listVisibleFields } from './fields/fields.ts';
+import { CHECK_AGAIN_LABEL, formatFormIntro, formatTargetError, SUBMIT_LABEL } from './intro.ts';
 import {
   type ClusterSelection,
   encodeSelection,

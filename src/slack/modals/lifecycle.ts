@@ -3,20 +3,20 @@
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
-import { buildModal, buildSections } from '../blocks/builders.ts';
-import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
+import { formatActionError, reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
-import { formatActionError, reportError } from '../error-reporter.ts';
+import { buildModal, buildSections } from '../text/blocks.ts';
 import {
   formatRejectedInput,
   SESSION_EXPIRED_MESSAGE,
   VIEW_REJECTED_MESSAGE,
   WRONG_USER_MESSAGE,
-} from '../messages/errors.ts';
-import { SEVERITY_ICONS } from '../messages/icons.ts';
-import { CONFIRMATION_CLOSE_LABEL } from '../views/confirmation.ts';
+} from '../text/errors.ts';
+import { SEVERITY_ICONS } from '../text/icons.ts';
+import { escapeText, formatChannel } from '../text/mrkdwn.ts';
+import { CONFIRMATION_CLOSE_LABEL } from '../views/modals/confirmation.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
 
 /** The fixed parts of a modal, which are known before its content has loaded. */

@@ -1,7 +1,7 @@
 /** A complete migration in the Slack simulator's web UI, at the width of a phone. */
 import { afterAll, expect } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
-import { formatActionLabel } from '../../../src/slack/messages/actions.ts';
+import { formatActionLabel } from '../../../src/slack/text/actions.ts';
 import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app-harness.ts';
 import { test } from '../../support/browser-test.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';

@@ -2,7 +2,7 @@
 import type { ActionKind, RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { LogFields } from '../../../src/ports/runtime.ts';
-import type { ReplyTopic } from '../../../src/slack/messages/reply.ts';
+import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
 import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
 import type { OcpStates } from './presence.ts';

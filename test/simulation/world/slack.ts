@@ -1,6 +1,6 @@
 /** The part of Slack's Web API that the engine and the publisher call. Faults appear as HTTP responses. */
 import type { FetchFunction } from '@slack/web-api';
-import type { ReplyTopic } from '../../../src/slack/messages/reply.ts';
+import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
 import type { Faults, StartedFault } from './faults.ts';
 import type { Journal } from './journal.ts';
 

@@ -2,8 +2,8 @@
 import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
 import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
-import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/follow-up-confirmation.ts';
-import { type CardAction, parseCardAction, toCardActionId } from '../../../src/slack/wire-ids.ts';
+import { type CardAction, parseCardAction, toCardActionId } from '../../../src/slack/ids.ts';
+import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
 import type { WaitOptions } from '../wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { type Button, listButtons } from './button-finder.ts';

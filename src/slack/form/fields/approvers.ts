@@ -1,6 +1,6 @@
-import { buildInput } from '../../blocks/builders.ts';
-import { compact } from '../../blocks/mrkdwn.ts';
 import { getElementState } from '../../modals/view-state.ts';
+import { buildInput } from '../../text/blocks.ts';
+import { compact } from '../../text/mrkdwn.ts';
 import type { FormField } from '../model.ts';
 
 export const APPROVERS_BLOCK_ID = 'approvers';

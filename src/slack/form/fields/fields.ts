@@ -2,9 +2,9 @@
 
 import type { RequestSecrets } from '../../../domain/request/secrets.ts';
 import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
-import { buildCheckbox, buildSection, buildTextInput } from '../../blocks/builders.ts';
-import { formatInputError } from '../../messages/input-errors.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../../modals/view-state.ts';
+import { buildCheckbox, buildSection, buildTextInput } from '../../text/blocks.ts';
+import { formatInputError } from '../input-errors.ts';
 import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from '../model.ts';
 import { APPROVERS_FIELD } from './approvers.ts';
 import { FIRST_BACKUPS_FIELD } from './first-backups.ts';

@@ -1,6 +1,6 @@
-import { buildCheckbox } from '../../blocks/builders.ts';
-import { FIRST_BACKUP_LOAD } from '../../messages/backups.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
+import { FIRST_BACKUP_LOAD } from '../../text/backups.ts';
+import { buildCheckbox } from '../../text/blocks.ts';
 import { type FormField, needsFirstBackups } from '../model.ts';
 
 const BLOCK_ID = 'first-backups';

@@ -8,6 +8,7 @@ import {
   sortHosts,
 } from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
+import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import {
   buildCheckboxes,
   buildInput,
@@ -15,10 +16,9 @@ import {
   buildOption,
   buildSection,
   buildSections,
-} from '../../blocks/builders.ts';
-import { escapeText, formatCode, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
-import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../messages/lists.ts';
-import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
+} from '../../text/blocks.ts';
+import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
+import { escapeText, formatCode, SLACK_LIMITS } from '../../text/mrkdwn.ts';
 import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
 
 export const HOSTS_BLOCK_ID = 'hosts';

@@ -1,7 +1,7 @@
 import { listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
-import { buildCheckbox } from '../../blocks/builders.ts';
-import { joinItems } from '../../messages/lists.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
+import { buildCheckbox } from '../../text/blocks.ts';
+import { joinItems } from '../../text/lists.ts';
 import type { FormField, FormModel } from '../model.ts';
 import { canRetainClusterInfo, listFormClusters } from '../model.ts';
 

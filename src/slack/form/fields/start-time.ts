@@ -1,10 +1,10 @@
 import type { StartPolicy } from '../../../domain/request/events.ts';
 import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-time.ts';
-import { buildContextBlock, buildInput, buildOption, buildSelect } from '../../blocks/builders.ts';
-import { formatTime } from '../../messages/dates.ts';
-import { OFF_PEAK_WARNING } from '../../messages/findings.ts';
-import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
+import { buildContextBlock, buildInput, buildOption, buildSelect } from '../../text/blocks.ts';
+import { formatTime } from '../../text/dates.ts';
+import { OFF_PEAK_WARNING } from '../../text/findings.ts';
+import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { type FormField, type FormModel, isStartComplete, type StartChoice } from '../model.ts';
 
 export const START_BLOCK_ID = 'start';

@@ -11,10 +11,10 @@ import {
   type PasswordPrompt,
   type TakeoverPrompts,
 } from '../../../domain/request/takeover-prompts.ts';
-import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
-import { compact, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
-import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
 import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
+import { buildInput, buildOption, buildSelect, buildTextInput } from '../../text/blocks.ts';
+import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
+import { compact, SLACK_LIMITS } from '../../text/mrkdwn.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
 export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';

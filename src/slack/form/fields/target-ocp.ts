@@ -1,5 +1,5 @@
-import { buildOption, buildSelect } from '../../blocks/builders.ts';
 import { getSelectedValue } from '../../modals/view-state.ts';
+import { buildOption, buildSelect } from '../../text/blocks.ts';
 import { type FormField, MANUAL_TAKEOVER } from '../model.ts';
 
 export const TARGET_OCP_BLOCK_ID = 'target';

@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import { buildModal } from '../../../../src/slack/blocks/builders.ts';
 import { isResponseLost } from '../../../../src/slack/client/errors.ts';
 import {
   createBoltLogger,
@@ -9,6 +8,7 @@ import {
   toBotIdentity,
   updateView,
 } from '../../../../src/slack/client/web-client.ts';
+import { buildModal } from '../../../../src/slack/text/blocks.ts';
 import { now, runInVirtualTime } from '../../../simulation/virtual-time.ts';
 import { toResponse } from '../../../simulation/world/slack.ts';
 

@@ -5,12 +5,12 @@ import { WebAPIPlatformError } from '@slack/web-api';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
-import { registerFormListeners } from '../../../../src/slack/form/listeners.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
-import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/messages/errors.ts';
+import { registerFormListeners } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
+import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
-import { buildModal, buildSections } from '../../../../src/slack/blocks/builders.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from '../../../../src/slack/form/fields/fields.ts';
 import {
   type FormModel,
@@ -11,9 +10,10 @@ import {
   toRequestSpec,
 } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
-import { renderCard } from '../../../../src/slack/views/card.ts';
-import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts';
-import { formatDetails } from '../../../../src/slack/views/details.ts';
+import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
+import { renderCard } from '../../../../src/slack/views/card/card.ts';
+import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
+import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
 import { buildClusterSpec } from '../../../fixtures/requests.ts';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { formatListEntry } from '../../../../src/slack/messages/request-list.ts';
-import { formatFinalMessage } from '../../../../src/slack/messages/timeline.ts';
-import { renderCard } from '../../../../src/slack/views/card.ts';
-import { renderConfirmation } from '../../../../src/slack/views/confirmation.ts';
-import { formatDetails } from '../../../../src/slack/views/details.ts';
-import { formatSummary } from '../../../../src/slack/views/summary.ts';
+import { renderCard } from '../../../../src/slack/views/card/card.ts';
+import { formatListEntry } from '../../../../src/slack/views/commands/request-list.ts';
+import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
+import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
+import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
+import { formatFinalMessage } from '../../../../src/slack/views/thread/timeline.ts';
 import { listFixtures } from '../../../gallery/requests.ts';
 
 /** Matches a word in each name, address, reason and error that comes from a user or an OCP. */

@@ -1,0 +1,77 @@
+/** The text above and below the fields of the request form. All of it is mrkdwn. */
+
+import type { Cluster } from '../../domain/cluster/cluster.ts';
+import { getClusterLabel } from '../../domain/status/cluster-status.ts';
+import { formatBackupForecast } from '../text/backups.ts';
+import { formatRejectedInput } from '../text/errors.ts';
+import { formatExpectedDuration, formatOcpConstant } from '../text/facts.ts';
+import { formatSkippedClusters, formatWarnings } from '../text/findings.ts';
+import { formatHeadlineNames } from '../text/headline.ts';
+import { SEVERITY_ICONS } from '../text/icons.ts';
+import { formatClusters, formatCount, selectPlural } from '../text/lists.ts';
+import { compact, escapeText, formatCode } from '../text/mrkdwn.ts';
+import type { RequestView } from '../text/view-context.ts';
+
+export const SUBMIT_LABEL = 'Request Approval';
+/** The label of the button that reruns the preflight checks. */
+export const CHECK_AGAIN_LABEL = 'Check Again';
+
+/**
+ * Formats the verdict, the skipped clusters, the facts and the warnings of a form that can be submitted.
+ *
+ * @param preview The request that submitting the form now would create.
+ * @param clusters The request's clusters as the source OCP reports them.
+ */
+export function formatFormIntro(preview: RequestView, clusters: readonly Cluster[]): string[] {
+  const { spec } = preview;
+  const count = clusters.length;
+  const verdict = `✓ *${formatHeadlineNames(preview.status.clusters)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
+  const areRunning = clusters.every(({ status }) => status === 'RUNNING');
+  return compact([
+    areRunning
+      ? `${verdict} ${selectPlural(count, 'The database keeps running.', 'The databases keep running.')}`
+      : verdict,
+    ...formatSkippedClusters(spec),
+    ...formatFacts(preview, clusters),
+    spec.migrations.length > 1 && formatExpectedDuration(preview),
+    ...formatBackupForecast(spec),
+    // The form shows the off-peak warning at its Start field.
+    ...formatWarnings({ ...preview, spec: { ...spec, hours: undefined } }),
+  ]);
+}
+
+/** Explains why the chosen target cannot take over any of the clusters. `reason` is mrkdwn. */
+export function formatTargetError(preview: RequestView, target: string, reason: string): string[] {
+  return [
+    `${SEVERITY_ICONS.error} *${formatHeadlineNames(preview.status.clusters)} cannot be migrated to OCP ${target} right now.*`,
+    `*Problem:* ${reason}`,
+    `*Next step:* Resolve the problem and click *${CHECK_AGAIN_LABEL}*, or choose another option under *Target OCP*.`,
+  ];
+}
+
+/**
+ * Explains why the form has changed after a submission. It repeats the skipped clusters, because the top of the form
+ * is out of view.
+ */
+export function formatSubmissionError(preview: RequestView, reasons: readonly string[]): string {
+  return formatRejectedInput([
+    ...reasons,
+    ...formatSkippedClusters(preview.spec),
+    `To continue with ${formatHeadlineNames(preview.status.clusters)}, click *${SUBMIT_LABEL}* again.`,
+  ]);
+}
+
+/** Describes each cluster of a single migration. For several migrations, lists every cluster in order. */
+function formatFacts({ spec, status }: RequestView, clusters: readonly Cluster[]): string[] {
+  if (spec.migrations.length > 1)
+    return [`In this order: ${formatClusters(status.clusters, Number.POSITIVE_INFINITY)}`];
+  return clusters.toReversed().map((cluster) => {
+    const facts = compact([
+      formatOcpConstant(cluster.type),
+      formatOcpConstant(cluster.status),
+      cluster.obVersion && `OceanBase ${escapeText(cluster.obVersion, 40)}`,
+      formatCount(cluster.hosts.length, 'host'),
+    ]).join(' · ');
+    return clusters.length === 1 ? facts : `${formatCode(getClusterLabel(spec, cluster))}: ${facts}`;
+  });
+}

@@ -1,0 +1,52 @@
+/** The text of the picker that "Select all" fills. */
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import {
+  MAX_CLUSTERS_PER_REQUEST,
+  type OmissionReason,
+  type Preselection,
+} from '../../domain/cluster/selection.ts';
+import { formatCount, formatNames } from '../text/lists.ts';
+
+/** Says in mrkdwn how many clusters were preselected, and why the others were not. */
+export function formatPreselection({ ocp, batch, omitted }: Preselection): string[] {
+  const explanations: readonly (readonly [OmissionReason, string])[] = [
+    ['locked', 'in another request, or its follow-ups are open'],
+    ['suspected-metadata', `may be OCP ${ocp}'s metadata cluster, which must stay`],
+    [
+      'tenants-unread',
+      `OCP ${ocp} did not report the tenants, so Moveout cannot rule out its metadata cluster`,
+    ],
+    ['status', `OCP ${ocp} does not allow a move-out in the current status`],
+    ['over-limit', `left for the next request, because one holds up to ${MAX_CLUSTERS_PER_REQUEST} clusters`],
+  ];
+  const count = batch.flat().length;
+  return [
+    `*Moveout preselected ${count === 0 ? 'no clusters' : formatCount(count, 'cluster')} in OCP ${ocp}.* The next step checks each selected cluster, and skips any that cannot move yet.`,
+    ...explanations.flatMap(([reason, explanation]) => {
+      const keys = omitted.flatMap((entry) =>
+        entry.reason === reason ? entry.migration.map(getClusterKey) : [],
+      );
+      return keys.length === 0 ? [] : `Not preselected: ${formatNames(keys)} (${explanation})`;
+    }),
+  ];
+}
+
+/** Returns the plain-text flag on a cluster's option, if the reason needs one. */
+export function formatOmissionLabel(reason: OmissionReason): string | undefined {
+  switch (reason) {
+    case 'locked':
+      return 'In another request';
+    case 'suspected-metadata':
+      return 'May be the metadata cluster';
+    case 'tenants-unread':
+      return 'Tenants unknown';
+    case 'status':
+    case 'over-limit':
+      return undefined;
+  }
+}
+
+/** Explains in plain text that a selection of `count` clusters is too large. */
+export function formatSelectionLimit(count: number): string {
+  return `You selected ${count} clusters, including standbys, but a request holds up to ${MAX_CLUSTERS_PER_REQUEST}. Select fewer clusters.`;
+}

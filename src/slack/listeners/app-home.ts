@@ -1,0 +1,70 @@
+/** Publishes the App Home tab. */
+
+import type { App } from '@slack/bolt';
+import type { HomeView } from '@slack/types';
+import { hasApproved, type MigrationRequest } from '../../domain/request/request.ts';
+import { reportError } from '../client/error-reporter.ts';
+import type { SlackContext } from '../context.ts';
+import { encodeSelection } from '../form/model.ts';
+import { OPEN_FORM_ACTION_ID } from '../form/view.ts';
+import { buildButton } from '../text/blocks.ts';
+import { NEW_REQUEST_LABEL, renderHome, renderRestrictedHome } from '../views/commands/app-home.ts';
+import { loadListedRequests, loadRequestsWithFollowUps } from './request-list.ts';
+import { checkViewAccess } from './view-access.ts';
+
+const MAX_OPEN_REQUESTS = 30;
+const MAX_RECENT_REQUESTS = 5;
+
+/** Publishes a fresh Home tab whenever a user opens it, clicks in it, or submits a modal that it opened. */
+export function registerHomeListener(app: App, slack: SlackContext): void {
+  const publish = async (userId: string) =>
+    slack.clients.interactive.views.publish({ user_id: userId, view: await loadHome(slack, userId) });
+  app.event('app_home_opened', async ({ event: { tab, user } }) => {
+    if (tab === 'home') await publish(user);
+  });
+
+  // A submission does not say where its modal was opened, so this tracks who has not acted elsewhere since a click here.
+  const usersInHome = new Set<string>();
+  app.use(async ({ body, context: { userId = '' }, next }) => {
+    const viewType: unknown = 'view' in body ? body.view?.type : undefined;
+    if (viewType === 'home') usersInHome.add(userId);
+    if (viewType === undefined && body.type !== 'event_callback') usersInHome.delete(userId);
+    const shouldPublish = viewType === 'home' || (body.type === 'view_submission' && usersInHome.has(userId));
+    await next();
+    // The action has already been taken, so an error here must not make it look failed.
+    if (shouldPublish)
+      await publish(userId).catch((error: unknown) =>
+        reportError(slack, 'home update', error, { user: userId }),
+      );
+  });
+}
+
+async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> {
+  const { engine } = slack;
+  const button = buildButton(NEW_REQUEST_LABEL, `${OPEN_FORM_ACTION_ID}.home`, encodeSelection(''), {
+    style: 'primary',
+  });
+  const denial = await checkViewAccess(slack, userId);
+  if (denial !== undefined) return renderRestrictedHome(denial, button);
+  const open = await engine.loadOpenRequests();
+  const ended = await engine.loadEndedRequests(100);
+  const mayApprove = (await slack.users.checkRole(userId, 'approver')) === undefined;
+  const isRequester = ({ spec }: MigrationRequest) => spec.requester === userId;
+  const awaitsUser = (request: MigrationRequest) =>
+    !request.isApproved && mayApprove && !isRequester(request) && !hasApproved(request, userId);
+  const [approvable, openRequests, recentRequests] = await Promise.all([
+    loadListedRequests(slack, open.filter(awaitsUser).slice(0, MAX_OPEN_REQUESTS)),
+    loadListedRequests(slack, open.filter((request) => !awaitsUser(request)).slice(0, MAX_OPEN_REQUESTS)),
+    loadListedRequests(slack, ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS)),
+  ]);
+  return renderHome(
+    {
+      approvable,
+      openRequests,
+      recentRequests,
+      requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
+      hasSkippedRecords: engine.hasSkippedRecords(),
+    },
+    button,
+  );
+}

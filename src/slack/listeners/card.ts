@@ -1,0 +1,193 @@
+/** Handles clicks on a card or an alert, and the submissions of the modals that they open. */
+
+import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
+import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
+import { isRequestAction } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { withRequestId } from '../../lib/request-context.ts';
+import { reportError } from '../client/error-reporter.ts';
+import { sendPrivateMessage } from '../client/web-client.ts';
+import type { SlackContext } from '../context.ts';
+import { openForm } from '../form/loader.ts';
+import { toFormValues } from '../form/model.ts';
+import {
+  CARD_ACTION_PATTERN,
+  type CardAction,
+  type CardButtonValue,
+  parseButtonValue,
+  toCardActionId,
+} from '../ids.ts';
+import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
+import { isAlertReplaced } from '../publisher/open-alerts.ts';
+import { createRequestView } from '../request-view.ts';
+import { formatSubmitLabel } from '../text/actions.ts';
+import { buildSection, formatLink } from '../text/blocks.ts';
+import { formatOutdatedCard } from '../text/errors.ts';
+import { compact } from '../text/mrkdwn.ts';
+import type { RequestView } from '../text/view-context.ts';
+import { SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
+import { formatDetails } from '../views/modals/details.ts';
+import { formatSummary } from '../views/modals/summary.ts';
+import { formatTask } from '../views/modals/task.ts';
+import { formatStaleClickNotice } from '../views/thread/alerts.ts';
+import { prepareClosing, prepareConfirmation, recordDecision } from './decisions.ts';
+import { authorizeViewer } from './view-access.ts';
+
+type CardClick = BlockAction<ButtonAction | OverflowAction>;
+
+const INFO_MODAL_TITLES = {
+  task: 'OCP Task',
+  details: 'Details',
+  summary: 'Summary',
+} as const;
+
+export function registerCardListeners(app: App, slack: SlackContext): void {
+  app.action<CardClick>(
+    { type: 'block_actions', action_id: CARD_ACTION_PATTERN },
+    async ({ ack, body, action }) => {
+      await ack();
+      const value = parseButtonValue(
+        action.type === 'overflow' ? action.selected_option.value : action.value,
+      );
+      // Of a card's buttons, only this one also appears in App Home and in the form.
+      if (value === undefined || (body.view !== undefined && value.action !== 'close-follow-ups')) return;
+      await withRequestId(value.id, async () => {
+        const request = await slack.engine.requireRequest(value.id);
+        const isRedirected =
+          findParentTs(body) === undefined
+            ? await redirectStaleCard(slack, body, value.id)
+            : await redirectStaleAlert(slack, body, request, value);
+        if (!isRedirected) await handleCardClick(slack, body, request, value);
+      });
+    },
+  );
+
+  app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, async ({ ack, body, view }) => {
+    const session = slack.modalSessions.get(view.id);
+    if (session === undefined || !('onSubmit' in session)) return ack(buildErrorAction(view));
+    await handleModalSubmission(slack, { ack, body, view }, session.onSubmit);
+  });
+}
+
+async function handleCardClick(
+  slack: SlackContext,
+  click: CardClick,
+  request: MigrationRequest,
+  value: CardButtonValue,
+): Promise<void> {
+  const { action, id, versionToken } = value;
+  const { user, trigger_id: triggerId } = click;
+  const userId = user.id;
+  const view = createRequestView(slack, request);
+  if (action === 'request-again') {
+    const { spec } = request;
+    const selection = {
+      ocp: spec.source,
+      clusters: view.status.requestableClusters.map(({ key }) => key),
+      withStandbys: true,
+    };
+    return openForm(slack, triggerId, {
+      userId,
+      selection,
+      values: toFormValues(spec, view.now),
+    });
+  }
+  const callbackId = toCardActionId(action);
+  if (!isRequestAction(action))
+    return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
+      loadInfoModal(slack, request, { action, userId, view }),
+    );
+  const header = { title: formatSubmitLabel(action, view.status), callbackId };
+  const decision = { userId, id, kind: action, versionToken };
+  const replacedViewId = click.view?.type === 'modal' ? click.view.id : undefined;
+  if (action === 'close-follow-ups')
+    return openModal(slack, triggerId, { ...header, replacedViewId }, () =>
+      prepareClosing(slack, { header, decision }, value.cluster),
+    );
+  if (ACTIONS[action].isHarmless?.(request)) {
+    const denial = await recordDecision(slack, decision);
+    return denial && replyPrivately(slack, click, denial.text);
+  }
+  const loadingText = needsOcpCheck(request, action) ? 'Checking the OCPs…' : undefined;
+  return openModal(slack, triggerId, { ...header, loadingText }, () =>
+    prepareConfirmation(slack, request, { header, decision }),
+  );
+}
+
+/** Loads the modal behind a button that does not change the request, if the user may view it. */
+async function loadInfoModal(
+  slack: SlackContext,
+  request: MigrationRequest,
+  { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
+) {
+  const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
+  if (denial !== undefined) return [denial];
+  if (action === 'task') {
+    const report = await slack.engine.fetchTaskReport(request);
+    const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
+    return formatTask(view, { ...report, error });
+  }
+  if (action === 'summary')
+    return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...formatSummary(view)]);
+  return formatDetails(view);
+}
+
+/**
+ * Replaces the clicked card with a link if a newer card exists, and returns whether it did.
+ * A request can have two cards after a crash or a change of channel.
+ */
+async function redirectStaleCard(slack: SlackContext, click: CardClick, id: string): Promise<boolean> {
+  const { message, channel } = click;
+  const { card } = await slack.cursors.loadCursor(id);
+  const ts = message?.ts;
+  // An ephemeral card has no `ts`. A card newer than the cursor's was just posted and is not saved yet.
+  if (ts === undefined || card === undefined || ts >= card.ts) return false;
+  const text = formatOutdatedCard(formatLink(await slack.fetchCardLink(id), id));
+  await slack.clients.interactive.chat
+    .update({ channel: channel?.id ?? '', ts, text, blocks: [buildSection(text)] })
+    // A workspace may forbid edits.
+    .catch((error: unknown) => {
+      reportError(slack, 'card update', error, { request: id });
+      return replyPrivately(slack, click, text);
+    });
+  return true;
+}
+
+/** Points to the current state if the clicked alert is out of date, and returns whether it did. */
+async function redirectStaleAlert(
+  slack: SlackContext,
+  click: CardClick,
+  request: MigrationRequest,
+  { action, id, versionToken }: CardButtonValue,
+): Promise<boolean> {
+  if (!isRequestAction(action)) return false;
+  const view = createRequestView(slack, request);
+  const isOffered = view.status.actions.some(
+    (offer) => offer.kind === action && offer.versionToken === versionToken,
+  );
+  if (isOffered && !isAlertReplaced(click.message?.ts ?? '', await slack.cursors.loadCursor(id)))
+    return false;
+  await openModal(
+    slack,
+    click.trigger_id,
+    { title: 'Earlier Alert', callbackId: toCardActionId(action) },
+    async () => formatStaleClickNotice(view, formatLink(await slack.fetchCardLink(id), id)),
+  );
+  return true;
+}
+
+/** Finds the card's `ts` if the click was on a reply. A card with replies names itself as their parent. */
+function findParentTs({ message }: CardClick): string | undefined {
+  return message?.thread_ts === message?.ts ? undefined : message?.thread_ts;
+}
+
+/** Replies wherever the clicked message appears. Slack does not say on which copy of a broadcast the user clicked. */
+async function replyPrivately(
+  { clients }: Pick<SlackContext, 'clients'>,
+  click: CardClick,
+  text: string,
+): Promise<void> {
+  const recipient = { userId: click.user.id, channel: click.channel?.id };
+  await sendPrivateMessage(clients, { ...recipient, threadTs: findParentTs(click) }, text);
+  if (click.message?.subtype === 'thread_broadcast') await sendPrivateMessage(clients, recipient, text);
+}

@@ -1,0 +1,174 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { KnownBlock } from '@slack/types';
+import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { needsReason } from '../../domain/follow-up/follow-up.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
+import { withRequestId } from '../../lib/request-context.ts';
+import type { ActionPreparation } from '../../ports/engine.ts';
+import { OcpError } from '../../ports/ocp-client.ts';
+import type { SlackContext } from '../context.ts';
+import {
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateTakeoverInputs,
+} from '../form/fields/takeover.ts';
+import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
+import { type ModalHeader, rejectInputs, renderConfirmationModal } from '../modals/lifecycle.ts';
+import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
+import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
+import { createRequestView } from '../request-view.ts';
+import { formatDenial } from '../text/errors.ts';
+import { formatChannel } from '../text/mrkdwn.ts';
+import { filterFollowUps } from '../text/view-context.ts';
+import { REASON_BLOCK_ID, REST_BLOCK_ID, renderConfirmation } from '../views/modals/confirmation.ts';
+import {
+  CLUSTERS_BLOCK_ID,
+  FOLLOW_UPS_CLOSED,
+  KINDS_BLOCK_ID,
+  NOTHING_SELECTED,
+  OVERRIDE_REASON_REQUIRED,
+  renderClosingInputs,
+} from '../views/modals/follow-up-confirmation.ts';
+import { recheckFollowUps } from './request-list.ts';
+
+/** An action that the user `userId` takes on the request `id`. */
+type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
+
+/** The state of a confirmation modal between rendering and submission. */
+interface PendingConfirmation extends Pick<ActionPreparation, 'prompts' | 'clusters'> {
+  readonly header: ModalHeader;
+  readonly decision: CardDecision;
+  /** The blocks above the takeover inputs. */
+  readonly body?: readonly KnownBlock[];
+}
+
+/**
+ * Builds the confirmation modal for a decision, or returns the denial message if the user may not make it.
+ *
+ * @throws {OcpError} If the action needs takeover inputs and that OCP is unreachable.
+ */
+export async function prepareConfirmation(
+  slack: SlackContext,
+  request: MigrationRequest,
+  { decision: click, ...pending }: PendingConfirmation,
+) {
+  const { kind, userId } = click;
+  const preparation = await slack.engine.prepareAction(request, userId, kind);
+  if ('denial' in preparation) return [reportDenial(slack, click, preparation.denial, request)];
+  const { unreachableOcps, ...takeover } = preparation;
+  const body = renderConfirmation(kind, createRequestView(slack, request), unreachableOcps);
+  // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
+  const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
+  return renderPendingConfirmation(slack, { ...pending, ...takeover, decision, body });
+}
+
+/** Builds the Close Follow-Ups modal for all clusters or the one with this key, or returns the denial message. */
+export async function prepareClosing(
+  slack: SlackContext,
+  { header, decision }: PendingConfirmation,
+  clusterKey: string | undefined,
+) {
+  const { id, kind, userId } = decision;
+  // The user may just have fixed something in a console, which can reveal the next follow-up.
+  await recheckFollowUps(slack);
+  const request = await slack.engine.requireRequest(id);
+  const preparation = await slack.engine.prepareAction(request, userId, kind);
+  if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
+  const fullView = createRequestView(slack, request);
+  const view = clusterKey === undefined ? fullView : filterFollowUps(fullView, (key) => key === clusterKey);
+  if (view.status.followUps.length === 0)
+    return [reportDenial(slack, decision, 'action-unavailable', request)];
+
+  const onSubmit = async (state: ViewState) => {
+    const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
+    const clusters = state[CLUSTERS_BLOCK_ID] && getSelectedValues(state, CLUSTERS_BLOCK_ID);
+    const isSelected = (key?: string) => key === undefined || (clusters?.includes(key) ?? true);
+    const followUps = view.status.followUps.filter(
+      (followUp) => kinds.includes(followUp.kind) && isSelected(followUp.cluster),
+    );
+    if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
+    const reason = getTextValue(state, REASON_BLOCK_ID).trim();
+    if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec)))
+      return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
+    const denial = await withRequestId(id, () => recordDecision(slack, { ...decision, followUps, reason }));
+    return denial ?? { text: FOLLOW_UPS_CLOSED };
+  };
+  return renderConfirmationModal(header, [...renderConfirmation(kind, view), ...renderClosingInputs(view)], {
+    userId,
+    onSubmit,
+  });
+}
+
+function renderPendingConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
+  const { header, decision, body = [], prompts } = confirmation;
+  const blocks = [...body, ...renderTakeoverFields(prompts, true)];
+  const onSubmit = (state: ViewState) =>
+    withRequestId(decision.id, async () => {
+      const enteredSecrets = parseTakeoverSecrets(prompts, state);
+      const errors = validateTakeoverInputs(prompts, state);
+      if (Object.keys(errors).length > 0) return rejectInputs(errors);
+      const errorResponse = await verifyPasswords(slack, confirmation, enteredSecrets);
+      return (
+        errorResponse ??
+        recordDecision(
+          slack,
+          {
+            ...decision,
+            reason: getTextValue(state, REASON_BLOCK_ID),
+            coversRest: getSelectedValues(state, REST_BLOCK_ID).length > 0,
+          },
+          prompts && enteredSecrets,
+        )
+      );
+    });
+  return renderConfirmationModal(header, blocks, { userId: decision.userId, onSubmit });
+}
+
+/** Verifies the entered passwords with the OCP. Resolves to `undefined` if none is known to be wrong. */
+async function verifyPasswords(
+  slack: SlackContext,
+  confirmation: PendingConfirmation,
+  enteredSecrets: RequestSecrets,
+): Promise<ModalResponse | undefined> {
+  const { prompts, clusters = [], decision } = confirmation;
+  if (prompts === undefined) return undefined;
+  const hasEnteredPassword = (key: string) =>
+    enteredSecrets['root@sys']?.[key] !== undefined || enteredSecrets['proxyro@sys']?.[key] !== undefined;
+  const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
+  const check = { prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
+  const result = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {
+    // The secrets are checked again before the takeover, so an unreachable OCP does not block the decision.
+    if (error instanceof OcpError) return undefined;
+    throw error;
+  });
+  if (result === undefined || 'text' in result) return result;
+  const { wrongPasswords, passwords } = result;
+  if (wrongPasswords.length === 0) return undefined;
+  const rejection = rejectInputs(toPasswordErrors(prompts.passwords, wrongPasswords));
+  if (isDeepStrictEqual(passwords, prompts.passwords)) return rejection;
+  const modal = renderPendingConfirmation(slack, { ...confirmation, prompts: { ...prompts, passwords } });
+  return { ...modal, text: rejection.text };
+}
+
+/** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */
+export async function recordDecision(
+  slack: SlackContext,
+  decision: CardDecision,
+  enteredSecrets?: RequestSecrets,
+): Promise<ModalResponse | undefined> {
+  const result = await slack.engine.handleAction(decision.id, decision.userId, decision, enteredSecrets);
+  if (result.denial === undefined) return undefined;
+  return { text: reportDenial(slack, decision, result.denial, result.request) };
+}
+
+function reportDenial(
+  slack: SlackContext,
+  { kind, id, userId }: CardDecision,
+  denial: Denial,
+  request: MigrationRequest,
+) {
+  slack.log.warn('denied', { request: id, user: userId, action: kind, reason: denial });
+  return formatDenial(denial, kind, slack.engine.getStatus(request), formatChannel(slack.channel));
+}

@@ -1,0 +1,55 @@
+/** Gathers what a list shows about requests. */
+
+import pTimeout from 'p-timeout';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
+import { reportError } from '../client/error-reporter.ts';
+import type { SlackContext } from '../context.ts';
+import { createRequestView } from '../request-view.ts';
+import { formatListLine, type ListedRequest } from '../views/commands/request-list.ts';
+
+type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles' | 'fetchCardLink'>;
+
+/** Returns a request's view together with the link to its card. */
+export async function loadListedRequest(
+  slack: ListSources,
+  request: MigrationRequest,
+): Promise<ListedRequest> {
+  return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
+}
+
+export function loadListedRequests(
+  slack: ListSources,
+  requests: readonly MigrationRequest[],
+): Promise<ListedRequest[]> {
+  return Promise.all(requests.map((request) => loadListedRequest(slack, request)));
+}
+
+/** Formats a request on one line. With a `cluster` name or key, shows that cluster's outcome if it has one. */
+export async function formatRequestLine(
+  slack: ListSources,
+  request: MigrationRequest,
+  cluster = '',
+): Promise<string> {
+  const match = findClusterByName(request.spec, cluster);
+  return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
+}
+
+export async function loadRequestsWithFollowUps(slack: ListSources): Promise<ListedRequest[]> {
+  const requests = await slack.engine.loadActiveRequests();
+  return loadListedRequests(
+    slack,
+    requests.filter((request) => listFollowUps(request).length > 0),
+  );
+}
+
+/** Checks the open follow-ups again. If an OCP is slow, it resolves early, and the last results stand. */
+export async function recheckFollowUps(slack: SlackContext): Promise<void> {
+  const check = slack.engine
+    .checkFollowUps()
+    .catch((error: unknown) => reportError(slack, 'follow-up check', error));
+  await pTimeout(check, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
+}

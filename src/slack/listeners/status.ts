@@ -1,0 +1,106 @@
+import { matchesClusterName, type OcpListing, parseClusterKey } from '../../domain/cluster/cluster.ts';
+import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { isUnfinished } from '../../domain/migration/migration.ts';
+import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { reportError } from '../client/error-reporter.ts';
+import type { SlackContext } from '../context.ts';
+import { explainUnmatchedName } from '../form/loader.ts';
+import { buildMessage, type MessageContent } from '../text/blocks.ts';
+import { SEVERITY_ICONS } from '../text/icons.ts';
+import { escapeText } from '../text/mrkdwn.ts';
+import { filterFollowUps } from '../text/view-context.ts';
+import {
+  renderAmbiguousStatus,
+  renderRequestControls,
+  renderRequestStatus,
+  renderStatusOverview,
+  renderUnknownName,
+} from '../views/commands/commands.ts';
+import { renderFollowUps } from '../views/commands/follow-ups.ts';
+import { handleOcpStatusCommand } from './ocp-status.ts';
+import {
+  loadListedRequest,
+  loadListedRequests,
+  loadRequestsWithFollowUps,
+  recheckFollowUps,
+} from './request-list.ts';
+
+/** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
+export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  await recheckFollowUps(slack);
+  const openRequests = await slack.engine.loadOpenRequests();
+  if (query === '') return loadOverview(slack, openRequests);
+  const ocpName = query.toLowerCase().replace(/^ocp /, '');
+  // In practice mode, users may omit the prefix of the OCP's name.
+  const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
+  if (ocp !== undefined)
+    return handleOcpStatusCommand(slack, ocp.name).catch((error: unknown) =>
+      buildMessage(
+        `${SEVERITY_ICONS.warning} ${escapeText(reportError(slack, 'status command', error), 800)}`,
+      ),
+    );
+  const requestById = await loadRequestById(slack, query);
+  const matches = requestById ? [requestById] : listRequestsFor(query, openRequests);
+  if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
+  const [request] = matches;
+  if (request === undefined) return loadClusterStatus(slack, query);
+  return renderRequestStatus(await loadListedRequest(slack, request), query);
+}
+
+/** Prefers the requests that still have to migrate the named cluster to those that are done with it. */
+function listRequestsFor(name: string, requests: readonly MigrationRequest[]): MigrationRequest[] {
+  const all = requests.filter(({ spec }) => findClusterByName(spec, name));
+  const current = all.filter(({ migrations }) =>
+    migrations
+      .filter(isUnfinished)
+      .some(({ clusterSpecs }) => clusterSpecs.some((cluster) => matchesClusterName(name, cluster))),
+  );
+  return current.length > 0 ? current : all;
+}
+
+/** Handles an action that was typed as a command, such as `/moveout pause`, by showing the buttons for it. */
+export async function handleActionCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  if (query !== '') return handleStatusCommand(slack, query);
+  return renderRequestControls(await loadListedRequests(slack, await slack.engine.loadOpenRequests()));
+}
+
+async function loadOverview(slack: SlackContext, open: readonly MigrationRequest[]): Promise<MessageContent> {
+  const { engine } = slack;
+  const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
+  const [lastFinished] = await loadListedRequests(slack, ended);
+  return renderStatusOverview({
+    openRequests: await loadListedRequests(slack, open),
+    requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
+    lastFinished,
+  });
+}
+
+/** Responds for a cluster that is in no open request, with its last request and its follow-ups. */
+async function loadClusterStatus(slack: SlackContext, query: string): Promise<MessageContent> {
+  const { engine } = slack;
+  const { text, blocks } = await explainNoMatch(slack, query, await engine.fetchListings());
+  const requests = (await loadRequestsWithFollowUps(slack))
+    .map((request) => filterFollowUps(request, (key) => matchesClusterName(query, parseClusterKey(key))))
+    .filter(({ status }) => status.followUps.length > 0);
+  return { text, blocks: [...blocks, ...renderFollowUps(requests)] };
+}
+
+/** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */
+export async function loadRequestById(
+  { engine }: Pick<SlackContext, 'engine'>,
+  query: string,
+): Promise<MigrationRequest | undefined> {
+  const id = query.toUpperCase();
+  return REQUEST_ID_PATTERN.test(id) ? (await engine.loadRequest(id))?.request : undefined;
+}
+
+/** Responds to a name that matched nothing, and suggests similar ones. */
+export async function explainNoMatch(
+  slack: SlackContext,
+  query: string,
+  listings: readonly OcpListing[],
+): Promise<MessageContent> {
+  const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
+  return isUnknown ? renderUnknownName(text, suggestions) : buildMessage(text);
+}

@@ -1,0 +1,65 @@
+/** What the requester and the approvers are told about the backups. */
+import { countFirstBackups, forecastBackups } from '../../domain/follow-up/backup-forecast.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import { getClusterLabel } from '../../domain/status/cluster-status.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
+import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts';
+import { compact } from './mrkdwn.ts';
+
+export const FIRST_BACKUP_LOAD =
+  'First backups are full backups and may overlap, which adds load to the databases and the backup storage.';
+
+/** Says how many schedules Moveout recreates, how many clusters need manual work, and who starts first backups, as mrkdwn lines. */
+export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
+  const clusters = spec.migrations.flat();
+  const select = (forecast: ReturnType<typeof forecastBackups>) =>
+    clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
+  const scheduleCount = clusters.flatMap(({ backups }) => backups.recreated).length;
+  const pausedCount = clusters.flatMap(({ backups: { strategies, recreated } }) =>
+    strategies.filter(({ scope, isPaused }) => isPaused && recreated.includes(scope)),
+  ).length;
+  const [manual, none] = [select('manual'), select('none')];
+  const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
+    `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
+  const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
+  const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
+  const sentences = compact([
+    scheduleCount > 0 &&
+      `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}${formatPaused(pausedCount)}.`,
+    manual.length > 0 &&
+      `${formatClause(manual, 'needs', 'need')} someone to set up or start backups in ${formatTarget(spec)}${names}.`,
+    none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,
+  ]);
+  return compact([`*Backups:* ${sentences.join(' ')}`, formatFirstBackups(spec)]);
+}
+
+function formatFirstBackups(spec: RequestSpec): string | undefined {
+  const count = countFirstBackups(spec);
+  if (count === 0) return undefined;
+  const isCertain = spec.migrations
+    .flat()
+    .every(({ backups }) => backups.firstBackups.every((scope) => backups.recreated.includes(scope)));
+  const need = `${formatTarget(spec)} ${isCertain ? 'needs' : 'may need'} a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
+  const object = selectPlural(count, 'this backup', 'these backups');
+  return spec.startsFirstBackups
+    ? `${need} Moveout starts ${object} right after the takeover. ${FIRST_BACKUP_LOAD}`
+    : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
+}
+
+function formatPaused(count: number): string {
+  return count === 0 ? '' : ` (${count} paused, as before)`;
+}
+
+/** Says what became of the schedules and first backups; `undefined` if none has been checked. */
+export function formatBackupResult({ backupCounts }: RequestStatus): string | undefined {
+  const { recreated, paused, off, unknown, succeeded, pending, needed } = backupCounts;
+  const parts = compact([
+    recreated > 0 && `${formatCount(recreated, 'schedule')} recreated${formatPaused(paused)}`,
+    off > 0 && `${formatCount(off, 'schedule')} off`,
+    unknown > 0 && `${formatCount(unknown, 'schedule')} unconfirmed`,
+    succeeded > 0 && `${formatCount(succeeded, 'first backup')} succeeded`,
+    pending > 0 && `${formatCount(pending, 'first backup')} pending`,
+    needed > 0 && `${formatCount(needed, 'first backup')} still needed`,
+  ]);
+  return parts.length === 0 ? undefined : `*Backups:* ${parts.join(', ')}.`;
+}

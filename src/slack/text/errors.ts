@@ -1,0 +1,119 @@
+/** The messages for denied and failed actions. */
+
+import { ACTIONS } from '../../domain/actions/actions.ts';
+import type { Denial } from '../../domain/actions/decision.ts';
+import type { RoleDenial } from '../../domain/actions/permissions.ts';
+import type { ActionKind } from '../../domain/request/events.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
+import { SEVERITY_ICONS } from './icons.ts';
+import { joinItems } from './lists.ts';
+import { formatMention, truncate } from './mrkdwn.ts';
+
+/** Formats why a user lacks a role. `channel` is the text that refers to Moveout's channel. */
+export function formatAccessDenied(denial: RoleDenial, channel: string): string {
+  switch (denial) {
+    case 'not-full-member':
+      return 'Only full members of this workspace can do that.';
+    case 'not-in-channel':
+      return `Only members of ${channel} can do that.`;
+    case 'not-on-allowlist':
+      return "You do not have permission to do that. Ask Moveout's administrator for access.";
+    case 'channel-inaccessible':
+      return 'Moveout cannot see its channel, so it cannot check your permissions. Invite @Moveout, or check MOVEOUT_CHANNEL.';
+    case 'slack-app-misconfigured':
+      return "Slack does not allow Moveout to check your permissions. Ask Moveout's administrator to run /moveout doctor, which shows the fix.";
+    case 'unknown':
+      return 'Moveout could not check your permissions with Slack. Try again in a minute.';
+  }
+}
+
+/** Formats why the action `kind` was denied. `status` is the request's status after the denial. */
+export function formatDenial(
+  denial: Denial,
+  kind: ActionKind,
+  status: RequestStatus,
+  channel: string,
+): string {
+  switch (denial) {
+    case 'own-request':
+      return 'You cannot approve or reject your own request. Someone else must review it.';
+    case 'observation-unconfirmed':
+      return 'An OCP has just reported an unexpected change, which Moveout is confirming. Try again in a minute.';
+    case 'requester-deactivated':
+      return 'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.';
+    case 'requester-unknown':
+      return 'Slack did not confirm that the requester is still active. Try again in a minute.';
+    case 'reason-missing':
+      return 'Enter a reason, so that the requester knows what to change.';
+    case 'stale-card':
+    case 'action-unavailable':
+      return formatLateClick(kind, status);
+    case 'not-full-member':
+    case 'not-in-channel':
+    case 'not-on-allowlist':
+    case 'channel-inaccessible':
+    case 'slack-app-misconfigured':
+    case 'unknown':
+      return formatAccessDenied(denial, channel);
+  }
+}
+
+function formatLateClick(
+  kind: ActionKind,
+  { id, closed, endedAt, approvedBy, phase }: RequestStatus,
+): string {
+  if (kind === 'close-follow-ups')
+    return 'These follow-ups are no longer open. Run `/moveout status` to see what is.';
+  if (endedAt !== undefined && closed !== undefined)
+    return closed.outcome === 'expired'
+      ? 'This request has expired, so your click had no effect.'
+      : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
+  if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
+  if (ACTIONS[kind].role === 'approver' && phase !== 'awaiting-approval')
+    return `This request was already approved by ${joinItems(approvedBy.map(formatMention))}, so your click had no effect.`;
+  return `The request has changed, so your click had no effect. Check the card again, or run \`/moveout status ${id}\`.`;
+}
+
+/** Shown instead of the message of an unexpected error. */
+export const INTERNAL_ERROR_MESSAGE =
+  'Moveout hit an internal error. Ask its administrator to check the log.';
+
+/** Formats a click or submission that the storage refused. `reason` is a sentence from the storage layer. */
+export function formatNotSaved(reason: string): string {
+  return `Nothing was saved. ${reason} Try again.`;
+}
+
+/** Formats why the inputs of a modal were not accepted. `reasons` are lines of mrkdwn. */
+export function formatRejectedInput(reasons: readonly string[]): string {
+  return [`${SEVERITY_ICONS.error} *Nothing was submitted.*`, ...reasons].join('\n');
+}
+
+const STATUS_ADVICE = 'Run `/moveout status` to see what was saved.';
+
+/** The messages for a failed click or submission that may have been saved nevertheless. */
+export const ACTION_FAILURES = {
+  'maybe-saved': `Moveout lost the connection to its storage, so it is unclear whether your action was saved. ${STATUS_ADVICE}`,
+  operational: `Moveout could not complete your action. ${STATUS_ADVICE}`,
+  internal: `${INTERNAL_ERROR_MESSAGE} ${STATUS_ADVICE}`,
+} as const;
+
+/** Shown when a user interacts with a modal whose session no longer exists. */
+export const SESSION_EXPIRED_MESSAGE =
+  'This dialog has expired, because it was open for an hour or Moveout restarted. Close it and open it again.';
+
+/** Shown in a modal whose content Slack has rejected. */
+export const VIEW_REJECTED_MESSAGE =
+  "Slack could not show this dialog. Close it and try again. If that fails too, ask Moveout's administrator to check the log.";
+
+/** Shown when someone submits a modal that was opened for another user. */
+export const WRONG_USER_MESSAGE = 'This dialog was opened by someone else, so you cannot submit it.';
+
+/** Formats the text that replaces a duplicate card. `link` is the mrkdwn that refers to the current one. */
+export function formatOutdatedCard(link: string): string {
+  return `This card is no longer updated. Use the current card for ${link}.`;
+}
+
+/** Formats the short form of a message that Slack has rejected, from its notification text. */
+export function formatRejectedMessage(notification: string): string {
+  return `${truncate(notification, 500)}\nSlack rejected the full message. Run \`/moveout status\` for the details.`;
+}

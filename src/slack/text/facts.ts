@@ -1,0 +1,100 @@
+import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import type { ClusterStatus } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import { formatEstimatedDuration, formatEstimatedTime, formatTimeAgo } from './dates.ts';
+import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
+import { compact, escapeText, formatMention, truncate } from './mrkdwn.ts';
+import type { RequestView, ViewContext } from './view-context.ts';
+
+/** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
+export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
+  const spaced = constant.replace(/^(TAKING|MOVING)(OVER|OUT)$/, '$1 $2').replaceAll('_', ' ');
+  const words = truncate(spaced.charAt(0) + spaced.slice(1).toLowerCase(), 40);
+  return style === 'plain' ? words : escapeText(words);
+}
+
+/** Formats the value of the Database field, such as `Last seen running at 21:14 UTC`. */
+export function formatDatabase({ database: { state, asOf } }: ClusterStatus, context: ViewContext): string {
+  if (state === undefined) return 'Unknown';
+  const text = formatOcpConstant(state);
+  return asOf === undefined ? text : `Last seen ${text.toLowerCase()} at ${formatTimeAgo(asOf, context)}`;
+}
+
+/** Formats the value of the Managed by field, such as `OCP hz` or `No OCP`. */
+export function formatManagement({ management }: Pick<ClusterStatus, 'management'>): string {
+  switch (management.kind) {
+    case 'managed':
+      return formatOcps(management.ocps);
+    case 'elsewhere':
+      return management.ocp === undefined ? 'Another OCP' : `OCP ${management.ocp}`;
+    case 'unwatched':
+      return 'No longer checked';
+    case 'unmanaged':
+      return 'No OCP';
+    case 'unknown':
+      return 'Unknown';
+  }
+}
+
+/** Formats the Database field for several clusters. Those in the same state share the oldest report's time. */
+export function formatDatabases(clusters: readonly ClusterStatus[], context: ViewContext): string {
+  return formatPerCluster(clusters, (cluster) => {
+    const { state, asOf } = cluster.database;
+    const [oldest] = clusters
+      .flatMap(({ database }) => (database.state === state && database.asOf) || [])
+      .toSorted();
+    return formatDatabase({ ...cluster, database: { state, asOf: asOf && oldest } }, context);
+  });
+}
+
+/** These keep a field within Slack's 2,000 characters. */
+const MAX_FIELD_LINES = 4;
+const MAX_NAMES_PER_LINE = 3;
+
+/** Formats one value for all clusters if they agree, and otherwise one line per value with its clusters. */
+export function formatPerCluster(
+  clusters: readonly ClusterStatus[],
+  format: (cluster: ClusterStatus) => string,
+): string {
+  const groups = groupBy(clusters, format);
+  const [first] = clusters;
+  if (first !== undefined && groups.length === 1) return format(first);
+  const hiddenCount = groups.slice(MAX_FIELD_LINES).flat().length;
+  return compact([
+    ...groups
+      .slice(0, MAX_FIELD_LINES)
+      .map((group) => `${formatClusters(group, MAX_NAMES_PER_LINE)}: ${format(group[0])}`),
+    hiddenCount > 0 && `and ${formatCount(hiddenCount, 'more cluster')}`,
+  ]).join('\n');
+}
+
+/** Formats what a migration means for the databases and their monitoring, for someone who decides on it. */
+export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migrations' | 'target'>): string {
+  const clusterSpecs = migrations.flat();
+  const database = clusterSpecs.every(({ status }) => status === 'RUNNING')
+    ? selectPlural(clusterSpecs.length, 'The database keeps running.', 'The databases keep running.')
+    : 'Moveout does not start or stop any database.';
+  return target === undefined
+    ? `${database} Monitoring and backups stop until someone performs the takeover in another OCP.`
+    : `${database} Monitoring and backups pause until the takeover.`;
+}
+
+/** Formats the estimate. The end is given only if breaks postpone it, because two rounded values could disagree. */
+export function formatExpectedDuration(view: RequestView): string | undefined {
+  if (view.status.estimate === undefined) return undefined;
+  const { durationMs, nights, endsAt, isGuess } = view.status.estimate;
+  return compact([
+    `*Duration:* About ${formatEstimatedDuration(durationMs)}`,
+    nights.length > 1 && `over ${nights.length} nights, ending ${formatEstimatedTime(endsAt, view)}`,
+    isGuess && '(a guess)',
+  ]).join(' ');
+}
+
+/** Formats the requester's answer on how applications connect; `undefined` if the form did not ask. */
+export function formatConnectionMode(spec: RequestSpec): string | undefined {
+  const { connectionMode, requester } = spec;
+  if (connectionMode === undefined) return undefined;
+  const direct = listKnownProxies(spec).length > 0 ? 'Directly to some clusters' : 'Directly';
+  return `*Applications connect:* ${connectionMode === 'direct' ? direct : 'Through an OBProxy'}, according to ${formatMention(requester)}.`;
+}

@@ -1,0 +1,181 @@
+/** The catalog of failures: why something did not work. `problems.ts` says what failed and what to click. */
+import type { Failure } from '../../domain/migration/failure.ts';
+import type { FailureCause } from '../../domain/migration/failure-cause.ts';
+import { joinItems, selectPlural } from './lists.ts';
+import { compact, escapeText, formatCode, toSingleLine, truncate } from './mrkdwn.ts';
+
+/** How external names and texts are embedded in a sentence. */
+interface Markup {
+  readonly name: (name: string) => string;
+  readonly text: (text: string) => string;
+}
+
+const MAX_TEXT_LENGTH = 500;
+const MRKDWN: Markup = {
+  name: (name) => formatCode(name),
+  text: (text) => escapeText(text, MAX_TEXT_LENGTH),
+};
+const PLAIN_TEXT: Markup = {
+  name: (name) => truncate(toSingleLine(name), 80),
+  text: (text) => truncate(toSingleLine(text), MAX_TEXT_LENGTH),
+};
+
+/** Formats a failure as whole sentences in mrkdwn. Empty if nothing is known about it. */
+export function formatFailure(failure: Failure | undefined): string {
+  return describeFailure(failure ?? {}, MRKDWN);
+}
+
+/** Formats a failure as unescaped plain text, for a field error. */
+export function formatPlainFailure(failure: Failure | undefined): string {
+  return describeFailure(failure ?? {}, PLAIN_TEXT);
+}
+
+/** Formats why the form's target cannot take over, as plain text. An objection in unknown words may be about the source. */
+export function formatTargetRejection(source: string, failure: Failure = {}): string {
+  const reason = formatPlainFailure(failure);
+  if (failure.cause?.code !== 'precheck-failed' || failure.kind !== undefined) return reason;
+  return `${reason} If the only cause is that OCP ${source} still manages the cluster, choose None under Target OCP, and take it over in the console afterward.`;
+}
+
+const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
+  'other-task-running': 'another OCP task is running',
+  'other-task-failed': 'another OCP task has failed',
+  'start-missed': 'the start time was missed',
+};
+
+/** Formats a failure as a short phrase to put in parentheses; `undefined` if it needs whole sentences. */
+export function formatFailureSummary({ cause }: Failure): string | undefined {
+  if (cause?.code === 'already-requested')
+    return `request ${cause.requestId} or its follow-ups are still open`;
+  if (cause?.code === 'not-listed') return `no longer listed in OCP ${cause.ocp}`;
+  return cause && SUMMARIES[cause.code];
+}
+
+function describeFailure({ cause, message, detail, ocp }: Failure, markup: Markup): string {
+  const reporter = ocp === undefined ? 'OCP' : `OCP ${ocp}`;
+  const quote = detail && `"${markup.text(detail)}"`;
+  if (cause?.code === 'precheck-failed' && quote)
+    return compact([
+      `OCP ${cause.ocp}'s takeover precheck reported: ${quote}`,
+      message && markup.text(message),
+      ...listPrecheckAdvice(cause),
+    ]).join(' ');
+  return compact([
+    cause && describeCause(cause, markup),
+    quote && `${reporter} reported: ${quote}`,
+    message && markup.text(message),
+  ]).join(' ');
+}
+
+function listPrecheckAdvice(cause: Extract<FailureCause, { code: 'precheck-failed' }>): string[] {
+  return compact([
+    cause.hasIdcMismatch &&
+      `Make the IDC and region match: run ALTER SYSTEM ALTER ZONE … SET IDC (or REGION) in the cluster, or edit the host in OCP ${cause.ocp}.`,
+    cause.isStopped && 'The cluster is stopped, so start the cluster first.',
+  ]);
+}
+
+function describeCause(cause: FailureCause, { name, text }: Markup): string {
+  const list = (names: readonly string[]) => joinItems(names.map(name));
+  const ocp = 'ocp' in cause ? `OCP ${cause.ocp}` : 'OCP';
+  const cluster = 'cluster' in cause && cause.cluster !== undefined ? name(cause.cluster) : 'the cluster';
+  switch (cause.code) {
+    case 'unrecognized':
+      return `A newer version of Moveout found a problem that this version cannot describe (${name(cause.storedCode)}).`;
+    case 'metadata-cluster':
+      return `${cluster} stores ${ocp}'s own data, so it cannot be moved out.`;
+    case 'move-out-aborted':
+      return `Someone aborted the move-out of ${cluster}, and ${ocp} still lists the cluster as MOVINGOUT. Contact OceanBase support.`;
+    case 'other-task-failed':
+      return `Task ${cause.taskId} for ${cluster} has failed. Retry or roll back that task in ${ocp}'s Task Center first.`;
+    case 'other-task-running':
+      return `Another task is running on ${cluster} in ${ocp}.`;
+    case 'unsupported-status':
+      return `${ocp} lists ${cluster} as ${text(cause.status)}. Only a RUNNING, STOPPED or UNAVAILABLE cluster can be moved out.`;
+    case 'standby-first':
+      return `${cluster} has a standby, ${name(cause.standby)} in ${ocp}, which must be moved out first.`;
+    case 'standbys-unknown':
+      return `Moveout cannot check whether ${ocp} still manages the ${selectPlural(cause.standbys.length, 'standby', 'standbys')} ${list(cause.standbys)}.`;
+    case 'proxy-on-hosts':
+      return `OBProxy ${name(cause.proxy)} runs on the hosts of ${cluster}. It must move out first. Before you move it, run ${name(`/moveout status ${cause.ocp}`)} for the steps that keep its clusters together.`;
+    case 'name-conflict':
+      return `${ocp} already manages a different cluster with the same name and ID as ${cluster}.`;
+    case 'services-unreported':
+      return `${ocp} lists a host without its address or services, so Moveout cannot tell what else runs on the hosts of ${cluster}.`;
+    case 'host-use-unknown':
+      return `Moveout cannot check whether ${ocp} uses the hosts of ${cluster}. If ${ocp} was decommissioned, remove it from ${name('OCP_NAMES')}.`;
+    case 'all-hosts-offline':
+      return `${ocp} lists ${cluster} as running, but all of its hosts as offline. This can happen while OCP is being upgraded.`;
+    case 'hosts-added':
+      return `${list(cause.hosts)} ${selectPlural(cause.hosts.length, 'was', 'were')} added to ${cluster} after this request was submitted. Submit a new request.`;
+    case 'proxies-unreported':
+      return `${ocp} did not report which OBProxies are linked to ${cluster}.`;
+    case 'backups-unreported':
+      return `${ocp} did not report a backup strategy of ${cluster}, which the move-out would delete.`;
+    case 'proxy-linked':
+      return `An OBProxy was linked to ${cluster} after this request was submitted. Submit a new request.`;
+    case 'encryption-key-lost':
+      return 'Moveout no longer has the encryption key for the credential file. Submit a new request.';
+    case 'start-missed':
+      return 'The migration could not start within the approved time.';
+    case 'already-requested':
+      return `The cluster is already part of request ${cause.requestId}.`;
+    case 'name-reserved':
+      return `Request ${cause.requestId} includes another cluster with the same name and ID, and ${ocp} can manage only one of them.`;
+    case 'different-password':
+      return `The password differs from that of the other clusters. Submit a separate request, or set ${name('MOVEOUT_PASSWORD_COMMAND')}.`;
+    case 'precheck-failed':
+      return [`${ocp}'s takeover precheck failed.`, ...listPrecheckAdvice(cause)].join(' ');
+    case 'stale-record': {
+      const record = `Under Clusters in ${ocp}, the old record of ${cluster} has the status`;
+      if (cause.status === 'taking-over') return `${record} Taking Over.`;
+      const advice =
+        cause.proxies.length === 0
+          ? 'Deleting only that record does not affect the database.'
+          : `That record keeps applications connected through OBProxy ${list(cause.proxies)}, so delete the record only as a last resort.`;
+      return `${record} Moved Out. ${advice}`;
+    }
+    case 'ssh-credential-missing':
+      return `${ocp} needs an SSH credential to add ${list(cause.hosts)}.`;
+    case 'host-type-missing':
+      return `${ocp} needs a host type to add ${list(cause.hosts)}. Create one in ${ocp} under Hosts > Add Host.`;
+    case 'ssh-ports-differ':
+      return `The hosts use different SSH ports, so a takeover cannot add them. Give ${list(cause.hosts)} the same SSH port.`;
+    case 'identity-unconfirmed':
+      return cause.found === undefined
+        ? `${ocp} did not confirm that the cluster it connected to is ${cluster}.`
+        : `${ocp} found a different cluster, ${name(cause.found)}, at the address of ${cluster}.`;
+    case 'password-missing':
+      return `Moveout does not have the ${name(cause.account)} password of ${cluster}.`;
+    case 'not-listed':
+      return `${ocp} no longer lists ${cluster}.`;
+    case 'id-unreported':
+      return `${ocp} lists a cluster that may be ${cluster}, but reports no ID for it.`;
+    case 'hosts-unreported':
+      return `${ocp} lists ${cluster}, but reports no hosts for it.`;
+    case 'empty-host-list':
+      return `${ocp} returned an empty host list.`;
+    case 'empty-cluster-list':
+      return `${ocp} returned an empty cluster list, but its hosts still run the cluster.`;
+    case 'empty-lists':
+      return `${ocp} lists no clusters and no hosts. It may be restarting.`;
+    case 'hidden-cluster':
+      return `${ocp}'s hosts run ${cluster}, but Moveout's OCP user cannot see the cluster. Check that user's permissions.`;
+    case 'hosts-unreachable':
+      return `${ocp} lists ${cluster}, but cannot reach any of its hosts.`;
+    case 'task-missing':
+      return `${ocp} lists ${cluster} as ${text(cause.status)}, but shows no task for it.`;
+    case 'cluster-busy':
+      return `${ocp} lists ${cluster} as ${text(cause.status)}.`;
+    case 'operation-unlisted':
+      return `${ocp} shows no task for Moveout's request yet.`;
+    case 'result-unlisted':
+      return `${ocp}'s cluster list does not show the result of its task yet.`;
+    case 'sighting-unresolved':
+      return `${ocp} listed ${cluster} earlier, and has not confirmed whether it manages the cluster.`;
+    case 'taken-over-elsewhere':
+      return `Someone took ${cluster} over in ${ocp}.`;
+    case 'unexpected-location':
+      return `${ocp} unexpectedly changed what it reports about the cluster. Moveout acts on that only if it lasts.`;
+  }
+}

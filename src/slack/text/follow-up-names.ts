@@ -1,0 +1,56 @@
+/** Names follow-ups, and the clusters and tenants that they concern. */
+
+import type { BackupScope } from '../../domain/follow-up/backup-scope.ts';
+import { CLUSTER_SCOPE, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
+import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
+import { listAffectedClusters } from '../../domain/status/status.ts';
+import { formatClusters, formatCount, joinItems } from './lists.ts';
+import { formatCode } from './mrkdwn.ts';
+
+/** Names each kind, in the modal that closes follow-ups and in the report of that. */
+export const FOLLOW_UP_TITLES: Readonly<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Managed by two OCPs',
+  unmanaged: 'Takeover',
+  'location-unknown': 'Location unknown',
+  'obproxy-takeover': 'OBProxy takeover',
+  'backups-off': 'Backups are off',
+  'first-backup': 'First backup needed',
+  'backup-overdue': 'First backup overdue',
+  'backups-unknown': 'Backups unknown',
+  'hand-off': 'Manual migration',
+  'credential-import': 'Credential import',
+  'backup-pending': 'First backup running',
+};
+
+/** A line names this many tenants. It counts them if there are more. */
+const MAX_NAMED_TENANTS = 2;
+
+/** Names the clusters or tenants that follow-ups of one kind concern. */
+export function formatAffected(
+  followUps: readonly FollowUpRef[],
+  status: RequestStatus,
+  maxNames = followUps.length,
+): string {
+  const clusters = listAffectedClusters(status, followUps);
+  const isOfTenant = ({ scope = CLUSTER_SCOPE }: FollowUpRef) => parseBackupScope(scope).kind === 'tenant';
+  if (followUps.length > MAX_NAMED_TENANTS && followUps.every(isOfTenant))
+    return `${formatCount(followUps.length, 'tenant')} of ${formatClusters(clusters, maxNames)}`;
+  const names = clusters.flatMap(({ key, label }) =>
+    followUps
+      .filter(({ cluster }) => cluster === key)
+      .map(({ scope = CLUSTER_SCOPE }) => formatBackupScope(label, scope)),
+  );
+  return joinItems(names, maxNames);
+}
+
+/** Names what a backup strategy of the named cluster applies to, such as ``tenant `points` of `loyalty` ``. */
+export function formatBackupScope(clusterName: string, scopeKey: string): string {
+  const name = formatCode(clusterName);
+  const format = (scope: BackupScope): string => {
+    if (scope.kind === 'second-copy') return `the secondary backup of ${format(scope.of)}`;
+    if (scope.kind === 'tenant') return `tenant ${formatCode(scope.name)} of ${name}`;
+    return scope.kind === 'cluster' ? name : `the tenants of ${name}`;
+  };
+  return format(parseBackupScope(scopeKey));
+}

@@ -1,0 +1,337 @@
+/** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
+
+import type { BackupObstacle } from '../../domain/follow-up/backup-obstacle.ts';
+import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
+import {
+  areBackupsOff,
+  type FollowUp,
+  includesFollowUp,
+  isAboutLocation,
+  isRoutine,
+  needsReason,
+} from '../../domain/follow-up/follow-up.ts';
+import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
+import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
+import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
+import type { ManualStep } from '../../domain/status/manual-steps.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import {
+  listAffectedClusters,
+  listUnsettledClusters,
+  listUnsettledFollowUps,
+} from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import type { Reply } from '../views/thread/reply.ts';
+import { formatButtonReference } from './actions.ts';
+import { formatTimeAgo } from './dates.ts';
+import { formatFailure } from './failures.ts';
+import { formatAffected, formatBackupScope } from './follow-up-names.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
+import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatOcps,
+  joinItems,
+  MAX_LIST_LENGTH,
+  selectPlural,
+} from './lists.ts';
+import { compact, escapeText, formatCode, formatMention, formatPlainName } from './mrkdwn.ts';
+import {
+  DELETE_WARNING,
+  formatActNow,
+  formatCanWait,
+  formatManualOwner,
+  formatSteps,
+  listReleaseSteps,
+  OLD_RECORD_WARNING,
+} from './next-step.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Follow-ups of one kind that share their next step, and therefore their line. */
+type FollowUpGroup = readonly [FollowUp, ...FollowUp[]];
+
+/** What the catalog needs to know about a group. */
+interface GroupFacts {
+  readonly clusters: readonly ClusterStatus[];
+  /** The clusters or tenants that it concerns, formatted. */
+  readonly names: string;
+  /** The managing OCPs, and a link if there is exactly one. */
+  readonly ocps: readonly string[];
+  readonly ocp: string;
+  readonly view: RequestView;
+}
+
+const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
+  'managed-twice': ({ ocps, names, clusters, view }) =>
+    `${names} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps(ocps)}.\n${DELETE_WARNING}\n${formatSteps(listReleaseSteps(ocps, view))}`,
+  unmanaged({ names, clusters, view }) {
+    const { target, requester } = view.spec;
+    const management = clusters[0]?.management;
+    const since = clusters.length === 1 && management?.kind === 'unmanaged' && management.since;
+    const impact = since
+      ? `has had no monitoring or backups since ${formatTimeAgo(since, view)}`
+      : `${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups`;
+    return [
+      `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take over Cluster.`,
+      DELETE_WARNING,
+      `Ask ${formatMention(requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
+    ].join('\n');
+  },
+  'location-unknown'({ names, view }) {
+    const links = Object.keys(view.consoles ?? {}).map((ocp) => formatOcpLink(ocp, view));
+    return `Moveout cannot tell whether exactly one OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
+  },
+  'obproxy-takeover': ({ view }) => formatProxyTakeover(view),
+  'backups-off': ({ names, ocp }) =>
+    `Backups are off for ${names}. Set them up in ${ocp} under Backup & Recovery.`,
+  'first-backup': ({ names, ocp }) =>
+    `A first backup is needed for ${names} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+  'backup-overdue': ({ names, ocp }) =>
+    `The first backup of ${names} has been running for over a day. Check its progress in ${ocp} under Backup & Recovery.`,
+  'backups-unknown': ({ names, ocp }) =>
+    `Moveout cannot tell whether backups are on for ${names}. Check them in ${ocp} under Backup & Recovery.`,
+  'hand-off': ({ names, ocps, ocp, view }) =>
+    ocps.join() === view.spec.source
+      ? `In the Task Center of ${ocp}, finish or roll back any move-out of ${names}. One that finishes leaves the cluster without an OCP until its takeover.`
+      : `Confirm that the manual migration of ${names} is finished.`,
+  'credential-import': ({ names, ocp }) =>
+    `Import the credentials of ${names} into ${ocp} under Credential Management.`,
+  'backup-pending': ({ names, ocp }) =>
+    `Moveout is waiting for ${ocp} to finish the first backup of ${names}. This needs no action.`,
+};
+
+function formatProxyTakeover(view: RequestView): string {
+  const { source, target, phase } = view.status;
+  const proxies = listKnownProxies(view.spec);
+  const ocp = phase === 'completed' ? formatOcpLink(target, view) : 'one OCP';
+  return compact([
+    `Take over each OBProxy of this request once all of its clusters are in ${ocp}. Open or create an OBProxy cluster there and click Take over OBProxy, which interrupts connections.`,
+    '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
+    proxies.length > 0 &&
+      `If OCP ${source} still lists ${formatNames(proxies)}, choose a quiet hour and follow the OBProxy steps in ${formatCode(`/moveout status ${source}`)}.`,
+  ]).join('\n');
+}
+
+/** Groups follow-ups that can share a line, keeping their order. */
+export function groupFollowUps(followUps: readonly FollowUp[]): FollowUpGroup[] {
+  return groupBy(followUps, ({ kind, ocps }) => [kind, ocps]);
+}
+
+/** Formats a group without a bullet: what is missing, and what to do about it. */
+export function formatFollowUpGroup(
+  group: FollowUpGroup,
+  view: RequestView,
+  maxNames = MAX_LIST_LENGTH,
+): string {
+  const [{ kind, ocps }] = group;
+  return CATALOG[kind]({
+    clusters: listAffectedClusters(view.status, group),
+    names: formatAffected(group, view.status, maxNames),
+    ocps,
+    ocp: formatOcpLink(ocps.length === 1 ? ocps[0] : undefined, view),
+    view,
+  });
+}
+
+/** Formats a group with a checkbox, unless it asks nothing of anyone. */
+export function formatFollowUpItem(group: FollowUpGroup, view: RequestView, maxNames?: number): string {
+  return `${group[0].kind === 'backup-pending' ? PHASE_ICONS.running : '☐'} ${formatFollowUpGroup(group, view, maxNames)}`;
+}
+
+/** Formats all open follow-ups with all of their names. */
+export function formatFollowUpItems(view: RequestView): string[] {
+  return groupFollowUps(view.status.followUps).map((group) => formatFollowUpItem(group, view, group.length));
+}
+
+export function getFollowUpIcon(followUps: readonly FollowUp[]): string | undefined {
+  if (followUps.every(isRoutine)) return undefined;
+  return SEVERITY_ICONS[followUps[0]?.kind === 'managed-twice' ? 'critical' : 'warning'];
+}
+
+const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
+  'separate-log-storage': 'Moveout cannot recreate a strategy with separate log storage.',
+  'storage-key-missing': "Its storage key must be entered in OCP's console.",
+  'ocp-too-old': 'Before OCP V4.3.2, tenant strategies can only be created in the console.',
+  'not-ready': 'OCP was not ready when Moveout tried to recreate this strategy.',
+};
+
+/** Formats the open follow-ups with their details on further lines, such as the previous backup strategies. */
+export function formatChecklistLines(view: RequestView, formatLine = formatFollowUpItem): string[] {
+  return groupFollowUps(view.status.followUps).flatMap((group) => [
+    formatLine(group, view, group.length),
+    ...listGroupDetails(group, view).map((detail) => `      • ${detail}`),
+  ]);
+}
+
+function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
+  const { status, spec } = view;
+  const [{ kind }] = group;
+  const clusters = listAffectedClusters(status, group);
+  if (kind === 'credential-import') {
+    const requester = formatMention(spec.requester);
+    const files = clusters.flatMap(({ credentialFile }) => credentialFile ?? []);
+    return compact([
+      spec.exportedInConsole && `${requester} exported them in OCP ${spec.source}'s console.`,
+      files.length > 0 &&
+        `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
+    ]);
+  }
+  if (kind === 'backup-pending' || kind === 'backup-overdue') return [];
+  if (kind === 'first-backup') return group.map((followUp) => formatFirstBackup(followUp, view));
+  return clusters.flatMap(({ key, label, strategies }) =>
+    strategies
+      .filter(({ scope }) => kind === 'unmanaged' || includesFollowUp(group, { kind, cluster: key, scope }))
+      .map((strategy) => formatPreviousStrategy(formatBackupScope(label, strategy.scope), strategy)),
+  );
+}
+
+/** Names the backups that a migration has stalled on, and gives the reason for the first. */
+export function formatMissingBackups(missing: readonly FollowUpRef[], status: RequestStatus): string {
+  const [first] = missing;
+  const { rejection, obstacle, firstBackup } =
+    status.clusters
+      .find(({ key }) => key === first?.cluster)
+      ?.strategies.find(({ scope }) => scope === first?.scope) ?? {};
+  const reason =
+    formatFailure(firstBackup?.rejection) ||
+    escapeText(rejection ?? '', 300) ||
+    (obstacle
+      ? BACKUP_OBSTACLES[obstacle]
+      : 'OCP did not confirm them within five minutes. Its Task Center may show why.');
+  return `Backups ${first?.kind === 'backups-unknown' ? 'may be' : 'are'} off for ${formatAffected(missing, status)}. ${reason}`;
+}
+
+function formatPreviousStrategy(subject: string, { summary, rejection, obstacle }: PreviousStrategy): string {
+  return compact([
+    summary === undefined
+      ? `Moveout could not read the previous backup strategy for ${subject}.`
+      : `Previous backup strategy for ${subject}: ${escapeText(summary, 400)}.`,
+    rejection !== undefined && escapeText(rejection, 300),
+    obstacle !== undefined && BACKUP_OBSTACLES[obstacle],
+  ]).join(' ');
+}
+
+function formatFirstBackup(followUp: FollowUp, view: RequestView): string {
+  const {
+    scope = '',
+    ocps: [ocp],
+  } = followUp;
+  const [cluster] = listAffectedClusters(view.status, [followUp]);
+  const tenant = formatAffected([followUp], view.status);
+  const { firstBackup } = cluster?.strategies.find((strategy) => strategy.scope === scope) ?? {};
+  const result = cluster?.firstBackups?.[scope];
+  const id = firstBackup?.taskId;
+  const link = ocp && id ? formatTaskLink({ ocp, id }, view) : formatOcpLink(ocp, view);
+  if (result?.kind === 'failed')
+    return `The first backup of ${tenant} failed. See ${link}, which reports: ${escapeText(result.reason, 300)}`;
+  if (firstBackup === undefined) return `Back up ${tenant}.`;
+  const reason =
+    formatFailure(firstBackup.rejection) ||
+    `OCP lists no running backup, and no successful one since the takeover. See ${link}.`;
+  return `Moveout tried to start a backup of ${tenant}. ${reason}`;
+}
+
+/** Formats the manual steps under their own heading; empty if there are none. */
+export function formatAdviceLines(view: RequestView): string[] {
+  const steps = view.status.manualSteps.map((step) => `• ${formatManualStep(step, view)}`);
+  return steps.length === 0 ? [] : ['\n*Advice*', ...steps];
+}
+
+function formatManualStep(step: ManualStep, view: RequestView): string {
+  const source = formatOcpLink(view.status.source, view);
+  const target = formatOcpLink(view.status.target, view);
+  const nameHosts = (hosts: readonly string[]) =>
+    `${selectPlural(hosts.length, 'host', 'hosts')} ${formatHosts(hosts, view.spec.migrations.flat())}`;
+  switch (step.kind) {
+    case 'migrate-neighbors':
+      return `Migrate ${formatNames(step.neighbors)} out of ${source} too. Until then, two OCPs manage a shared host.`;
+    case 'stale-record':
+      return formatStaleRecordAdvice(step.ocp, [step.cluster]);
+    case 'delete-hosts':
+      return `Before the takeover, open Hosts in ${source} and delete ${nameHosts(step.hosts)} from the inventory. The servers keep running.`;
+    case 'retain-hosts': {
+      const pronoun = selectPlural(step.hosts.length, 'this host', 'these hosts');
+      return `${source} ${step.isUncertain ? 'may still list' : 'still lists'} ${nameHosts(step.hosts)}. Do not delete ${pronoun} from ${source}'s inventory, because ${target} could then lose its connection to ${pronoun}.`;
+    }
+  }
+}
+
+/** Names the records that unfinished takeovers have left in an OCP. `clusters` are keys. */
+export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]): string {
+  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Ask OceanBase support how to clear it.\n${OLD_RECORD_WARNING}`;
+}
+
+/** Opens the next step for a request's follow-ups with who must act, and when. Routine work has no such opening. */
+export function formatFollowUpOpening(view: RequestView): string | undefined {
+  const { followUps } = view.status;
+  const unsettled = listUnsettledClusters(view.status);
+  const owner = formatManualOwner(unsettled, view);
+  if (owner !== undefined)
+    return `*Next step:* ${owner} *Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.`;
+  if (unsettled.length > 0) return `*Next step:* ${formatActNow(view)}`;
+  if (followUps.every(isRoutine)) return undefined;
+  if (followUps[0]?.kind === 'obproxy-takeover')
+    return `*Next step:* Finish the OBProxy takeover, and confirm it with ${formatButtonReference('close-follow-ups', view.status)}.`;
+  const cost = followUps.some(areBackupsOff)
+    ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
+    : 'Until then, these backups may be off.';
+  return `*Next step:* ${formatCanWait(view, cost)}`;
+}
+
+/** Formats the next step for some follow-ups, by default those of the clusters that are not safely in one OCP. Empty if there are none. */
+export function formatUnsettledLines(
+  view: RequestView,
+  followUps = listUnsettledFollowUps(view.status),
+): string[] {
+  return compact([
+    formatFollowUpOpening({ ...view, status: { ...view.status, followUps } }),
+    ...groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, view)),
+  ]);
+}
+
+const IMPACTS: Partial<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Two OCPs manage',
+  unmanaged: 'No OCP that Moveout knows manages',
+  'backup-overdue': 'A first backup is overdue in',
+};
+
+/** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
+export function formatResultAlert(group: FollowUpGroup, view: RequestView, mentions: string): Reply {
+  const isCritical = isAboutLocation(group[0]);
+  const prefix = `${SEVERITY_ICONS[isCritical ? 'critical' : 'warning']} ${mentions}`;
+  const impact = IMPACTS[group[0].kind] ?? 'Backups are off in';
+  const labels = listAffectedClusters(view.status, group).map(({ label }) => label);
+  const example = group[0].kind === 'first-backup' ? [formatFirstBackup(group[0], view)] : [];
+  return {
+    text: [
+      `${prefix} *${impact} ${formatNames(labels, 3)}*`,
+      ...example,
+      ...formatUnsettledLines(view, group),
+    ].join('\n'),
+    notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
+    topic: { kind: 'unapproved-result' },
+    isBroadcast: isCritical,
+  };
+}
+
+/** Formats the all-clear for clusters that two OCPs managed. */
+export function formatManagedTwiceEnd(clusters: readonly ClusterStatus[]): string {
+  return `${PHASE_ICONS.completed} Only one OCP manages ${formatClusters(clusters)} now.`;
+}
+
+/** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */
+export function formatDailyReminder(view: RequestView, mentions: string): Reply {
+  const { followUps } = view.status;
+  const headline = `Reminder: ${formatCount(followUps.length, 'follow-up')} ${selectPlural(followUps.length, 'is', 'are')} still open.`;
+  const notification = compact([getFollowUpIcon(followUps), mentions, headline]).join(' ');
+  const text = compact([
+    notification,
+    listUnsettledFollowUps(view.status).length > 0 && formatFollowUpOpening(view),
+    ...formatFollowUpItems(view),
+    !followUps.every((followUp) => needsReason(followUp, view.spec)) &&
+      `Afterward, click ${formatButtonReference('close-follow-ups', view.status)} on the card or in \`/moveout status\`.`,
+  ]).join('\n');
+  return { text, notification, topic: { kind: 'daily-reminder' } };
+}

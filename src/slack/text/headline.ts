@@ -1,0 +1,167 @@
+/** The headline of a request. It states the impact, and works alone as a notification. */
+
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
+import { describeProblemClusters, getUrgency } from '../../domain/status/advice.ts';
+import type { Problem } from '../../domain/status/problem.ts';
+import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  isManagedTwice,
+  isUnmanaged,
+  listClustersInPhase,
+  listMigrationClusters,
+  listUnsettledClusters,
+  listWaitingClusters,
+} from '../../domain/status/status.ts';
+import { formatSetback } from './cluster-notes.ts';
+import { formatTime, formatTimeAgo } from './dates.ts';
+import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
+import { formatCode, formatPlainName } from './mrkdwn.ts';
+import type { RequestView } from './view-context.ts';
+
+/** {@link formatHeadlineNames} in the headline's style. */
+type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
+
+const MAX_HEADLINE_NAMES = 2;
+
+/**
+ * Formats a request's headline, without its icon.
+ *
+ * @param style `plain` leaves out all markup, for notification text.
+ */
+export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
+  const formatName = style === 'mrkdwn' ? formatCode : formatPlainName;
+  const name: ClusterNamer = (clusters) => formatHeadlineNames(clusters, formatName);
+  const { status } = view;
+  const problem = findMainProblem(status);
+  // The facts below a headline concern the main problem, so the headline must not be about another cluster.
+  const subjects =
+    problem === undefined ? status.clusters : listMigrationClusters(status, problem.migrationIndex);
+  const managedTwice = subjects.filter(isManagedTwice);
+  if (managedTwice.length > 0 && status.severity === 'critical')
+    return formatManagedTwice(managedTwice, name);
+  if (problem !== undefined)
+    return formatProblemHeadline(problem, view, name, style === 'mrkdwn' ? formatTimeAgo : formatTime);
+  return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
+}
+
+/** Names a few clusters, or counts them if there are more. */
+export function formatHeadlineNames(
+  clusters: readonly ClusterStatus[],
+  formatName: (name: string) => string = formatCode,
+): string {
+  return clusters.length > MAX_HEADLINE_NAMES
+    ? formatCount(clusters.length, 'cluster')
+    : joinItems(clusters.map(({ label }) => formatName(label)));
+}
+
+function formatManagedTwice(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
+  const ocps = new Set(
+    clusters.flatMap(({ management }) => (management.kind === 'managed' ? management.ocps : [])),
+  );
+  return `${name(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
+}
+
+function formatProblemHeadline(
+  problem: Problem,
+  view: RequestView,
+  name: ClusterNamer,
+  formatSince: typeof formatTime,
+): string {
+  const { status } = view;
+  const clusters = describeProblemClusters(problem, status);
+  const unmanaged = clusters.filter(isUnmanaged);
+  const management = unmanaged[0]?.management;
+  // Someone may have deleted it, or taken it over in an OCP that is not configured.
+  const missing = listMigrationClusters(status, problem.migrationIndex).filter(isUnmanaged);
+  if (problem.code === 'moved-externally' && missing.length > 0)
+    return `${name(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
+  if (management?.kind === 'unmanaged') {
+    const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
+    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
+  }
+  if (problem.code !== 'managed-twice' && getProblemSeverity(problem, status) === 'critical')
+    return `${name(clusters)} may have no monitoring or backups`;
+  if (problem.code === 'backups-failed') return `Moveout could not set up the backups of ${name(clusters)}`;
+  if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
+  if (problem.code === 'outcome-unknown')
+    return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
+  if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
+  if (getUrgency(problem, status) === 'now') return `Migration of ${name(clusters)} needs attention now`;
+  return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
+}
+
+function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
+  const { status } = view;
+  const { phase, source, target, startsAt } = status;
+  const all = name(status.clusters);
+  const verb = target === undefined ? 'move' : 'migrate';
+  const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
+  if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
+  if (phase === 'paused') return formatPauseHeadline(view, name);
+  if (phase === 'scheduled' && startsAt !== undefined) {
+    const queued = name(listClustersInPhase(status, 'queued'));
+    return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;
+  }
+  const returning = listClustersInPhase(status, 'rolling-back');
+  if (returning.length > 0) return `Returning ${name(returning)} to OCP ${source}`;
+  // A count matches the progress bar, but a name must not suggest that a canceled migration is running.
+  const remaining = status.clusters.filter((cluster) => cluster.phase !== 'not-migrated');
+  const subject =
+    status.clusters.length > MAX_HEADLINE_NAMES || remaining.length === 0 ? all : name(remaining);
+  return `${target === undefined ? 'Moving' : 'Migrating'} ${subject} ${route}`;
+}
+
+function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
+  const { pause } = status;
+  const queued = name(listWaitingClusters(status));
+  const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
+  if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged, name)}`;
+  if (pause?.reason === 'unapproved-result') return 'Paused after a result that was worse than approved';
+  if (pause?.reason === 'canary') return 'Paused after the first cluster';
+  if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
+  if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
+  const clusters = listMigrationClusters(status, pause?.migrationIndex);
+  return `Paused after the migration of ${name(clusters)} was ${formatSetback(clusters)}`;
+}
+
+function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
+  const outcome = formatOutcome(view, name);
+  const { followUps } = view.status;
+  const serious = followUps.filter((followUp) => !isRoutine(followUp));
+  // Then the outcome already says that the takeover is open.
+  const isAwaitingTakeover =
+    serious.every(({ kind }) => kind === 'unmanaged') &&
+    listClustersInPhase(view.status, 'moved-out', 'handed-off').some(isUnmanaged);
+  if (serious.length === 0 || isAwaitingTakeover) return outcome;
+  if (serious[0]?.kind === 'obproxy-takeover') return `${outcome} · OBProxy takeover open`;
+  return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
+}
+
+function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
+  const { phase, source, target, clusters, progress } = status;
+  const all = name(clusters);
+  const destination = target === undefined ? `moved out of OCP ${source}` : `migrated to OCP ${target}`;
+  const unmanaged = clusters.filter(isUnmanaged);
+  if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
+    const subject = unmanaged.length === clusters.length ? 'and' : `· ${name(unmanaged)}`;
+    return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'is', 'are')} waiting for your takeover`;
+  }
+  if (phase === 'completed') return `${all} ${destination}`;
+  const notMigrated = `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'rejected') return `Rejected: ${notMigrated}`;
+  if (phase === 'canceled') return `Canceled: ${notMigrated}`;
+  if (phase === 'expired') return `Expired: ${notMigrated}`;
+  if (phase === 'rolled-back')
+    return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
+  const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
+  if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover, name);
+  if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
+  const handedOff = listClustersInPhase(status, 'handed-off');
+  if (handedOff.length > 0) return `Moveout stopped migrating ${name(handedOff)}`;
+  return notMigrated;
+}
+
+function formatAwaitedTakeover(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
+  return `${name(clusters)} ${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups until a manual takeover`;
+}

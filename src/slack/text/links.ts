@@ -1,0 +1,36 @@
+/** Links or names the places that a reader is sent to. */
+import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import { formatLink } from './blocks.ts';
+import { joinItems } from './lists.ts';
+import { escapeText, formatCode } from './mrkdwn.ts';
+import type { ViewContext } from './view-context.ts';
+
+type LinkContext = Pick<ViewContext, 'consoles'>;
+
+/** Formats `OCP hz` as a link to its console's start page. `undefined` is the target of a request that has none. */
+export function formatOcpLink(ocp: string | undefined, { consoles }: LinkContext): string {
+  return ocp === undefined ? 'the new OCP' : formatLink(consoles?.[ocp], `OCP ${ocp}`);
+}
+
+/** Formats `task 4012 in OCP hz` as a link to its page. Without an ID, it points to the Task Center. */
+export function formatTaskLink(
+  { ocp, id }: { readonly ocp: string; readonly id?: number | undefined },
+  context: LinkContext,
+): string {
+  if (id === undefined) return `the task in the Task Center of ${formatOcpLink(ocp, context)}`;
+  const url = context.consoles?.[ocp];
+  // OceanBase's deployer prints this address after a takeover. No other page has a confirmed one.
+  return formatLink(url && `${url}/task/${id}`, `task ${id} in OCP ${ocp}`);
+}
+
+/** Names all of these hosts, each with its address if the name identifies one host of these clusters. */
+export function formatHosts(names: readonly string[], clusterSpecs: readonly ClusterSpec[] = []): string {
+  const hosts = clusterSpecs.flatMap(listSpecHosts);
+  const items = names.map((name) => {
+    const [address, other] = new Set(hosts.filter((host) => host.name === name).map((host) => host.address));
+    const hasAddress = address !== undefined && address !== name && other === undefined;
+    return hasAddress ? `${formatCode(name)} (${escapeText(address, 60)})` : formatCode(name);
+  });
+  return joinItems(items, items.length);
+}

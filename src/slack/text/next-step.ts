@@ -1,0 +1,65 @@
+/** The parts that every next step has: who must act and when, and then the steps. */
+import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
+import { isAtDestination } from '../../domain/status/request-status.ts';
+import { type ClusterStatus, listClustersInPhase } from '../../domain/status/status.ts';
+import { formatTime, formatTimeAgo } from './dates.ts';
+import { formatOcpLink } from './links.ts';
+import { formatClusters } from './lists.ts';
+import { compact, formatMention, type TextParts } from './mrkdwn.ts';
+import type { RequestView, ViewContext } from './view-context.ts';
+
+/** Accompanies any advice near OCP's Delete button, on a line of its own. */
+export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the data.*';
+
+/** Replaces {@link DELETE_WARNING} for a record that an unfinished takeover may have left. */
+export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
+
+/** Opens a next step that cannot wait. */
+export function formatActNow({ spec }: RequestView): string {
+  return `${formatMention(spec.requester)} or whoever is on call must *act now*.`;
+}
+
+/** Opens a next step that can wait. `cost` is a sentence that says what waiting costs. */
+export function formatCanWait({ spec }: RequestView, cost: string): string {
+  return `This *can wait* for ${formatMention(spec.requester)}. ${cost}`;
+}
+
+/** Says who is finishing the migration of one of these clusters manually, and since when; `undefined` if no one is. */
+export function formatManualOwner(clusters: readonly ClusterStatus[], view: RequestView): string | undefined {
+  const open = listClustersInPhase({ clusters }, 'handed-off').filter(
+    (cluster) => !isAtDestination(cluster, view.status),
+  );
+  const { handedOffBy, endedAt, migrationIndex } = open.at(-1) ?? {};
+  if (handedOffBy === undefined || endedAt === undefined) return undefined;
+  const names = formatClusters(open.filter((cluster) => cluster.migrationIndex === migrationIndex));
+  return `${formatMention(handedOffBy)} has been finishing the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
+}
+
+/** Formats the time until which waiting is reasonable, to follow "by". */
+export function formatWaitLimit(since: string | undefined, context: ViewContext): string {
+  const limit = new Date(new Date(since ?? context.now).getTime() + WAIT_LIMIT_MINUTES * 60_000);
+  return limit > context.now
+    ? `${formatTime(limit, context)} (a ${WAIT_LIMIT_MINUTES}-minute limit)`
+    : formatTimeAgo(limit, context);
+}
+
+/** Formats steps as lines, which are numbered if there are several. */
+export function formatSteps(parts: TextParts): string {
+  const steps = compact(parts);
+  return steps.map((step, index) => (steps.length > 1 ? `${index + 1}. ${step}` : step)).join('\n');
+}
+
+/** Lists the steps that leave a cluster with only one of the OCPs that manage it. */
+export function listReleaseSteps(
+  ocps: readonly string[],
+  context: ViewContext & Partial<RequestView>,
+): string[] {
+  // After a rollback, the approval no longer says where the operators want the cluster.
+  const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
+  const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
+  const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
+  const release = 'open the cluster, click Migrate Cluster and select no hosts. That releases it';
+  if (target !== undefined)
+    return [`In ${links.join(' and ')}, ${release}, and OCP ${target} keeps it, as approved.`];
+  return [`Decide which OCP must give the cluster up: ${links.join(' or ')}.`, `In that OCP, ${release}.`];
+}

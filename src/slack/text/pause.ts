@@ -1,0 +1,109 @@
+/** Why a request is paused or will pause, and what to do about it. */
+import {
+  listActiveClusters,
+  listClustersInPhase,
+  listMigrationClusters,
+  listUnsettledFollowUps,
+  type Pause,
+} from '../../domain/status/status.ts';
+import { formatButtonReference } from './actions.ts';
+import { formatLastProblem, formatSetback } from './cluster-notes.ts';
+import { formatTimeAgo } from './dates.ts';
+import { formatUnsettledLines } from './follow-ups.ts';
+import { formatOcpLink } from './links.ts';
+import { formatClusters, selectPlural } from './lists.ts';
+import { compact, formatMention } from './mrkdwn.ts';
+import { formatCanWait, formatSteps } from './next-step.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Announces the pause after the canary. */
+export const CANARY_NOTICE = 'The request pauses after the first cluster, so that you can check the result.';
+
+/** Formats the lines of mrkdwn that follow the headline of a paused request. Empty if it is not paused. */
+export function formatPauseText(view: RequestView): string {
+  const { pauses } = view.status;
+  const texts = pauses.map((pause) => describePause(pause, view));
+  const [main] = texts;
+  if (main === undefined) return '';
+  const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
+  const steps = formatSteps([...texts.map(({ check }) => check), main.decision]);
+  const urgent = listUnsettledFollowUps(view.status);
+  const unsettled = formatUnsettledLines(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
+  const owner = formatCanWait(view, `The queued clusters stay in OCP ${view.status.source} until then.`);
+  const opening =
+    unsettled.length > 0
+      ? [...unsettled, '*After that, for the queued clusters only:*']
+      : [`*Next step:* ${owner}`];
+  return compact([...causes, ...opening, steps]).join('\n');
+}
+
+/** The wording of one reason for a pause, as whole sentences. */
+interface PauseText {
+  /** Takes the place of the headline if that gives another reason. */
+  readonly summary?: string;
+  readonly cause?: string | undefined;
+  /** What to do before resuming. */
+  readonly check?: string;
+  /** What to click afterward. */
+  readonly decision: string;
+}
+
+function describePause(pause: Pause, view: RequestView): PauseText {
+  const { status, spec } = view;
+  const resume = formatButtonReference('resume', status);
+  const cancel = formatButtonReference('cancel', status);
+  if (pause.reason === 'operator')
+    return {
+      cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
+      decision: `When the migration should continue, click ${resume}.`,
+    };
+  if (pause.reason === 'unapproved-result')
+    return {
+      summary: 'The request also paused after a result that was worse than approved.',
+      check: 'Make sure that the queued clusters will not have the same problem.',
+      decision: `Click ${resume}.`,
+    };
+  if (pause.reason === 'downtime') {
+    const downtime =
+      pause.downSince === undefined
+        ? 'for a long time'
+        : `from ${formatTimeAgo(pause.downSince, view)} to ${formatTimeAgo(pause.since, view)}`;
+    return {
+      cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
+      check: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}.`,
+      decision: `If the request is still wanted, click ${resume}. Otherwise, click ${cancel}.`,
+    };
+  }
+  const clusters = listMigrationClusters(status, pause.migrationIndex);
+  const names = formatClusters(clusters);
+  if (pause.reason === 'canary') {
+    const result = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
+    return {
+      summary: 'The request also paused after the first cluster, so that you can check the result.',
+      check:
+        status.target === undefined
+          ? `Take ${names} over in the new OCP. Check that ${result}.`
+          : `In ${formatOcpLink(status.target, view)}, check that ${result}.`,
+      decision: `Click ${resume}.`,
+    };
+  }
+  const lastProblem = clusters[0] && formatLastProblem(clusters[0], view);
+  return {
+    summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
+    cause: lastProblem && `*Last problem:* ${lastProblem}`,
+    check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
+    decision: `Click ${resume}, or choose ${cancel} from the ⋯ menu.`,
+  };
+}
+
+/** Announces that a request with queued clusters will pause after a migration; `undefined` if it will not. */
+export function formatUpcomingPause({ status }: RequestView): string | undefined {
+  const { phase, pause, isCanaryPending } = status;
+  if (phase === 'paused' || listClustersInPhase(status, 'queued').length === 0) return undefined;
+  if (pause === undefined) return isCanaryPending ? CANARY_NOTICE : undefined;
+  const names = formatClusters(listActiveClusters(status));
+  if (names === '') return undefined;
+  return pause.reason === 'operator'
+    ? `The request pauses after ${names}, as ${formatMention(pause.by)} asked.`
+    : `The request pauses after ${names}.`;
+}

@@ -1,0 +1,76 @@
+/** The one-line progress of a request with several migrations. */
+import {
+  type ClusterPhase,
+  type ClusterStatus,
+  listActiveClusters,
+  listClustersInPhase,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
+import { formatEstimatedTime } from './dates.ts';
+import { formatClusters, formatCount, MAX_LIST_LENGTH } from './lists.ts';
+import { compact } from './mrkdwn.ts';
+import type { RequestView } from './view-context.ts';
+
+const BAR_LENGTH = 10;
+const HALF_DAY_MS = 12 * 3_600_000;
+
+const ACTIVITIES: Partial<Record<ClusterPhase, string>> = {
+  'moving-out': 'moving out',
+  'taking-over': 'taking over',
+  'rolling-back': 'rolling back',
+};
+
+/** Whether a request has more than one migration. A primary with its standbys is one. */
+export function hasSeveralMigrations({ clusters }: Pick<RequestStatus, 'clusters'>): boolean {
+  return clusters.some(({ migrationIndex }) => migrationIndex > 0);
+}
+
+/** Formats a bar such as `███░░░░░░░`. It is empty only before the first cluster, and full only after the last. */
+export function formatProgressBar({ done, total }: RequestStatus['progress']): string {
+  const filled = done === 0 ? 0 : Math.max(1, Math.floor((BAR_LENGTH * done) / total));
+  return '█'.repeat(filled).padEnd(BAR_LENGTH, '░');
+}
+
+/** Formats a line such as ``13 of 40 migrated · Now: `bank-14` (taking over) · Queued: 26 clusters · ETA 01:20 UTC``. */
+export function formatProgressLine(view: RequestView): string {
+  const { status } = view;
+
+  const active = listActiveClusters(status);
+  // The clusters of a migration all move out before the first is taken over.
+  const phase = active.find((cluster) => cluster.phase === 'moving-out')?.phase ?? active[0]?.phase;
+  const activity = phase && ACTIVITIES[phase];
+  return compact([
+    formatProgressCount(status),
+    activity && `Now: ${formatClusters(active)} (${activity})`,
+    formatTonight(view, active.length) ?? formatQueue(listClustersInPhase(status, 'queued')),
+    formatEta(view),
+  ]).join(' · ');
+}
+
+function formatQueue(queued: readonly ClusterStatus[]): string | undefined {
+  if (queued.length === 0) return undefined;
+  return `Queued: ${queued.length > MAX_LIST_LENGTH ? formatCount(queued.length, 'cluster') : formatClusters(queued)}`;
+}
+
+/** Counts the clusters that fit into the next permitted hours, if the request needs more than one night. */
+function formatTonight({ status: { estimate }, now }: RequestView, activeCount: number): string | undefined {
+  const [night, nextNight] = estimate?.nights ?? [];
+  if (night === undefined || nextNight === undefined || estimate?.isLowerBound || estimate?.isGuess)
+    return undefined;
+  const count = night.clusters - activeCount;
+  if (count <= 0) return undefined;
+  return `${Date.parse(night.startsAt) - now.getTime() < HALF_DAY_MS ? 'Tonight' : 'Next night'}: ${count} more`;
+}
+
+/** A request that waits for a user has no ETA. */
+function formatEta(view: RequestView): string | undefined {
+  const { estimate, phase } = view.status;
+  if (estimate === undefined || estimate.isGuess || (phase !== 'running' && phase !== 'scheduled'))
+    return undefined;
+  return `ETA ${formatEstimatedTime(estimate.endsAt, view)}${estimate.isLowerBound ? ' at the earliest' : ''}`;
+}
+
+/** Formats a count such as `13 of 40 migrated`. */
+export function formatProgressCount({ progress, target }: RequestStatus): string {
+  return `${progress.done} of ${progress.total} ${target === undefined ? 'moved out' : 'migrated'}`;
+}

@@ -1,0 +1,110 @@
+/** The buttons of a card and its alerts: which ones appear, where, and under which labels. */
+import type { ActionsBlock } from '@slack/types';
+import { isRequestAction } from '../../../domain/request/events.ts';
+import { listProblemActions } from '../../../domain/status/advice.ts';
+import type { Problem } from '../../../domain/status/problem.ts';
+import { PROBLEMS } from '../../../domain/status/problem-rules.ts';
+import { isOverride } from '../../../domain/status/recovery-status.ts';
+import { findActiveStall, type RequestStatus } from '../../../domain/status/status.ts';
+import { sortBy } from '../../../lib/sorting.ts';
+import { type CardAction, encodeButtonValue, toCardActionId } from '../../ids.ts';
+import { ACTION_TEXTS, formatCardActionLabel } from '../../text/actions.ts';
+import { buildButton, buildOption } from '../../text/blocks.ts';
+import { compact } from '../../text/mrkdwn.ts';
+
+/** Slack's limit for an overflow menu. */
+const MAX_MENU_ITEMS = 5;
+/** The actions that are dropped, in this order, if the menu is too long. */
+const DROPPABLE_ACTIONS: readonly CardAction[] = [
+  'close-follow-ups',
+  'details',
+  'pause',
+  'retry-blocked',
+  'task',
+  'skip',
+];
+
+/**
+ * Renders a card's actions: the recommended one in green, the other likely ones (overrides in red), and a menu with the rest.
+ *
+ * @param isPrivate Leaves out Approve and Reject, because approval happens only on the card in the channel.
+ */
+export function renderCardButtons(status: RequestStatus, isPrivate = false): ActionsBlock {
+  const actions = listCardActions(status).filter(
+    (action) => !isPrivate || (action !== 'approve' && action !== 'reject'),
+  );
+  return renderButtonRow(actions, listLikelyActions(status), status);
+}
+
+/** Renders those of the card's actions that concern one problem, which may be none. A pause gets them all. */
+export function renderAlertButtons(problem: Problem | undefined, status: RequestStatus): ActionsBlock[] {
+  if (problem === undefined) return [renderCardButtons(status)];
+  const isActive = problem.migrationIndex === status.activeMigrationIndex;
+  const own = compact<CardAction>([isActive && 'task', ...listProblemActions(problem, status)]);
+  const actions = listCardActions(status).filter((action) => own.includes(action));
+  const likely = problem.state === 'stalled' ? listLikelyActions(status) : own;
+  return actions.length === 0 ? [] : [renderButtonRow(actions, likely, status)];
+}
+
+function renderButtonRow(
+  actions: readonly CardAction[],
+  likely: readonly CardAction[],
+  status: RequestStatus,
+): ActionsBlock {
+  const primary = actions.find((action) => action === status.recommendedAction);
+  const others = actions.filter((action) => action !== primary);
+  const isRed = (action: CardAction) => isRequestAction(action) && isOverride(action, status);
+  const toValue = (action: CardAction) =>
+    encodeButtonValue({
+      action,
+      id: status.id,
+      versionToken: status.actions.find(({ kind }) => kind === action)?.versionToken ?? '',
+    });
+  const renderButton = (action: CardAction, appearance = {}) =>
+    buildButton(formatCardActionLabel(action, status), toCardActionId(action), toValue(action), appearance);
+  const options = fitToMenu(others.filter((action) => !likely.includes(action))).map((action) =>
+    buildOption(formatCardActionLabel(action, status), toValue(action)),
+  );
+  const elements = compact([
+    primary && renderButton(primary, { style: 'primary' }),
+    ...others
+      .filter((action) => likely.includes(action))
+      .map((action) => renderButton(action, isRed(action) ? { style: 'danger' } : {})),
+    options.length > 0 && { type: 'overflow' as const, action_id: 'card.menu', options },
+  ]);
+  // A fixed block ID keeps an open menu open when the card is edited.
+  return { type: 'actions', block_id: 'card.row', elements };
+}
+
+/** Lists the actions in the order of the buttons after the green one, and of the menu. */
+function listCardActions(status: RequestStatus): CardAction[] {
+  const hasEnded = status.endedAt !== undefined;
+  const order = Object.keys(ACTION_TEXTS);
+  return compact<CardAction>([
+    status.hasTask && 'task',
+    ...sortBy(status.actions, ({ kind }) => order.indexOf(kind)).map(({ kind }) => kind),
+    hasEnded && status.requestableClusters.length > 0 && 'request-again',
+    hasEnded && status.startedAt !== undefined && 'summary',
+    'details',
+  ]);
+}
+
+/** Lists the actions that get a button of their own, if the request offers them. */
+function listLikelyActions(status: RequestStatus): readonly CardAction[] {
+  const { phase, pause, endedAt, hasTask, activeMigrationIndex } = status;
+  if (endedAt !== undefined) return ['request-again', 'close-follow-ups', 'summary'];
+  const stall = findActiveStall(status);
+  if (stall !== undefined) return PROBLEMS[stall.code].likely;
+  if (phase === 'awaiting-approval') return ['approve', 'reject'];
+  if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
+  if (phase === 'needs-attention') return ['retry-blocked'];
+  return activeMigrationIndex === undefined && !hasTask
+    ? ['retry-blocked', 'cancel']
+    : ['retry-blocked', 'task'];
+}
+
+function fitToMenu(actions: readonly CardAction[]): CardAction[] {
+  const excess = Math.max(0, actions.length - MAX_MENU_ITEMS);
+  const dropped = DROPPABLE_ACTIONS.filter((action) => actions.includes(action)).slice(0, excess);
+  return actions.filter((action) => !dropped.includes(action));
+}

@@ -1,0 +1,311 @@
+/** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
+
+import type { KnownBlock, SectionBlock } from '@slack/types';
+import { getUniqueHostName } from '../../../domain/cluster/cluster-plan.ts';
+import { isRoutine } from '../../../domain/follow-up/follow-up.ts';
+import type { RequestSpec } from '../../../domain/request/events.ts';
+import { describeProblemClusters } from '../../../domain/status/advice.ts';
+import type { Problem } from '../../../domain/status/problem.ts';
+import { findMainProblem } from '../../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  findSetbackIndex,
+  isManagedTwice,
+  isUnmanaged,
+  isWatchedCluster,
+  listAffectedClusters,
+  listClustersInPhase,
+  listMigrationClusters,
+  listUnsettledClusters,
+  listUnsettledFollowUps,
+  type RequestStatus,
+} from '../../../domain/status/status.ts';
+import { formatBackupForecast } from '../../text/backups.ts';
+import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../../text/blocks.ts';
+import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
+import { formatFullTime, formatTime } from '../../text/dates.ts';
+import { formatDecision } from '../../text/decisions.ts';
+import {
+  formatConnectionMode,
+  formatDatabases,
+  formatImpact,
+  formatManagement,
+  formatPerCluster,
+} from '../../text/facts.ts';
+import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
+import {
+  formatFollowUpItem,
+  formatFollowUpOpening,
+  formatUnsettledLines,
+  groupFollowUps,
+} from '../../text/follow-ups.ts';
+import { formatHeadline } from '../../text/headline.ts';
+import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../../text/lists.ts';
+import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import { formatPauseText, formatUpcomingPause } from '../../text/pause.ts';
+import { formatProblem } from '../../text/problems.ts';
+import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../../text/progress-line.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import { renderCardButtons } from './buttons.ts';
+
+/** What a card depends on besides its request. */
+export interface CardOptions {
+  /** A notice that no real cluster is affected, as in practice mode. */
+  readonly notice?: string | undefined;
+  /** Set if the card is shown to only one user, possibly outside the channel. */
+  readonly isPrivate?: boolean;
+}
+
+type Field = readonly [label: string, value: string];
+
+/** The parts of a card, from top to bottom. The buttons come between `remarks` and `notes`. */
+interface CardBody {
+  readonly quote?: string;
+  readonly fields?: readonly Field[];
+  readonly lines?: TextParts;
+  readonly remarks?: TextParts;
+  readonly notes?: TextParts;
+}
+
+const MAX_FOLLOW_UPS = 3;
+/** Limits the lines above the buttons, and also those below them. */
+const TEXT_LIMIT = { maxBlocks: 10 };
+
+export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
+  const { quote, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
+  const icon = getStatusIcon(view.status);
+  const blocks: KnownBlock[] = [
+    buildSection(compact([`${icon} *${formatHeadline(view)}*`, quote && `> ${quote}`]).join('\n')),
+    ...renderFields(fields),
+    ...buildSections(compact(lines), TEXT_LIMIT),
+    ...buildSections(compact(remarks), TEXT_LIMIT),
+    renderCardButtons(view.status, options.isPrivate),
+    ...buildSections(compact(notes), TEXT_LIMIT),
+    buildContextBlock(formatFooter(view, options)),
+  ];
+  return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
+}
+
+/** Chores stay off a card that is running, or that has something more urgent to say. */
+function showsChores(status: RequestStatus): boolean {
+  return (
+    status.phase !== 'running' &&
+    status.problems.length === 0 &&
+    !(status.phase === 'paused' && status.unapprovedResults.length > 0) &&
+    listUnsettledClusters(status).length === 0
+  );
+}
+
+function renderFields(fields: readonly Field[]): SectionBlock[] {
+  if (fields.length === 0) return [];
+  return [{ type: 'section', fields: fields.map(([label, value]) => buildMrkdwn(`*${label}*\n${value}`)) }];
+}
+
+function describeRequest(view: RequestView): CardBody {
+  const { status } = view;
+  const problem = findMainProblem(status);
+  if (problem !== undefined) return describeProblem(problem, view);
+  if (status.endedAt !== undefined) return describeEnded(view);
+  if (status.phase === 'awaiting-approval') return describeApproval(view);
+  if (status.clusters.some(isManagedTwice) && status.severity === 'critical')
+    return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatClusterNotes(view)] };
+  return status.phase === 'paused' ? describePause(view) : describeProgress(view);
+}
+
+function describeProblem(problem: Problem, view: RequestView): CardBody {
+  const { status } = view;
+  const text = formatProblem(problem, view);
+  return {
+    fields: listFacts(describeProblemClusters(problem, status), view),
+    lines: [`*Problem:* ${text.problem}`, `*Next step:* ${text.nextStep}`],
+    notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
+  };
+}
+
+/** Lists the Database and Managed by fields. `unmanagedText` replaces the plain `No OCP`. */
+function listFacts(clusters: readonly ClusterStatus[], view: RequestView, unmanagedText?: string): Field[] {
+  if (!clusters.some(isWatchedCluster)) return [];
+  const formatManager = (cluster: ClusterStatus) =>
+    (isUnmanaged(cluster) && unmanagedText) || formatManagement(cluster);
+  return [
+    ['Database', formatDatabases(clusters, view)],
+    ['Managed by', formatPerCluster(clusters, formatManager)],
+  ];
+}
+
+const NO_MONITORING = 'No OCP: no monitoring or backups';
+
+function describeApproval(view: RequestView): CardBody {
+  const { spec, status } = view;
+  const deleted = listHostNames(spec, 'hostsToDelete');
+  const retained = listHostNames(spec, 'retainedHosts');
+  const deletion =
+    deleted.length === 0
+      ? 'None'
+      : `${formatNames(deleted)}. The ${selectPlural(deleted.length, 'server keeps', 'servers keep')} running.`;
+  return {
+    quote: escapeText(spec.reason, 600),
+    fields: [
+      ['Requested by', formatMention(spec.requester)],
+      ['Starts', status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)],
+      ['Impact', formatImpact(spec)],
+    ],
+    lines: [
+      status.clusters.length > 1 && formatMigrationOrder(view),
+      `*Hosts to delete from OCP ${status.source}'s inventory:* ${deletion}`,
+      retained.length > 0 &&
+        `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
+      formatConnectionMode(spec),
+      ...formatBackupForecast(spec),
+      formatUpcomingPause(view),
+      ...formatSkippedClusters(spec),
+      ...formatWarnings(view),
+    ],
+  };
+}
+
+function listHostNames({ migrations }: RequestSpec, list: 'hostsToDelete' | 'retainedHosts'): string[] {
+  const clusterSpecs = migrations.flat();
+  const hosts = new Map(clusterSpecs.flatMap((cluster) => cluster[list]).map((host) => [host.id, host]));
+  return [...hosts.values()].map((host) => getUniqueHostName({ clusterSpecs }, host));
+}
+
+function formatMigrationOrder({ spec, status }: RequestView): string {
+  const names = status.clusters.map((cluster, index) => {
+    const followsPrimary = status.clusters[index - 1]?.migrationIndex === cluster.migrationIndex;
+    return `${formatClusters([cluster])}${followsPrimary ? ' (standby)' : ''}`;
+  });
+  return `*${spec.migrations.length > 1 ? 'Clusters, one after another' : 'Clusters'}:* ${joinItems(names)}`;
+}
+
+function describeProgress(view: RequestView): CardBody {
+  const { status } = view;
+  if (hasSeveralMigrations(status))
+    return {
+      lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`],
+      notes: formatOpenNotes(view),
+    };
+  return {
+    fields: listFacts(
+      status.clusters,
+      view,
+      status.target === undefined ? NO_MONITORING : 'No OCP until the takeover finishes',
+    ),
+    notes: formatOpenNotes(view),
+  };
+}
+
+function describePause(view: RequestView): CardBody {
+  const { status } = view;
+  const { source, target } = status;
+  const queued = listClustersInPhase(status, 'queued');
+  const lines = [formatPauseText(view)];
+  const setbackIndex = findSetbackIndex(status);
+  if (setbackIndex !== undefined)
+    return {
+      fields: listFacts(listMigrationClusters(status, setbackIndex), view, NO_MONITORING),
+      lines,
+      notes: [formatProgressLine(view), ...formatOpenNotes(view)],
+    };
+  const done = listClustersInPhase(status, 'migrated', 'moved-out');
+  return {
+    fields: compact<Field>([
+      ['Database', formatDatabases([...done, ...queued], view)],
+      done.length > 0 && [
+        target === undefined ? `Moved out of OCP ${source}` : `Migrated to OCP ${target}`,
+        formatClusters(done),
+      ],
+      queued.length > 0 && [`Queued, still in OCP ${source}`, formatClusters(queued)],
+    ]),
+    lines,
+    notes: formatOpenNotes(view),
+  };
+}
+
+/** Formats what an open request has to say about anything other than its headline. */
+function formatOpenNotes(view: RequestView): TextParts {
+  const { status } = view;
+  const mainProblem = findMainProblem(status);
+  const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
+  // The next step of a pause already has these.
+  const unsettled = status.phase === 'paused' && mainProblem === undefined ? [] : formatUnsettledLines(view);
+  return [
+    ...others.map((problem) => `${SEVERITY_ICONS.warning} ${formatOtherProblem(problem, view)}`),
+    ...unsettled,
+    formatUpcomingPause(view),
+    ...formatClusterNotes(view),
+    formatClosure(view),
+    ...(showsChores(status) ? formatTopFollowUps(view) : []),
+  ];
+}
+
+/** A stall needs an operator, so it also gets its clusters and its next step. */
+function formatOtherProblem(problem: Problem, view: RequestView): string {
+  const text = formatProblem(problem, view);
+  if (problem.state !== 'stalled') return text.problem;
+  const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
+  return `The migration of ${names} also needs attention. ${text.problem} ${text.nextStep}`;
+}
+
+function formatTopFollowUps(view: RequestView): TextParts {
+  const { followUps } = view.status;
+  const unsettled = listUnsettledFollowUps(view.status);
+  const urgent = [...unsettled, ...followUps.filter(({ kind }) => kind === 'obproxy-takeover')];
+  const groups = groupFollowUps(unsettled.length > 0 ? urgent : followUps).slice(0, MAX_FOLLOW_UPS);
+  const hiddenCount = followUps.length - groups.flat().length;
+  return [
+    ...groups.map((group) => formatFollowUpItem(group, view)),
+    hiddenCount > 0 &&
+      `${formatCount(hiddenCount, 'more follow-up')} ${selectPlural(hiddenCount, 'is', 'are')} in the thread.`,
+  ];
+}
+
+function describeEnded(view: RequestView): CardBody {
+  const overrides = view.status.decisions.filter(({ followUps, detail }) => followUps && detail);
+  return {
+    ...describeOpenWork(view),
+    remarks: [
+      ...overrides.slice(-MAX_FOLLOW_UPS).map((decision) => formatDecision(decision, view.status)),
+      ...formatClusterNotes(view),
+      formatClosure(view),
+      ...formatSkippedClusters(view.spec),
+    ],
+  };
+}
+
+/** Describes the follow-ups, with the facts about the clusters that need more than routine work. */
+function describeOpenWork(view: RequestView): CardBody {
+  const { status } = view;
+  const unsettled = listUnsettledClusters(status);
+  const affected = listAffectedClusters(
+    status,
+    status.followUps.filter((followUp) => !isRoutine(followUp)),
+  );
+  return {
+    fields: listFacts(unsettled.length > 0 ? unsettled : affected, view, NO_MONITORING),
+    lines: [formatFollowUpOpening(view), ...formatTopFollowUps(view)],
+  };
+}
+
+function formatFooter(view: RequestView, { notice }: CardOptions): string {
+  const { spec, status } = view;
+  const { approval, approvedBy, id } = status;
+  const approvers = approvedBy.length > 0 && `Approved by ${joinItems(approvedBy.map(formatMention))}`;
+  if (approval === undefined)
+    return compact([
+      escapeText(spec.reason, 100),
+      `Requested by ${formatMention(spec.requester)}`,
+      approvers,
+      status.endedAt && `Ended ${formatFullTime(status.endedAt, view)}`,
+      id,
+    ]).join(' · ');
+  return compact([
+    approvers,
+    spec.requiredApprovals > 1 &&
+      `Needs ${formatCount(approval.missing, approvers ? 'more approval' : 'approval')}`,
+    `Expires ${formatTime(approval.expiresAt, view)}`,
+    notice && escapeText(notice, 300),
+    id,
+  ]).join(' · ');
+}

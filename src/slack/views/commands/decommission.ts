@@ -1,0 +1,188 @@
+/** The response to `/moveout status <ocp>`: the checklist for decommissioning an OCP. */
+
+import type { Button, KnownBlock } from '@slack/types';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
+import type { DecommissionAssessment } from '../../../domain/follow-up/decommission.ts';
+import { groupBy } from '../../../lib/grouping.ts';
+import { buildSection, buildSections, type MessageContent } from '../../text/blocks.ts';
+import { formatStaleRecordAdvice } from '../../text/follow-ups.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatOcpLink } from '../../text/links.ts';
+import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
+import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
+import type { ViewContext } from '../../text/view-context.ts';
+import { renderFollowUps } from './follow-ups.ts';
+import { formatProxyStep } from './proxy-step.ts';
+import { formatListEntry, type ListedRequest, sortByUrgency } from './request-list.ts';
+
+/** An assessment, with what is needed to render it. */
+export interface DecommissionReport extends Omit<DecommissionAssessment, 'unsettledRequests'>, ViewContext {
+  readonly unsettledRequests: readonly ListedRequest[];
+}
+
+/** Renders the verdict, the remaining steps in order, and what Moveout cannot check. */
+export function renderDecommissionReport(
+  report: DecommissionReport,
+  selectAllButton?: Button,
+): MessageContent {
+  const { icon, headline, detail } = describeVerdict(report);
+  const steps = report.verdict === 'no' ? renderSteps(report, selectAllButton) : [];
+  return {
+    text: `${icon} ${headline}`,
+    blocks: [
+      buildSection(`${icon} *${headline}*\n${detail}`),
+      ...steps,
+      ...buildSections(
+        [...formatStaleRecords(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
+        { maxBlocks: 3 },
+      ),
+    ],
+  };
+}
+
+function describeVerdict({
+  ocp,
+  verdict,
+  remaining,
+  strayClusters,
+  isArbitrationUnknown,
+}: DecommissionReport) {
+  const names = formatNames(remaining.clusters.map(getClusterKey));
+  const doubts = formatStrayClusters(strayClusters);
+  if (verdict === 'no')
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `OCP ${ocp} cannot be shut down yet${doubts && `, and ${doubts}`}`,
+      detail: `${doubts && `${STRAY_ADVICE} `}If an OBProxy has just moved out, first migrate its clusters and take it over. Then complete these steps in order.`,
+    };
+  if (verdict === 'check-clusters')
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `Check before you shut down OCP ${ocp}: ${doubts}`,
+      detail: compact([
+        STRAY_ADVICE,
+        names && `Also confirm that ${names} stores OCP ${ocp}'s own data.`,
+      ]).join(' '),
+    };
+  if (verdict === 'one-cluster-left')
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `OCP ${ocp} can be shut down if the remaining cluster is its metadata cluster`,
+      detail: `Confirm that ${names} stores OCP ${ocp}'s own data. If it does not, migrate ${names} first.`,
+    };
+  const detail = 'It manages no clusters or OBProxies.';
+  return isArbitrationUnknown
+    ? {
+        icon: SEVERITY_ICONS.warning,
+        headline: `OCP ${ocp} can be shut down if it has no arbitration service`,
+        detail,
+      }
+    : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be shut down`, detail };
+}
+
+const STRAY_ADVICE =
+  'In the consoles, make sure that each such cluster is in exactly one OCP, unless it was retired.';
+
+/** Returns an empty string if there are none. */
+function formatStrayClusters(clusters: DecommissionReport['strayClusters']): string {
+  const clauses = groupBy(clusters, ({ ocps }) => ocps).map((group) => {
+    const names = joinItems(group.map(({ key }) => formatPlainName(key)));
+    const [{ ocps }] = group;
+    return ocps.length === 0
+      ? `no OCP that Moveout can reach lists ${names}`
+      : `both ${formatOcps(ocps)} list ${names}`;
+  });
+  return joinItems(clauses);
+}
+
+function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
+  const { clusters } = report.remaining;
+  const requestsWithFollowUps = report.unsettledRequests.filter(({ status }) => status.followUps.length > 0);
+  let stepNumber = 0;
+  const blocks: KnownBlock[] = renderFollowUps(requestsWithFollowUps);
+  if (blocks.length > 0) blocks.unshift(buildSection(`${++stepNumber}. Finish these follow-ups.`));
+  const preparations = formatPreparations(report).map((text) => `${++stepNumber}. ${text}`);
+  blocks.push(...buildSections(preparations, { maxBlocks: 15 }));
+  const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
+  const proxied = report.proxyGroups.flatMap(({ migrations }) => migrations.flat());
+  const keys = clusters
+    .map(getClusterKey)
+    .filter((key) => !suspected.includes(key) && !proxied.includes(key));
+  const proxyAdvice =
+    proxied.length > 0
+      ? ' Finish the OBProxy steps first. Until then, the button also selects their clusters.'
+      : '';
+  if (keys.length > 0)
+    blocks.push({
+      ...buildSection(
+        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}.${proxyAdvice}`,
+      ),
+      ...(selectAllButton && { accessory: selectAllButton }),
+    });
+  if (suspected.length > 0)
+    blocks.push(
+      buildSection(
+        `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. Leave the cluster that does, and migrate any other.`,
+      ),
+    );
+  return blocks;
+}
+
+/** Formats the steps that come before the migration of the clusters without an OBProxy. */
+function formatPreparations({
+  consoles = {},
+  ocp,
+  remaining,
+  proxyGroups,
+  hasSkippedRecords,
+  unsettledRequests,
+}: DecommissionReport): string[] {
+  const { hidden, arbitration } = remaining;
+  const entries = sortByUrgency(unsettledRequests.filter(({ status }) => status.endedAt === undefined)).map(
+    formatListEntry,
+  );
+  return compact([
+    hasSkippedRecords &&
+      `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
+    entries.length > 0 &&
+      [`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n'),
+    hidden.length > 0 &&
+      `In ${formatOcpLink(ocp, { consoles })}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
+    ...arbitration.map(
+      (address) =>
+        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${formatOcpLink(ocp, { consoles })}, open Arbitration Service.`,
+    ),
+    ...proxyGroups.map((group) => formatProxyStep(ocp, group, { consoles })),
+  ]);
+}
+
+function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {
+  return staleRecords.length > 0 ? [formatStaleRecordAdvice(ocp, staleRecords)] : [];
+}
+
+function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {
+  const unused = idleHosts.flatMap(({ name, of }) => (of === undefined ? name : []));
+  const leftBehind = idleHosts.flatMap(({ name, of }) =>
+    of === undefined ? [] : `${formatCode(name)} (${formatCode(getClusterKey(of))})`,
+  );
+  if (idleHosts.length === 0) return [];
+  return compact([
+    '*Hosts that do not prevent the shutdown*',
+    unused.length > 0 && `• Without a cluster: ${formatNames(unused)}`,
+    leftBehind.length > 0 &&
+      `• Still used by migrated clusters, so do not delete them from the inventory: ${joinItems(leftBehind)}`,
+  ]);
+}
+
+function formatFinalAdvice({ ocp, isArbitrationUnknown }: DecommissionReport): string[] {
+  return compact([
+    '*Check what Moveout cannot see*',
+    isArbitrationUnknown &&
+      `• Arbitration services. OCP ${ocp} did not report them, so open Arbitration Service in its console.`,
+    '• OBProxies that were moved out but not taken over. In their new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
+    `• Scripts and data pipelines that call OCP ${ocp}.`,
+    `• Encrypted tenants that reach an external key service through OCP ${ocp}.`,
+    `When everything is done, stop OCP ${ocp} for at least a day before you uninstall it.`,
+  ]);
+}

@@ -1,0 +1,64 @@
+/** The open follow-ups in lists, and the button that closes them. */
+
+import type { Button, KnownBlock } from '@slack/types';
+import { FOLLOW_UP_KINDS } from '../../../domain/follow-up/follow-up.ts';
+import type { RequestStatus } from '../../../domain/status/status.ts';
+import { listAffectedClusters, listUnsettledClusters } from '../../../domain/status/status.ts';
+import { sortBy } from '../../../lib/sorting.ts';
+import { encodeButtonValue, toCardActionId } from '../../ids.ts';
+import { formatActionLabel } from '../../text/actions.ts';
+import { buildButton, buildButtonRow, buildSections, formatLink } from '../../text/blocks.ts';
+import { formatTime } from '../../text/dates.ts';
+import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import { formatManualOwner } from '../../text/next-step.ts';
+import type { ListedRequest } from './request-list.ts';
+
+/** Further requests have their button only on their cards, because Slack limits the number of blocks. */
+const MAX_REQUESTS_WITH_BUTTON = 6;
+
+/** Renders the open follow-ups of these requests, the most urgent first. */
+export function renderFollowUps(requests: readonly ListedRequest[]): KnownBlock[] {
+  const sorted = sortBy(requests, ({ status }) =>
+    Math.min(...status.followUps.map(({ kind }) => FOLLOW_UP_KINDS.indexOf(kind))),
+  );
+  return [
+    ...sorted
+      .slice(0, MAX_REQUESTS_WITH_BUTTON)
+      .flatMap((request) => [
+        ...buildSections(formatEntry(request), { maxBlocks: 2 }),
+        ...buildButtonRow([renderCloseButton(request.status)]),
+      ]),
+    ...buildSections(sorted.slice(MAX_REQUESTS_WITH_BUTTON).flatMap(formatEntry), { maxBlocks: 5 }),
+  ];
+}
+
+function formatEntry(request: ListedRequest): string[] {
+  const { status, cardLink } = request;
+  const [oldest] = listAffectedClusters(status, status.followUps)
+    .flatMap(({ checkedAt }) => checkedAt ?? [])
+    .sort();
+  const heading = compact([
+    getFollowUpIcon(status.followUps),
+    `*Follow-ups of ${formatLink(cardLink, status.id)}*`,
+    oldest && `· Last checked ${formatTime(oldest, request)}`,
+  ]);
+  return compact([
+    heading.join(' '),
+    formatManualOwner(listUnsettledClusters(status), request),
+    ...formatFollowUpItems(request),
+  ]);
+}
+
+/** Renders Close Follow-Ups. If the status shows the follow-ups of only one cluster, so does the modal. */
+export function renderCloseButton(status: RequestStatus): Button {
+  const action = 'close-follow-ups';
+  const [first, ...others] = new Set(status.followUps.map(({ cluster }) => cluster));
+  const value = encodeButtonValue({
+    action,
+    id: status.id,
+    versionToken: '',
+    cluster: others.length === 0 ? first : undefined,
+  });
+  return buildButton(formatActionLabel(action, status), toCardActionId(action), value);
+}

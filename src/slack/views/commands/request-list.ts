@@ -1,0 +1,142 @@
+/** Formats requests for lists, such as command responses and App Home. */
+
+import { describeProblemClusters } from '../../../domain/status/advice.ts';
+import { findMainProblem, SEVERITY_RANK } from '../../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  isWatchedCluster,
+  listClustersInPhase,
+  type RequestStatus,
+} from '../../../domain/status/status.ts';
+import { sortBy } from '../../../lib/sorting.ts';
+import { formatLink } from '../../text/blocks.ts';
+import { formatTime } from '../../text/dates.ts';
+import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
+import { getFollowUpIcon } from '../../text/follow-ups.ts';
+import { formatHeadline } from '../../text/headline.ts';
+import { getStatusIcon, PHASE_ICONS } from '../../text/icons.ts';
+import { formatClusters } from '../../text/lists.ts';
+import { compact, formatCode, formatMention } from '../../text/mrkdwn.ts';
+import { formatProblem } from '../../text/problems.ts';
+import { formatProgressCount } from '../../text/progress-line.ts';
+import type { RequestView } from '../../text/view-context.ts';
+
+/** A request in a list. `cardLink` is the permalink of its card, if Slack has provided one. */
+export interface ListedRequest extends RequestView {
+  readonly cardLink?: string | undefined;
+}
+
+/**
+ * Formats a request on one line: its headline, its requester, and a link to its card.
+ *
+ * @param clusterKey If this cluster's migration has ended, the line is about that cluster alone.
+ */
+export function formatListLine(request: ListedRequest, clusterKey?: string): string {
+  const { status, spec, cardLink } = request;
+  const cluster = status.clusters.find(({ key }) => key === clusterKey);
+  const result = cluster && formatClusterResult(cluster, status);
+  const endedAt = (result === undefined ? undefined : cluster?.endedAt) ?? status.endedAt;
+  return compact([
+    result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`,
+    endedAt !== undefined && formatTime(endedAt, request),
+    `Requested by ${formatMention(spec.requester)}`,
+    formatLink(cardLink, status.id),
+  ]).join(' · ');
+}
+
+/** Returns `undefined` if the cluster's migration has not ended. */
+function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
+  const outcome = describeOutcome(cluster, status);
+  if (outcome === undefined) return undefined;
+  const icon = getFollowUpIcon(status.followUps.filter((followUp) => followUp.cluster === cluster.key));
+  return compact([
+    `${icon ?? outcome.icon} ${outcome.text}`,
+    isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
+  ]).join(' · ');
+}
+
+function describeOutcome(
+  { key, phase }: ClusterStatus,
+  { source, target, closed }: RequestStatus,
+): { icon: string; text: string } | undefined {
+  const name = formatCode(key);
+  switch (phase) {
+    case 'migrated': {
+      const text = `${name} migrated from OCP ${source} to OCP ${target}`;
+      return { icon: PHASE_ICONS.completed, text };
+    }
+    case 'moved-out':
+      return { icon: PHASE_ICONS.completed, text: `${name} moved out of OCP ${source}` };
+    case 'rolled-back': {
+      const text = `Migration of ${name} rolled back to OCP ${source}`;
+      return { icon: PHASE_ICONS['rolled-back'], text };
+    }
+    case 'not-migrated': {
+      const icon = PHASE_ICONS[closed?.outcome ?? 'incomplete'];
+      return { icon, text: `${name} was not migrated` };
+    }
+    case 'handed-off':
+      return { icon: PHASE_ICONS.incomplete, text: `Migration of ${name} was left to be finished manually` };
+    case 'queued':
+    case 'blocked':
+    case 'moving-out':
+    case 'taking-over':
+    case 'rolling-back':
+    case 'stalled':
+      return undefined;
+  }
+}
+
+/** Formats an open request's line, followed by its main problem and its progress. */
+export function formatListEntry(request: ListedRequest): string {
+  const details = [...formatMainProblem(request), ...formatProgress(request)];
+  return [formatListLine(request), ...details].join('\n');
+}
+
+function formatMainProblem(request: ListedRequest): string[] {
+  const { status, cardLink } = request;
+  const mainProblem = findMainProblem(status);
+  if (mainProblem === undefined) return [];
+  const clusters = describeProblemClusters(mainProblem, status);
+  const { problem, nextStep } = formatProblem(mainProblem, request);
+  const buttonNote =
+    status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;
+  return [
+    `*Database:* ${formatPerCluster(clusters, (cluster) => formatDatabase(cluster, request))}`,
+    `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,
+    `*Problem:* ${problem}`,
+    `*Next step:* ${nextStep}${buttonNote}`,
+  ];
+}
+
+function formatProgress({ status }: RequestView): string[] {
+  const { phase, progress } = status;
+  if (phase === 'awaiting-approval' || progress.total === 1) return [];
+  const active = listClustersInPhase(status, 'moving-out', 'taking-over', 'rolling-back');
+  const blocked = listClustersInPhase(status, 'blocked');
+  const parts = compact([
+    formatProgressCount(status),
+    active.length > 0 && `Now: ${formatClusters(active)}`,
+    blocked.length > 0 && `Blocked: ${formatClusters(blocked)}`,
+  ]);
+  return [parts.join(' · ')];
+}
+
+/** Sorts requests by severity, the most urgent first, and otherwise keeps their order. */
+export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[] {
+  return sortBy(requests, ({ status }) => SEVERITY_RANK[status.severity]);
+}
+
+/** Whether a request has a problem, or waits for an operator who did not pause it. */
+export function needsAttention({ status }: RequestView): boolean {
+  return status.severity !== 'none' || status.attentionSince !== undefined;
+}
+
+/** Splits the requests that need no attention into those that are running and those that wait. */
+export function splitByActivity(requests: readonly ListedRequest[]) {
+  const routine = requests.filter((request) => !needsAttention(request));
+  return {
+    running: routine.filter(({ status }) => status.phase === 'running'),
+    waiting: routine.filter(({ status }) => status.phase !== 'running'),
+  };
+}

@@ -1,0 +1,97 @@
+/** The Details modal: everything that was requested, cluster by cluster. */
+
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { ClusterSpec, HostRef } from '../../../domain/cluster/cluster-spec.ts';
+import type { RequestSpec } from '../../../domain/request/events.ts';
+import { formatBackupForecast } from '../../text/backups.ts';
+import { formatFullTime } from '../../text/dates.ts';
+import { formatConnectionMode, formatOcpConstant } from '../../text/facts.ts';
+import { formatScopes, formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
+import { formatTarget, joinItems } from '../../text/lists.ts';
+import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+
+/** Formats the Details modal as lines of mrkdwn. No list is shortened. */
+export function formatDetails(view: RequestView): string[] {
+  const { spec } = view;
+  return compact([
+    ...formatRequestRecord(view),
+    spec.pauseAfterFirst && 'The request pauses after the first cluster.',
+    spec.exportedInConsole && "The requester exported the credentials in OCP's console.",
+    spec.keepClusterInfo &&
+      `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
+    formatConnectionMode(spec),
+    ...formatBackupForecast(spec, Number.POSITIVE_INFINITY),
+    ...formatWarnings(view, Number.POSITIVE_INFINITY),
+    ...formatSkippedClusters(spec, Number.POSITIVE_INFINITY),
+    `Deleting a host only removes it from OCP ${spec.source}'s inventory. The server keeps running.`,
+    // As on the card, a primary precedes its standbys.
+    ...spec.migrations
+      .flatMap((migration) => migration.toReversed())
+      .flatMap((clusterSpec, index) => [
+        ...formatCluster(clusterSpec, index, spec.source),
+        ...formatBackups(clusterSpec, spec),
+      ]),
+  ]);
+}
+
+/** Formats what a request is for, and who requested and approved it, with full dates. */
+export function formatRequestRecord(view: RequestView): string[] {
+  const { spec, status } = view;
+  const { id, source, target, requestedAt, decisions } = status;
+  return [
+    target === undefined
+      ? `*${id}: move-out from OCP ${source}*`
+      : `*${id}: migration from OCP ${source} to OCP ${target}*`,
+    `Reason: ${escapeText(spec.reason, 1_500)}`,
+    `Requested by ${formatMention(spec.requester)} on ${formatFullTime(requestedAt, view)}`,
+    ...decisions
+      .filter(({ action }) => action === 'approve')
+      .map(({ by, at }) => `Approved by ${formatMention(by)} on ${formatFullTime(at, view)}`),
+  ];
+}
+
+function formatCluster(clusterSpec: ClusterSpec, index: number, source: string): string[] {
+  const { type, status, obVersion, hostsToDelete, retainedHosts } = clusterSpec;
+  const allHosts = [...hostsToDelete, ...retainedHosts];
+  const formatHosts = (label: string, hosts: readonly HostRef[]) => {
+    const names = hosts.map(({ name, address }) => `${formatCode(name)} (${escapeText(address, 80)})`);
+    return names.length > 0 && `${label}: ${joinItems(names, names.length)}`;
+  };
+  const facts = compact([
+    formatCode(getClusterKey(clusterSpec)),
+    formatOcpConstant(type),
+    `${formatOcpConstant(status)} when requested`,
+    obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
+  ]);
+  return compact([
+    `\n${index + 1}. ${facts.join(' · ')}`,
+    formatHosts(`Hosts to delete from OCP ${source}'s inventory`, hostsToDelete),
+    formatHosts(
+      `Staying in OCP ${source}`,
+      retainedHosts.filter(({ deleteIfOnline }) => !deleteIfOnline),
+    ),
+    formatHosts(
+      `Staying in OCP ${source} unless back online before the takeover`,
+      retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline),
+    ),
+    formatHosts(
+      'Offline when requested',
+      allHosts.filter(({ isOffline }) => isOffline),
+    ),
+  ]);
+}
+
+function formatBackups({ backups }: ClusterSpec, spec: RequestSpec): string[] {
+  const formatLine = (label: string, scopes: readonly string[]) =>
+    scopes.length > 0 && `${label} in ${formatTarget(spec)}: for ${formatScopes(scopes, scopes.length)}`;
+  const lines = compact([
+    formatLine('Backup strategies that Moveout recreates', backups.recreated),
+    formatLine(
+      `First backups that ${spec.startsFirstBackups ? 'Moveout starts' : 'someone must start'}`,
+      backups.firstBackups,
+    ),
+    formatLine('Backup strategies that someone must set up', backups.manual),
+  ]);
+  return lines.length > 0 ? lines : [`No backup strategy in OCP ${spec.source}`];
+}

@@ -1,0 +1,80 @@
+/** The inputs of the Close Follow-Ups modal. */
+
+import type { KnownBlock } from '@slack/types';
+import type { FollowUpKind } from '../../../domain/follow-up/follow-up.ts';
+import { needsReason } from '../../../domain/follow-up/follow-up.ts';
+import { listAffectedClusters } from '../../../domain/status/status.ts';
+import { groupBy } from '../../../lib/grouping.ts';
+import {
+  buildCheckboxes,
+  buildInput,
+  buildMultiSelect,
+  buildOption,
+  buildTextInput,
+} from '../../text/blocks.ts';
+import { FOLLOW_UP_TITLES } from '../../text/follow-up-names.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import { REASON_BLOCK_ID } from './confirmation.ts';
+
+export const KINDS_BLOCK_ID = 'kinds';
+export const CLUSTERS_BLOCK_ID = 'clusters';
+
+export const OVERRIDE_REASON_REQUIRED = 'Enter a reason, because OCP does not show that this is fixed.';
+/** The user needs a reply, because neither a command's response nor the form's notice is updated. */
+export const FOLLOW_UPS_CLOSED = '✓ The selected follow-ups are closed.';
+export const NOTHING_SELECTED = 'Check a follow-up that one of the selected clusters has.';
+
+/** What a user confirms or accepts by closing each kind. Slack allows 75 characters, including the prefix. */
+const STATEMENTS: Readonly<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Both OCPs may act on the cluster, and its backups go unchecked.',
+  unmanaged: 'Another OCP has it. Otherwise, it has no monitoring or backups.',
+  'location-unknown': 'The cluster may have two OCPs, or no monitoring or backups.',
+  'obproxy-takeover': 'Every OBProxy of this request is in the same OCP as its clusters.',
+  'backups-off': 'These backups stay off.',
+  'first-backup': 'These scheduled backups do not run.',
+  'backup-overdue': 'These scheduled backups may never run.',
+  'backups-unknown': 'These backups may be off.',
+  'hand-off': 'It is finished or rolled back, and no task is running.',
+  'credential-import': 'The credentials are imported, or are not needed.',
+  'backup-pending': 'No one may notice if this backup fails.',
+};
+
+/** Renders an unchecked box for each kind, the clusters if there are several, and a reason if one may be needed. */
+export function renderClosingInputs({ status, spec }: RequestView): KnownBlock[] {
+  const { followUps } = status;
+  const options = groupBy(followUps, ({ kind }) => kind).map(([followUp]) =>
+    buildOption(
+      FOLLOW_UP_TITLES[followUp.kind],
+      followUp.kind,
+      `${needsReason(followUp, spec) ? 'Override: ' : ''}${STATEMENTS[followUp.kind]}`,
+    ),
+  );
+  const clusters = listAffectedClusters(status, followUps);
+  return compact([
+    buildInput(
+      {
+        id: KINDS_BLOCK_ID,
+        label: 'Follow-ups to close',
+        hint: 'This only ends their reminders, for good. It takes nothing over, and turns no backups on. What Moveout sees fixed in OCP closes by itself.',
+      },
+      buildCheckboxes(KINDS_BLOCK_ID, options, () => false),
+    ),
+    clusters.length > 1 &&
+      buildInput(
+        { id: CLUSTERS_BLOCK_ID, label: 'For these clusters' },
+        buildMultiSelect(
+          CLUSTERS_BLOCK_ID,
+          clusters.map(({ label, key }) => buildOption(label, key)),
+          clusters.map(({ key }) => key),
+        ),
+      ),
+    followUps.some((followUp) => needsReason(followUp, spec)) &&
+      buildTextInput({
+        id: REASON_BLOCK_ID,
+        label: 'Reason for an override',
+        optional: true,
+        max_length: 500,
+      }),
+  ]);
+}

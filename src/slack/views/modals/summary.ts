@@ -1,0 +1,83 @@
+/** The summary for a change ticket. It is read much later, so it has full dates and names every cluster. */
+
+import type { ClusterStatus, RequestStatus } from '../../../domain/status/status.ts';
+import { isWatchedCluster } from '../../../domain/status/status.ts';
+import { formatBackupResult } from '../../text/backups.ts';
+import { formatElapsed, formatFullTime } from '../../text/dates.ts';
+import { formatDecision } from '../../text/decisions.ts';
+import { formatManagement } from '../../text/facts.ts';
+import { formatFailure } from '../../text/failures.ts';
+import { formatSkippedClusters } from '../../text/findings.ts';
+import { formatAdviceLines, formatChecklistLines } from '../../text/follow-ups.ts';
+import { compact, formatCode } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import { formatRequestRecord } from './details.ts';
+
+/** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions and open follow-ups. */
+export function formatSummary(view: RequestView): string[] {
+  const { spec, status } = view;
+  const { startedAt, endedAt, closed, clusters, phase } = status;
+  const decisions = status.decisions
+    .filter(({ action }) => action !== 'approve')
+    .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, status)}`);
+  const followUps = formatChecklistLines({ ...view, hasFullDates: true });
+  return compact([
+    ...formatRequestRecord(view),
+    startedAt && `Started on ${formatFullTime(startedAt, view)}`,
+    endedAt && `${closed?.outcome === 'expired' ? 'Expired' : 'Ended'} on ${formatFullTime(endedAt, view)}`,
+    formatBackupResult(status),
+    ...formatSection('Clusters', [
+      ...clusters.map((cluster) => formatCluster(cluster, view)),
+      ...formatSkippedClusters(spec),
+    ]),
+    ...formatSection('Decisions', decisions),
+    followUps.length > 0 ? '\n*Open follow-ups*' : phase === 'completed' && '\nNo follow-ups are open.',
+    ...followUps,
+    ...formatAdviceLines(view),
+  ]);
+}
+
+function formatSection(title: string, items: readonly string[]): string[] {
+  return items.length === 0 ? [] : [`\n*${title}*`, ...items.map((item) => `• ${item}`)];
+}
+
+function formatCluster(cluster: ClusterStatus, view: RequestView): string {
+  const { key, phase, endedAt, reason } = cluster;
+  const result = `${formatCode(key)}: ${formatPhase(cluster, view.status)}`;
+  return compact([
+    endedAt === undefined || phase === 'not-migrated'
+      ? result
+      : `${result} on ${formatFullTime(endedAt, view)}`,
+    formatUnmanagedTime(cluster, view),
+    phase !== 'queued' && isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
+    formatFailure(reason),
+  ]).join(' · ');
+}
+
+function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus): string {
+  const texts: Readonly<Record<ClusterStatus['phase'], string>> = {
+    queued: 'queued',
+    blocked: 'blocked',
+    'moving-out': `moving out of OCP ${source}`,
+    'taking-over': `being taken over by OCP ${target}`,
+    'rolling-back': `returning to OCP ${source}`,
+    stalled: 'needs attention',
+    migrated: `migrated to OCP ${target}`,
+    'moved-out': `moved out of OCP ${source}`,
+    'rolled-back': `rolled back to OCP ${source}`,
+    'not-migrated': 'not migrated',
+    'handed-off': 'handed off to be finished manually',
+  };
+  return texts[phase];
+}
+
+function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
+  const { phase, moveOutSentAt, managedAgainAt, management } = cluster;
+  const hasArrived = phase === 'migrated' || phase === 'rolled-back';
+  if (!hasArrived && management.kind === 'unmanaged')
+    return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
+  // Moveout learns only afterward that a cluster has left or arrived.
+  return (
+    moveOutSentAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(moveOutSentAt, managedAgainAt)}`
+  );
+}

@@ -1,0 +1,45 @@
+/** The View Task modal: the current or latest OCP task, with its subtasks. */
+import type { Subtask, Task, TaskReport } from '../../../domain/cluster/task.ts';
+import { listClustersInPhase, listMigrationClusters } from '../../../domain/status/status.ts';
+import { formatElapsed } from '../../text/dates.ts';
+import { formatTaskLink } from '../../text/links.ts';
+import { formatClusters } from '../../text/lists.ts';
+import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+
+/** Formats the View Task modal as lines of mrkdwn. `error` is plain text that says why OCP could not be read. */
+export function formatTask(
+  view: RequestView,
+  {
+    migrationIndex,
+    task,
+    ocp = view.status.source,
+    error,
+  }: TaskReport & { readonly error?: string | undefined },
+): string[] {
+  const { status, now } = view;
+  const clusters = listMigrationClusters(status, migrationIndex);
+  const names = formatClusters(clusters);
+  const migrated = listClustersInPhase(status, 'migrated');
+  return compact([
+    task ? `*${names}:* ${formatTaskLink({ ocp, id: task.id }, view)}` : `*Task for ${names}*`,
+    error !== undefined && `⚠️ Moveout cannot read the task right now. ${escapeText(error, 1_000)}`,
+    error !== undefined && task && 'This is its last known state:',
+    ...(task ? [task, ...task.subtasks] : []).map((step) => formatStep(step, now)),
+    !task && error === undefined && 'No OCP task has started yet.',
+    // With several migrations, the card only counts the migrated clusters, so they are named here.
+    status.clusters.length > clusters.length &&
+      migrated.length > 0 &&
+      `\nMigrated to OCP ${status.target}: ${formatClusters(migrated, migrated.length)}`,
+  ]);
+}
+
+const STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶️' };
+
+/** The status is quoted as OCP reports it, so that it matches the Task Center. */
+function formatStep(step: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
+  const { name, status, startTime, finishTime } = step;
+  const host = 'host' in step && step.host !== undefined ? ` on ${formatCode(step.host, 60)}` : '';
+  const duration = startTime === undefined ? '' : ` · ${formatElapsed(startTime, finishTime ?? now)}`;
+  return `${STATUS_ICONS[status] ?? '·'} ${escapeText(name, 120)}${host} · ${escapeText(status, 40)}${duration}`;
+}

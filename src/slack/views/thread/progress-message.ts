@@ -1,0 +1,151 @@
+/** The wording of the thread's progress message: a line for each result, and the steps of one migration. */
+import type { ProgressStep } from '../../../domain/status/progress-steps.ts';
+import { getProblemSeverity } from '../../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  listClustersWithBackupsOff,
+  listMigrationClusters,
+} from '../../../domain/status/status.ts';
+import { formatElapsed } from '../../text/dates.ts';
+import { formatFailure } from '../../text/failures.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatClusters, formatNames, formatOnHost } from '../../text/lists.ts';
+import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import type { Reply } from './reply.ts';
+
+/** What one progress message shows, by migration index. */
+export interface ProgressContent {
+  /** The ended migrations, in order. */
+  readonly results: readonly number[];
+  /** The migration in progress. */
+  readonly active?: number | undefined;
+}
+
+const INDENT = '      ';
+
+/** Formats a progress message. A request with only one migration keeps its steps after the end. */
+export function formatProgressMessage(view: RequestView, { results, active }: ProgressContent): Reply {
+  const { status } = view;
+  const icon = getActiveIcon(view, active);
+  const steps = status.steps[active ?? 0] ?? [];
+  const showsSteps = active !== undefined || status.steps.length === 1;
+  return {
+    text: compact([
+      ...formatResults(view, results),
+      active !== undefined && `${icon} ${formatClusters(listMigrationClusters(status, active))}`,
+      ...(showsSteps ? steps.map((step) => `${INDENT}${formatStep(step, icon, view)}`) : []),
+    ]).join('\n'),
+    topic: { kind: 'progress', results, active },
+  };
+}
+
+/** Formats the last version of a progress message that a newer one replaces. It shows nothing that could go stale. */
+export function formatReplacedProgress(view: RequestView, { results, active }: ProgressContent): Reply {
+  const clusters = listMigrationClusters(view.status, active);
+  return {
+    text: compact([
+      ...formatResults(view, results),
+      clusters.length > 0 && `The progress of ${formatClusters(clusters)} continues below.`,
+    ]).join('\n'),
+    topic: { kind: 'progress', results },
+  };
+}
+
+function getActiveIcon({ status }: RequestView, active: number | undefined): string {
+  const stall = status.problems.find(
+    ({ migrationIndex, state }) => migrationIndex === active && state === 'stalled',
+  );
+  const severity = stall === undefined ? 'none' : getProblemSeverity(stall, status);
+  return severity === 'none' ? PHASE_ICONS.running : SEVERITY_ICONS[severity];
+}
+
+function formatResults(view: RequestView, results: readonly number[]): string[] {
+  return results
+    .flatMap((index) => listMigrationClusters(view.status, index))
+    .map((cluster) => formatResult(cluster, view));
+}
+
+function formatResult(cluster: ClusterStatus, view: RequestView): string {
+  const { phase, key, label, reason, lastProblem } = cluster;
+  const name = formatCode(label);
+  if (phase === 'not-migrated')
+    return compact([
+      `${SEVERITY_ICONS.warning} ${name} was not migrated.`,
+      formatFailure(reason ?? lastProblem?.failure),
+    ]).join(' ');
+  const [icon, outcome] = describeOutcome(cluster, view);
+  return listClustersWithBackupsOff(view.status).includes(key)
+    ? `${SEVERITY_ICONS.warning} ${name} ${outcome} · *Backups are off*`
+    : `${icon} ${name} ${outcome}`;
+}
+
+function describeOutcome(
+  { phase, startedAt, endedAt }: ClusterStatus,
+  { status }: RequestView,
+): readonly [icon: string, text: string] {
+  const duration = startedAt && endedAt ? ` in ${formatElapsed(startedAt, endedAt)}` : '';
+  if (phase === 'migrated') return ['✓', `migrated${duration}`];
+  if (phase === 'moved-out') return ['✓', `moved out${duration}`];
+  if (phase === 'rolled-back') return [PHASE_ICONS['rolled-back'], `rolled back to OCP ${status.source}`];
+  return [SEVERITY_ICONS.warning, 'left to be finished manually'];
+}
+
+function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): string {
+  const { done, doing, pending } = describeStep(step, view);
+  if (step.state === 'done') return `✓ ${done}`;
+  if (step.state === 'pending') return `◦ ${pending}`;
+  if (step.subtask === undefined) return `${activeIcon} ${doing}`;
+  const { position, total, name, host } = step.subtask;
+
+  return `${activeIcon} ${doing}: step ${position} of ${total}, ${escapeText(name, 100)}${formatOnHost(host)}`;
+}
+
+function describeStep({ kind, hosts = [] }: ProgressStep, { spec, status }: RequestView) {
+  const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
+  const requester = formatMention(spec.requester);
+  switch (kind) {
+    case 'preflight':
+      return {
+        done: 'Preflight checks passed',
+        doing: 'Running preflight checks',
+        pending: 'Run preflight checks',
+      };
+    case 'credentials':
+      return {
+        done: `Credential file sent to ${requester}`,
+        doing: `Sending the credential file to ${requester}`,
+        pending: `Send the credential file to ${requester}`,
+      };
+    case 'move-out':
+      return {
+        done: `Gone from ${source}'s cluster list`,
+        doing: `Moving out of ${source}`,
+        pending: `Move out of ${source}`,
+      };
+    case 'host-deletion':
+      return {
+        done: `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
+        doing: `Deleting hosts from ${source}'s inventory (the servers keep running)`,
+        pending: `Delete hosts from ${source}'s inventory (the servers keep running)`,
+      };
+    case 'takeover':
+      return {
+        done: `Taken over by ${target}`,
+        doing: `Taking over in ${target}`,
+        pending: `Take over in ${target}`,
+      };
+    case 'backups':
+      return {
+        done: 'Backups set up',
+        doing: `Setting up backups in ${target}`,
+        pending: `Set up backups in ${target}`,
+      };
+    case 'rollback':
+      return {
+        done: `Managed by ${source} again`,
+        doing: `Rolling back to ${source}`,
+        pending: `Roll back to ${source}`,
+      };
+  }
+}

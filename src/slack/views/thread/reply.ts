@@ -1,0 +1,30 @@
+import type { Problem } from '../../../domain/status/problem.ts';
+import type { RequestView } from '../../text/view-context.ts';
+
+/** A reply in a request's thread. */
+export interface Reply {
+  /** In mrkdwn. */
+  readonly text: string;
+  /** The text of its notification, without markup. Defaults to `text`. */
+  readonly notification?: string;
+  readonly topic?: ReplyTopic;
+  /** Whether it also appears in the channel. */
+  readonly isBroadcast?: boolean;
+  /** Set for an alert, which has buttons and is kept up to date. Without a problem, it is about the pause. */
+  readonly alert?: { readonly view: RequestView; readonly problem?: Problem; readonly mentions: string };
+}
+
+/**
+ * What a reply is about. It is sent as the ID of the first block, so that a program can recognize the message
+ * whatever its wording. Numbers other than `seq` are migration indexes.
+ */
+export type ReplyTopic =
+  /** Reports the event with this sequence number. */
+  | { readonly kind: 'event'; readonly seq: number }
+  | ({ readonly kind: 'alert'; readonly ocp?: string | undefined } & Pick<
+      Problem,
+      'migrationIndex' | 'state' | 'code'
+    >)
+  | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
+  | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
+  | { readonly kind: 'unapproved-result' | 'managed-once' | 'checklist' | 'daily-reminder' };

@@ -1,0 +1,176 @@
+/** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
+
+import {
+  type ClusterStatus,
+  findSetbackIndex,
+  isWatchedCluster,
+  listClustersInPhase,
+  listMigrationClusters,
+  listUnsettledClusters,
+} from '../../../domain/status/status.ts';
+import { formatBackupResult } from '../../text/backups.ts';
+import { formatAbortedMoveOut } from '../../text/cluster-notes.ts';
+import { formatElapsed, formatTime } from '../../text/dates.ts';
+import { formatDecision } from '../../text/decisions.ts';
+import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
+import { formatAdviceLines, formatChecklistLines, formatUnsettledLines } from '../../text/follow-ups.ts';
+import { formatHeadline } from '../../text/headline.ts';
+import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from '../../text/lists.ts';
+import { compact, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import { formatPauseText } from '../../text/pause.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import type { Reply } from './reply.ts';
+
+/** Mentions each of these users and groups once. */
+export function formatMentions(ids: readonly string[]): string {
+  return [...new Set(ids)].map(formatMention).join(' ');
+}
+
+/** Mentions the requester, everyone who approved, and `extraUserIds`, each once. */
+export function formatOperatorMentions(
+  { spec, status }: RequestView,
+  extraUserIds: readonly string[] = [],
+): string {
+  return formatMentions([spec.requester, ...status.approvedBy, ...extraUserIds]);
+}
+
+/** Formats a reply that starts with the request's icon, `mentions` and headline. */
+export function formatHeadlineReply(view: RequestView, mentions: string, lines: TextParts): Reply {
+  const prefix = compact([getStatusIcon(view.status), mentions]).join(' ');
+  return {
+    text: compact([`${prefix} *${formatHeadline(view)}*`, ...lines]).join('\n'),
+    notification: `${prefix} ${formatHeadline(view, 'plain')}`,
+  };
+}
+
+/** Formats the Database and Managed by lines for these clusters. */
+export function formatFactLines(clusters: readonly ClusterStatus[], view: RequestView): string[] {
+  const format = (label: string, formatValue: (cluster: ClusterStatus) => string) => {
+    const isShared = new Set(clusters.map(formatValue)).size === 1;
+    return `*${label}:*${isShared ? ' ' : '\n'}${formatPerCluster(clusters, formatValue)}`;
+  };
+  return [
+    format('Database', (cluster) => formatDatabase(cluster, view)),
+    format('Managed by', formatManagement),
+  ];
+}
+
+/** Asks the named approvers who have not approved yet for their review. */
+export function formatReviewRequest({ spec, status }: RequestView, isReminder: boolean): Reply {
+  const mentions = formatMentions(spec.approvers.filter((id) => !status.approvedBy.includes(id)));
+  if (mentions === '') return { text: 'This request is waiting for approval.' };
+  return {
+    text: isReminder
+      ? `${mentions}, this request is still waiting for your review.`
+      : `${mentions}, please review this request.`,
+  };
+}
+
+/** Formats the request's most recent decision; `undefined` if there is none. */
+export function formatLatestDecision({ status }: RequestView): Reply | undefined {
+  const decision = status.decisions.at(-1);
+  if (decision === undefined) return undefined;
+  const sentence = formatDecision(decision, status);
+  if (decision.action === 'pause') return { text: `${PHASE_ICONS.paused} ${sentence}` };
+  if (decision.action === 'resume') return { text: `${PHASE_ICONS.running} ${sentence}` };
+  if (decision.action !== 'approve') return { text: sentence };
+  const missing = status.approval?.missing ?? 0;
+  const needed = `${formatCount(missing, 'more approval')} ${selectPlural(missing, 'is', 'are')} needed.`;
+  return { text: missing > 0 ? `👍 ${sentence} ${needed}` : `👍 ${sentence}` };
+}
+
+/** Announces when a migration starts. At the end of a night, it also reports the progress to the operators. */
+export function formatScheduledStart(view: RequestView, migrationIndex: number, startsAt: string): Reply {
+  const { status } = view;
+  const names = formatClusters(listMigrationClusters(status, migrationIndex));
+  const start = `The migration of ${names} is scheduled for ${formatTime(startsAt, view)}.`;
+  const { done, total } = status.progress;
+  if (done === 0) return { text: `${PHASE_ICONS.scheduled} ${start}` };
+  const summary = `${done} of ${total} clusters ${selectPlural(done, 'is', 'are')} done, and nothing more can start for now.`;
+  return { text: `${PHASE_ICONS.scheduled} ${formatOperatorMentions(view)} ${summary} ${start}` };
+}
+
+/**
+ * Names hosts that were approved for deletion but are retained.
+ *
+ * @param unreadableOcps The OCPs that could not be asked about them. If there are none, the hosts are in use.
+ */
+export function formatRetainedHosts(
+  { status }: RequestView,
+  hosts: readonly string[],
+  unreadableOcps: readonly string[] = [],
+): Reply {
+  const object = selectPlural(hosts.length, 'this host', 'these hosts');
+  const reason =
+    unreadableOcps.length === 0
+      ? `Another service now uses ${object}.`
+      : `Moveout could not check in ${formatOcps(unreadableOcps)} whether another service uses ${object}.`;
+  const names = formatNames(hosts, hosts.length);
+  return {
+    text: `${SEVERITY_ICONS.warning} Staying in OCP ${status.source}'s inventory: ${names}. ${reason}`,
+  };
+}
+
+/** Tells the operators that the request has paused, and what to do next. */
+export function formatPauseNotice(view: RequestView, mentions = formatOperatorMentions(view)): Reply {
+  const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
+  const reply = formatHeadlineReply(view, mentions, [
+    ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters, view) : []),
+    formatPauseText(view),
+  ]);
+  return { ...reply, alert: { view, mentions } };
+}
+
+/** Formats the final message of a request. It leaves the chores to the checklist. */
+export function formatFinalMessage(view: RequestView): Reply {
+  const { status } = view;
+  const { startedAt, endedAt, clusters, progress } = status;
+  const decision = status.decisions.findLast(({ at }) => at === endedAt);
+  const notMigrated = listClustersInPhase(status, 'not-migrated');
+  const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
+  const unsettled = listUnsettledClusters(status);
+  return formatHeadlineReply(view, formatOperatorMentions(view), [
+    decision && formatDecision(decision, status),
+    progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
+    formatBackupResult(status),
+    isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
+    ...new Set(clusters.map(formatAbortedMoveOut)),
+    ...(unsettled.length === 0
+      ? []
+      : [
+          clusters.length > 1 &&
+            `*${selectPlural(unsettled.length, 'Cluster', 'Clusters')}:* ${formatClusters(unsettled)}`,
+          ...formatFactLines(unsettled, view),
+        ]),
+    ...formatUnsettledLines(view),
+  ]);
+}
+
+/** Formats the checklist message, which is edited as its items are fixed or closed. */
+export function formatChecklist(view: RequestView): Reply {
+  const lines = formatChecklistLines(view);
+  return {
+    text: [
+      lines.length === 0 ? 'No follow-ups are open.' : '*Follow-ups*',
+      ...lines,
+      ...formatAdviceLines(view),
+    ].join('\n'),
+    notification: `Follow-ups for ${view.status.id}`,
+    topic: { kind: 'checklist' },
+  };
+}
+
+/** Says that a request cannot be rendered. It needs no status, since deriving that may be what fails. */
+export function formatPublishFailure(requestId: string, mentions: string): Reply {
+  return {
+    text: `${SEVERITY_ICONS.error} ${mentions} Moveout cannot update ${requestId} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`,
+  };
+}
+
+/** The all-clear for {@link formatPublishFailure}. */
+export function formatPublishRecovery(requestId: string, mentions: string): Reply {
+  return {
+    text: `${PHASE_ICONS.completed} ${mentions} Recovered: the card of ${requestId} is up to date again.`,
+  };
+}

@@ -1,0 +1,39 @@
+/** The structure of a card. Its wording is checked in the gallery. */
+import { expect, it } from 'vitest';
+import { encodeButtonValue, parseButtonValue } from '../../../../../src/slack/ids.ts';
+import { renderCardButtons } from '../../../../../src/slack/views/card/buttons.ts';
+import { renderCard } from '../../../../../src/slack/views/card/card.ts';
+import { listFixtures } from '../../../../gallery/requests.ts';
+import { createSnapshotView } from '../../../../support/memory-thread.ts';
+import { startThreadStory } from '../../../../support/thread-script.ts';
+
+it('offers every available action that a full menu cannot drop with its version token, and only the recommended one in green', () => {
+  for (const {
+    title,
+    view: { status },
+  } of listFixtures()) {
+    const { elements, block_id } = renderCardButtons(status);
+    expect(block_id).toBe('card.row');
+    const green = elements.flatMap((element) =>
+      element.type === 'button' && element.style === 'primary' ? parseButtonValue(element.value)?.action : [],
+    );
+    expect(green.join(), title).toBe(status.recommendedAction ?? '');
+    for (const { kind: action, versionToken } of status.actions)
+      if (action !== 'pause' && (action !== 'close-follow-ups' || status.problems.length === 0))
+        expect(JSON.stringify(elements), title).toContain(
+          encodeButtonValue({ action, id: status.id, versionToken }),
+        );
+  }
+});
+
+it('has a notification text without markup', () => {
+  for (const { title, view } of listFixtures()) expect(renderCard(view).text, title).not.toMatch(/[*`<]/);
+});
+
+it('does not change every minute while the estimate drifts', () => {
+  const story = startThreadStory().approve().migrate().next().start();
+  const cards = Array.from({ length: 5 }, () =>
+    JSON.stringify(renderCard(createSnapshotView(story.request, story.wait(1)))),
+  );
+  expect(new Set(cards).size).toBeLessThanOrEqual(2);
+});

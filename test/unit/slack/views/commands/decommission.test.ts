@@ -1,0 +1,222 @@
+/** `/moveout status hz` must never wrongly report an OCP as safe to decommission, because users act on it. */
+
+import { expect, it } from 'vitest';
+import type { ClusterSummary } from '../../../../../src/domain/cluster/cluster.ts';
+import type { OcpResources } from '../../../../../src/domain/cluster/ocp-resources.ts';
+import type { MigrationRequest } from '../../../../../src/domain/request/request.ts';
+import type { EngineContext } from '../../../../../src/engine/context.ts';
+import { assessOcp } from '../../../../../src/engine/follow-up/ocp-assessment.ts';
+import type { OcpClient } from '../../../../../src/ports/ocp-client.ts';
+import { PHASE_ICONS } from '../../../../../src/slack/text/icons.ts';
+import {
+  type DecommissionReport,
+  renderDecommissionReport,
+} from '../../../../../src/slack/views/commands/decommission.ts';
+import { ORDERS_CLUSTER } from '../../../../fixtures/clusters.ts';
+import { buildRequest } from '../../../../fixtures/requests.ts';
+import { buildFixture } from '../../../../gallery/requests.ts';
+
+interface OcpScenario extends Partial<OcpResources> {
+  readonly clusters?: readonly ClusterSummary[];
+  readonly active?: MigrationRequest;
+  readonly archived?: MigrationRequest;
+  /** The kind of request whose file was skipped, if any. */
+  readonly damaged?: 'active' | 'archived';
+  /** The clusters that OCP sh manages. */
+  readonly targetClusters?: readonly ClusterSummary[];
+}
+
+async function loadReport({
+  clusters = [],
+  active,
+  archived,
+  damaged,
+  targetClusters = [],
+  ...resources
+}: OcpScenario): Promise<DecommissionReport> {
+  const ocp: Partial<OcpClient> = {
+    name: 'hz',
+    listClusters: async () => clusters,
+    fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...resources }),
+  };
+  const clock = { now: () => new Date() };
+  const engine = {
+    clock,
+    monotonicClock: clock,
+    ocps: [ocp, { name: 'sh', listClusters: async () => targetClusters }],
+    requestStore: {
+      listActive: async () => (active ? [active] : []),
+      listEnded: async () => (archived ? [archived] : []),
+      hasSkippedActive: () => damaged === 'active',
+      hasSkippedArchived: () => damaged === 'archived',
+    },
+  } as unknown as EngineContext;
+  return {
+    ...(await assessOcp(engine, ocp as OcpClient)),
+    now: clock.now(),
+    timezone: 'UTC',
+    unsettledRequests: [],
+  };
+}
+
+const withHostService = (type: string) => ({
+  hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
+});
+
+const COMPLETED = buildFixture('completed').request;
+const IN_SOURCE = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
+const IN_TARGET = { ...IN_SOURCE, ocp: 'sh' };
+const withImport = (source: string) => ({
+  active: buildFixture('follow-up-credential-import', 'single', { source }).request,
+});
+
+it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdict'], isSafe: boolean]>([
+  ['no remaining resources', {}, 'yes', true],
+  ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
+  ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, 'no', false],
+  [
+    'only the record of a moved-out cluster',
+    { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] },
+    'yes',
+    true,
+  ],
+  ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, 'no', false],
+  ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), 'no', false],
+  ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), 'no', false],
+  ['an arbitration service', { arbitration: ['10.0.0.9'] }, 'no', false],
+  ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
+  ['an open request as the source', { active: buildRequest([], { source: 'hz' }) }, 'no', false],
+  [
+    'an open request as the target',
+    { active: buildRequest([], { source: 'sh', target: 'hz' }) },
+    'no',
+    false,
+  ],
+  [
+    'an open request between two other OCPs',
+    { active: buildRequest([], { source: 'sh', target: 'bj' }) },
+    'yes',
+    true,
+  ],
+  ['an open credential import', withImport('hz'), 'no', false],
+  ['an open credential import from another OCP', withImport('bj'), 'yes', true],
+  ['an open request that cannot be read', { damaged: 'active' }, 'no', false],
+  ['an archived request that cannot be read', { damaged: 'archived' }, 'no', false],
+  [
+    'a settled request that is not archived yet',
+    { active: COMPLETED, targetClusters: [IN_TARGET] },
+    'yes',
+    true,
+  ],
+  ['a former cluster that no OCP lists', { archived: COMPLETED }, 'check-clusters', false],
+  [
+    'a former cluster that two OCPs list',
+    { archived: COMPLETED, clusters: [IN_SOURCE], targetClusters: [IN_TARGET] },
+    'check-clusters',
+    false,
+  ],
+  [
+    'a takeover that a user has confirmed',
+    { archived: buildFixture('closed-without-target').request },
+    'yes',
+    true,
+  ],
+])('reports whether an OCP can be decommissioned with %s', async (_, scenario, verdict, isSafe) => {
+  const report = await loadReport(scenario);
+  expect(report.verdict).toBe(verdict);
+  expect(renderDecommissionReport(report).text.startsWith(PHASE_ICONS.completed)).toBe(isSafe);
+});
+
+it.each<[string, OcpScenario]>([
+  ['managed by another OCP', { targetClusters: [IN_TARGET] }],
+  ['unmanaged', { archived: COMPLETED }],
+])('attributes a retained host to its cluster when the cluster is %s', async (_, scenario) => {
+  const hosts = [{ name: 'payments-a1', address: '10.0.1.1', services: [] }];
+  const report = await loadReport({ hosts, ...scenario });
+  expect(report.remaining.idleHosts).toMatchObject([
+    { name: 'payments-a1', of: { name: 'payments', obClusterId: 1001 } },
+  ]);
+  expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/payments-a1\W+payments:1001/);
+});
+
+it.each([
+  ['names a leftover takeover record, and does not ask to migrate it', [ORDERS_CLUSTER], 'yes', 1],
+  ['counts a takeover of a cluster that no other OCP manages', [], 'one-cluster-left', 0],
+])('%s', async (_, managedInTarget, verdict, staleCount) => {
+  const addresses = ['10.0.0.1'];
+  const report = await loadReport({
+    clusters: [{ ...ORDERS_CLUSTER, addresses, status: 'TAKINGOVER' }],
+    targetClusters: managedInTarget.map((cluster) => ({ ...cluster, addresses, ocp: 'sh' })),
+  });
+  expect(report.verdict).toBe(verdict);
+  expect(report.remaining.staleRecords).toHaveLength(staleCount);
+});
+
+const buildCluster = (name: string): ClusterSummary => ({ ...ORDERS_CLUSTER, name, obClusterId: 1 });
+/** Each string has the keys of the clusters that one OBProxy serves. */
+const buildProxies = (...links: string[]) =>
+  links.map((keys, index) => ({ name: `odp${index}`, serves: keys.split(' ') }));
+
+/** Lists the arguments of the commands that request a migration. */
+async function listCommands(scenario: OcpScenario): Promise<string[]> {
+  const { blocks } = renderDecommissionReport(await loadReport(scenario));
+  return JSON.stringify(blocks).match(/(?<=`\/moveout )[^`]+:\d+(?=`)/g) ?? [];
+}
+
+it.each<[string, OcpScenario, string[]]>([
+  ['gives each OBProxy its own request', { proxies: buildProxies('c:1 a:1', 'b:1') }, ['a:1 c:1', 'b:1']],
+  [
+    'joins OBProxies that share a cluster',
+    { proxies: buildProxies('a:1', 'b:1 c:1', 'a:1 b:1') },
+    ['a:1 b:1 c:1'],
+  ],
+  ['names the standby of a served cluster', { proxies: buildProxies('main:1') }, ['dr:1 main:1']],
+  [
+    'joins the OBProxies of a primary and its standby',
+    { proxies: buildProxies('main:1', 'dr:1') },
+    ['dr:1 main:1'],
+  ],
+  ['has no request for an OBProxy whose clusters have left', { proxies: buildProxies('gone:1') }, []],
+  [
+    'omits a suspected metadata cluster',
+    { proxies: buildProxies('a:1 ocp_meta:1', 'b:1 ocp_meta:1') },
+    ['a:1', 'b:1'],
+  ],
+  [
+    'includes a cluster on whose host the OBProxy runs',
+    {
+      proxies: buildProxies('a:1'),
+      hosts: [
+        {
+          name: 'b1',
+          address: '',
+          services: [
+            { type: 'OB_PROXY', name: 'odp0' },
+            { type: 'OB_CLUSTER', name: 'b:1' },
+          ],
+        },
+      ],
+    },
+    ['a:1 b:1'],
+  ],
+])('the checklist %s', async (_, scenario, commands) => {
+  const standby = { ...buildCluster('dr'), type: 'STANDBY' };
+  const primary = { ...buildCluster('main'), standbys: [standby] };
+  const clusters = [...['a', 'b', 'c', 'ocp_meta'].map(buildCluster), primary, standby];
+  expect(await listCommands({ clusters, ...scenario })).toEqual(commands);
+});
+
+it.each([
+  [50, 3, 1],
+  [51, 3, 2],
+  [50, 60, 2],
+])(
+  'names all %i clusters of an OBProxy, with %i characters each, in %i commands',
+  async (count, length, commandCount) => {
+    const names = Array.from({ length: count }, (_, index) => `c${index}`.padEnd(length, 'x'));
+    const keys = names.map((name) => `${name}:1`).join(' ');
+    const commands = await listCommands({ clusters: names.map(buildCluster), proxies: buildProxies(keys) });
+    expect(commands).toHaveLength(commandCount);
+    expect(commands.join(' ')).toBe(keys);
+  },
+);
