@@ -1,7 +1,7 @@
 /** The parts that every next step has: who must act and when, and then the steps. */
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import { isAtDestination } from '../../domain/status/request-status.ts';
-import { type ClusterStatus, listClustersInPhase } from '../../domain/status/status.ts';
+import { type ClusterStatus, listClustersInPhase, type Severity } from '../../domain/status/status.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
@@ -13,6 +13,11 @@ export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the
 
 /** Replaces {@link DELETE_WARNING} for a record that an unfinished takeover may have left. */
 export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
+
+/** Formats what to do, after the one label that agrees with the icon of `severity`. Each step is a sentence. */
+export function formatNextStep(severity: Severity, steps: TextParts): string {
+  return compact([severity === 'critical' ? '*Act now:*' : '*Next step:*', ...steps]).join(' ');
+}
 
 /** Opens a next step that cannot wait. */
 export function formatActNow({ spec }: RequestView): string {
