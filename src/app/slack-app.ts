@@ -11,7 +11,7 @@ import { SetupError } from '../ports/errors.ts';
 import type { CallInterceptor, Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
-import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
+import { createBoltApp } from '../slack/app.ts';
 import { reportError } from '../slack/client/error-reporter.ts';
 import { createMessageQueue } from '../slack/client/rate-limiter.ts';
 import { SHARED_APP_MESSAGE } from '../slack/client/socket-monitor.ts';
@@ -25,10 +25,7 @@ import {
 } from '../slack/client/web-client.ts';
 import type { SlackContext } from '../slack/context.ts';
 import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts';
-import { registerHomeListener } from '../slack/listeners/app-home.ts';
-import { registerCardListeners } from '../slack/listeners/card.ts';
-import { registerCommands } from '../slack/listeners/commands.ts';
-import { registerFormListeners } from '../slack/listeners/form.ts';
+import { registerListeners } from '../slack/listeners/routes.ts';
 import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
 import { createCredentialDelivery } from '../slack/publisher/direct-messages.ts';
 import { createPublisher } from '../slack/publisher/publisher.ts';
@@ -154,11 +151,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     fetchCardLink: createCardLinkFetcher(engine, clients),
   };
   const publish = createPublisher(context, queue);
-  registerCommands(app, context);
-  registerFormListeners(app, context);
-  registerCardListeners(app, context);
-  registerHomeListener(app, context);
-  registerErrorHandler(app, context);
+  registerListeners(app, context);
 
   return {
     engine: context.engine,

@@ -1,10 +1,8 @@
 /** Creates the Bolt app, which receives Slack's payloads over Socket Mode. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { App, type Context, SocketModeReceiver } from '@slack/bolt';
+import { App, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { formatActionError, reportError } from './client/error-reporter.ts';
-import { isTokenError, wrapSlackError } from './client/errors.ts';
 import { createInvalidTokenError, formatSetupAdvice } from './client/setup-advice.ts';
 import { createSocketMonitor } from './client/socket-monitor.ts';
 import {
@@ -12,9 +10,7 @@ import {
   createProxyDispatcher,
   type fetchBotIdentity,
   type SlackClientConfig,
-  sendPrivateMessage,
 } from './client/web-client.ts';
-import type { SlackContext } from './context.ts';
 
 /** Tracks this process's Socket Mode connections, for health and diagnostic checks. */
 export type SocketMonitor = ReturnType<typeof createSocketMonitor>;
@@ -101,17 +97,4 @@ function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger
       }
     }
   };
-}
-
-/** Logs errors that escape a listener, and notifies the affected user by direct message. */
-export function registerErrorHandler(app: App, slack: SlackContext): void {
-  app.error(async ({ error, context }: { error: Error; context: Context }) => {
-    const thrown = 'original' in error ? error.original : error;
-    const userId = context.userId;
-    reportError(slack, 'listener', thrown, { user: userId });
-    if (userId === undefined || isTokenError(error)) return;
-    await sendPrivateMessage(slack.clients, { userId }, formatActionError(wrapSlackError(thrown))).catch(
-      (sendError: unknown) => reportError(slack, 'error notification', sendError, { user: userId }),
-    );
-  });
 }

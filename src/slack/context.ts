@@ -1,4 +1,5 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
+import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { Engine } from '../ports/engine.ts';
@@ -8,6 +9,7 @@ import type { CursorStore } from '../ports/storage.ts';
 import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
+import type { RequestView, ViewContext } from './text/view-context.ts';
 
 interface SlackAppConfig {
   /** The ID of the channel in which cards are posted. */
@@ -43,4 +45,20 @@ export interface SlackContext extends SlackAppConfig, SlackAppState {
   readonly diagnosticChecks: readonly DiagnosticCheck[];
   /** Fetches the permalink of a request's card; `undefined` if there is no card or Slack fails. */
   fetchCardLink(id: string): Promise<string | undefined>;
+}
+
+export function createViewContext({
+  clock,
+  schedulePolicy,
+  consoles,
+}: Pick<SlackContext, 'clock' | 'schedulePolicy' | 'consoles'>): ViewContext {
+  return { now: clock.now(), timezone: schedulePolicy.calendar.timezone, consoles };
+}
+
+/** Returns a request's spec and current status. */
+export function createRequestView(
+  slack: Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles'>,
+  request: MigrationRequest,
+): RequestView {
+  return { ...createViewContext(slack), spec: request.spec, status: slack.engine.getStatus(request) };
 }

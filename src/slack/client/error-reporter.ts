@@ -32,5 +32,7 @@ export function reportError(
 export function formatActionError(error: unknown): string {
   if (error instanceof StorageError) return formatNotSaved(error.message);
   if (error instanceof WriteOutcomeUnknownError) return ACTION_FAILURES['maybe-saved'];
-  return error instanceof OperationalError ? ACTION_FAILURES.operational : ACTION_FAILURES.internal;
+  return wrapSlackError(error) instanceof OperationalError
+    ? ACTION_FAILURES.operational
+    : ACTION_FAILURES.internal;
 }

@@ -14,12 +14,11 @@ import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
+import { createRequestView, createViewContext, type SlackContext } from '../context.ts';
 import { loadListedRequests } from '../listeners/request-list.ts';
 import { reportAccessDenial } from '../listeners/view-access.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { createRequestView, createViewContext } from '../request-view.ts';
 import { formatFailure } from '../text/failures.ts';
 import { formatSkippedClusters } from '../text/findings.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
@@ -68,7 +67,7 @@ export async function populateForm(
   preloaded?: LoadedClusters,
 ): Promise<void> {
   const { userId, selection, values } = draft;
-  const loading = { userId, selection, values };
+  const loading = { kind: 'draft', userId, selection, values } as const;
   slack.modalSessions.set(viewId, loading);
   const modal = await loadForm(slack, draft, preloaded).catch((error: unknown) =>
     renderNoticeModal(
@@ -120,7 +119,7 @@ async function loadFilledPicker(slack: SlackContext, ocp: string, draft: FormDra
   const preselection = await slack.engine.fetchPreselection(ocp);
   if (preselection.batch.length + preselection.omitted.length === 0)
     return renderNoticeModal(`OCP ${ocp} has no clusters left.`, []);
-  return { ...renderFilledPicker(preselection), session: { ...draft, preselection } };
+  return { ...renderFilledPicker(preselection), session: { ...draft, kind: 'draft', preselection } };
 }
 
 /** Resolves one or more names to clusters. If a name matches several or none, returns a picker or a notice instead. */

@@ -41,7 +41,7 @@ export function renderForm(form: FormModel): RenderedModal {
   const title = selectPlural(listFormClusters(form).length, 'Move Out Cluster', 'Move Out Clusters');
   return {
     view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
-    session: form,
+    session: { ...form, kind: 'form' },
   };
 }
 

@@ -1,6 +1,6 @@
 /** Publishes the App Home tab. */
 
-import type { App } from '@slack/bolt';
+import type { AnyMiddlewareArgs, Middleware } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
 import { hasApproved, type MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
@@ -15,17 +15,15 @@ import { checkViewAccess } from './view-access.ts';
 const MAX_OPEN_REQUESTS = 30;
 const MAX_RECENT_REQUESTS = 5;
 
-/** Publishes a fresh Home tab whenever a user opens it, clicks in it, or submits a modal that it opened. */
-export function registerHomeListener(app: App, slack: SlackContext): void {
-  const publish = async (userId: string) =>
-    slack.clients.interactive.views.publish({ user_id: userId, view: await loadHome(slack, userId) });
-  app.event('app_home_opened', async ({ event: { tab, user } }) => {
-    if (tab === 'home') await publish(user);
-  });
+export async function publishHome(slack: SlackContext, userId: string): Promise<void> {
+  await slack.clients.interactive.views.publish({ user_id: userId, view: await loadHome(slack, userId) });
+}
 
+/** Creates middleware that refreshes the Home tab after a user clicks in it, or submits a modal that it opened. */
+export function createHomeRefresher(slack: SlackContext): Middleware<AnyMiddlewareArgs> {
   // A submission does not say where its modal was opened, so this tracks who has not acted elsewhere since a click here.
   const usersInHome = new Set<string>();
-  app.use(async ({ body, context: { userId = '' }, next }) => {
+  return async ({ body, context: { userId = '' }, next }) => {
     const viewType: unknown = 'view' in body ? body.view?.type : undefined;
     if (viewType === 'home') usersInHome.add(userId);
     if (viewType === undefined && body.type !== 'event_callback') usersInHome.delete(userId);
@@ -33,10 +31,10 @@ export function registerHomeListener(app: App, slack: SlackContext): void {
     await next();
     // The action has already been taken, so an error here must not make it look failed.
     if (shouldPublish)
-      await publish(userId).catch((error: unknown) =>
+      await publishHome(slack, userId).catch((error: unknown) =>
         reportError(slack, 'home update', error, { user: userId }),
       );
-  });
+  };
 }
 
 async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> {

@@ -1,25 +1,23 @@
 /** Handles clicks on a card or an alert, and the submissions of the modals that they open. */
 
-import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
+import type { BlockAction, ButtonAction, OverflowAction, SlackActionMiddlewareArgs } from '@slack/bolt';
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import { isRequestAction } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
-import type { SlackContext } from '../context.ts';
+import { createRequestView, type SlackContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
+import { type CardAction, type CardButtonValue, parseButtonValue, toCardActionId } from '../ids.ts';
 import {
-  CARD_ACTION_PATTERN,
-  type CardAction,
-  type CardButtonValue,
-  parseButtonValue,
-  toCardActionId,
-} from '../ids.ts';
-import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
+  buildErrorAction,
+  handleModalSubmission,
+  openModal,
+  type ViewSubmissionArgs,
+} from '../modals/lifecycle.ts';
 import { isAlertReplaced } from '../publisher/open-alerts.ts';
-import { createRequestView } from '../request-view.ts';
 import { formatSubmitLabel } from '../text/actions.ts';
 import { buildSection, formatLink } from '../text/blocks.ts';
 import { formatOutdatedCard } from '../text/errors.ts';
@@ -41,35 +39,34 @@ const INFO_MODAL_TITLES = {
   summary: 'Summary',
 } as const;
 
-export function registerCardListeners(app: App, slack: SlackContext): void {
-  app.action<CardClick>(
-    { type: 'block_actions', action_id: CARD_ACTION_PATTERN },
-    async ({ ack, body, action }) => {
-      await ack();
-      const value = parseButtonValue(
-        action.type === 'overflow' ? action.selected_option.value : action.value,
-      );
-      // Of a card's buttons, only this one also appears in App Home and in the form.
-      if (value === undefined || (body.view !== undefined && value.action !== 'close-follow-ups')) return;
-      await withRequestId(value.id, async () => {
-        const request = await slack.engine.requireRequest(value.id);
-        const isRedirected =
-          findParentTs(body) === undefined
-            ? await redirectStaleCard(slack, body, value.id)
-            : await redirectStaleAlert(slack, body, request, value);
-        if (!isRedirected) await handleCardClick(slack, body, request, value);
-      });
-    },
-  );
-
-  app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, async ({ ack, body, view }) => {
-    const session = slack.modalSessions.get(view.id);
-    if (session === undefined || !('onSubmit' in session)) return ack(buildErrorAction(view));
-    await handleModalSubmission(slack, { ack, body, view }, session.onSubmit);
+/** Handles a button or menu item of a card or an alert. */
+export async function handleCardClick(
+  slack: SlackContext,
+  { body, action }: SlackActionMiddlewareArgs<CardClick>,
+): Promise<void> {
+  const value = parseButtonValue(action.type === 'overflow' ? action.selected_option.value : action.value);
+  // Of a card's buttons, only this one also appears in App Home and in the form.
+  if (value === undefined || (body.view !== undefined && value.action !== 'close-follow-ups')) return;
+  await withRequestId(value.id, async () => {
+    const request = await slack.engine.requireRequest(value.id);
+    const isRedirected =
+      findParentTs(body) === undefined
+        ? await redirectStaleCard(slack, body, value.id)
+        : await redirectStaleAlert(slack, body, request, value);
+    if (!isRedirected) await runCardAction(slack, body, request, value);
   });
 }
 
-async function handleCardClick(
+export async function handleConfirmationSubmission(
+  slack: SlackContext,
+  args: ViewSubmissionArgs,
+): Promise<void> {
+  const session = slack.modalSessions.get(args.view.id);
+  if (session?.kind !== 'confirmation') return args.ack(buildErrorAction(args.view));
+  await handleModalSubmission(slack, args, session.onSubmit);
+}
+
+async function runCardAction(
   slack: SlackContext,
   click: CardClick,
   request: MigrationRequest,

@@ -1,18 +1,28 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
-import type { App } from '@slack/bolt';
+import type { SlackCommandMiddlewareArgs } from '@slack/bolt';
 import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { createSkippedCheck, runChecks } from '../../lib/diagnostics.ts';
 import { SlackError } from '../../ports/errors.ts';
+import { reportError } from '../client/error-reporter.ts';
 import type { SlackContext } from '../context.ts';
+import { createRequestView } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { buildMessage, buildSection, type MessageContent } from '../text/blocks.ts';
 import type { SubcommandName } from '../text/usage.ts';
-import { renderHelp, SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
-import { handleDoctorCommand } from './doctor.ts';
-import { handleHistoryCommand } from './history.ts';
-import { handleListCommand } from './list.ts';
-import { handleActionCommand, handleStatusCommand } from './status.ts';
-import { authorizeViewer } from './view-access.ts';
+import {
+  renderClusterList,
+  renderClusterListings,
+  renderDoctorReport,
+  renderHelp,
+  renderHistory,
+  SKIPPED_RECORDS_WARNING,
+} from '../views/commands/commands.ts';
+import { renderFollowUps } from '../views/commands/follow-ups.ts';
+import { formatSummary } from '../views/modals/summary.ts';
+import { formatRequestLine, loadRequestsWithFollowUps } from './request-list.ts';
+import { explainNoMatch, handleActionCommand, handleStatusCommand, loadRequestById } from './status.ts';
+import { authorizeViewer, checkViewAccess } from './view-access.ts';
 
 interface Subcommand {
   readonly name: SubcommandName;
@@ -32,25 +42,24 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
 /** A cluster with one of these names is requested by its key, like one that is named after a subcommand. */
 const ACTION_WORDS = [...ACTION_KINDS, 'stop', 'abort', 'continue', 'rollback'];
 
-/** Registers the slash command. Text that is not a subcommand opens the request form. */
-export function registerCommands(app: App, slack: SlackContext): void {
-  // Any command name matches, because some teams rename the command in their Slack manifest.
-  app.command(/^\//, async ({ command, ack, respond }) => {
-    await ack();
-    const userId = command.user_id;
-    // A name that is copied from a message keeps its code or bold markup.
-    const text = command.text.replaceAll(/[`*]/g, '');
-    // The input is truncated to bound the search for similar names. The keys of a full request still fit.
-    const words = text.trim().slice(0, 4_000).split(/\s+/);
-    const { subcommand, argument } = parseCommand(words);
-    if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
-    const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
-    const denial = await authorizeViewer(slack, userId, subcommand.name, role);
-    const response =
-      denial === undefined ? await subcommand.handle(slack, argument, userId) : buildMessage(denial);
-    await respond({ ...response, response_type: 'ephemeral' }).catch((cause: unknown) => {
-      throw new SlackError('The response to a command could not be sent.', { cause });
-    });
+/** Handles the slash command. Text that is not a subcommand opens the request form. */
+export async function handleCommand(
+  slack: SlackContext,
+  { command, respond }: SlackCommandMiddlewareArgs,
+): Promise<void> {
+  const userId = command.user_id;
+  // A name that is copied from a message keeps its code or bold markup.
+  const text = command.text.replaceAll(/[`*]/g, '');
+  // The input is truncated to bound the search for similar names. The keys of a full request still fit.
+  const words = text.trim().slice(0, 4_000).split(/\s+/);
+  const { subcommand, argument } = parseCommand(words);
+  if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
+  const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
+  const denial = await authorizeViewer(slack, userId, subcommand.name, role);
+  const response =
+    denial === undefined ? await subcommand.handle(slack, argument, userId) : buildMessage(denial);
+  await respond({ ...response, response_type: 'ephemeral' }).catch((cause: unknown) => {
+    throw new SlackError('The response to a command could not be sent.', { cause });
   });
 }
 
@@ -82,4 +91,38 @@ function warnIfIncomplete(handle: Subcommand['handle']): Subcommand['handle'] {
       blocks: [buildSection(SKIPPED_RECORDS_WARNING), ...response.blocks],
     };
   };
+}
+
+/** Handles `/moveout list`: lists each OCP's clusters that match the query. */
+async function handleListCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  const { engine } = slack;
+  const listings = await engine.fetchListings();
+  const clusterBlocks = renderClusterListings(listings, query);
+  if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
+  const requests = query === '' ? await loadRequestsWithFollowUps(slack) : [];
+  return renderClusterList(renderFollowUps(requests), clusterBlocks);
+}
+
+/** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
+async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  const request = await loadRequestById(slack, query);
+  if (request !== undefined) return buildMessage('Summary', formatSummary(createRequestView(slack, request)));
+  const ended = await slack.engine.loadEndedRequests(20, query === '' ? undefined : query);
+  if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
+  const lines = await Promise.all(ended.map((request) => formatRequestLine(slack, request, query)));
+  return renderHistory(lines);
+}
+
+/** Handles `/moveout doctor`: runs the diagnostic checks that the user may see. */
+async function handleDoctorCommand(slack: SlackContext, _: string, userId: string): Promise<MessageContent> {
+  const isMember = (await checkViewAccess(slack, userId)) === undefined;
+  const checks = slack.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
+  if (!isMember)
+    checks.push(
+      createSkippedCheck(
+        'Everything outside Slack',
+        'These checks run only for users who may view requests.',
+      ),
+    );
+  return renderDoctorReport(await runChecks(checks, (error) => reportError(slack, 'doctor', error)));
 }

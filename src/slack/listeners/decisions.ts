@@ -8,7 +8,7 @@ import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import type { ActionPreparation } from '../../ports/engine.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
-import type { SlackContext } from '../context.ts';
+import { createRequestView, type SlackContext } from '../context.ts';
 import {
   parseTakeoverSecrets,
   renderTakeoverFields,
@@ -18,7 +18,6 @@ import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
 import { type ModalHeader, rejectInputs, renderConfirmationModal } from '../modals/lifecycle.ts';
 import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
-import { createRequestView } from '../request-view.ts';
 import { formatDenial } from '../text/errors.ts';
 import { formatChannel } from '../text/mrkdwn.ts';
 import { filterFollowUps } from '../text/view-context.ts';

@@ -7,8 +7,7 @@ import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
-import { createRequestView } from '../request-view.ts';
+import { createRequestView, type SlackContext } from '../context.ts';
 import { formatListLine, type ListedRequest } from '../views/commands/request-list.ts';
 
 type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles' | 'fetchCardLink'>;

@@ -5,7 +5,9 @@ import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
 import type { SlackContext } from '../context.ts';
+import { createViewContext } from '../context.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
+import { renderSelectAllButton } from '../form/view.ts';
 import { buildMessage, type MessageContent } from '../text/blocks.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
 import { escapeText } from '../text/mrkdwn.ts';
@@ -17,8 +19,8 @@ import {
   renderStatusOverview,
   renderUnknownName,
 } from '../views/commands/commands.ts';
+import { renderDecommissionReport } from '../views/commands/decommission.ts';
 import { renderFollowUps } from '../views/commands/follow-ups.ts';
-import { handleOcpStatusCommand } from './ocp-status.ts';
 import {
   loadListedRequest,
   loadListedRequests,
@@ -103,4 +105,13 @@ export async function explainNoMatch(
 ): Promise<MessageContent> {
   const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
   return isUnknown ? renderUnknownName(text, suggestions) : buildMessage(text);
+}
+
+/** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
+async function handleOcpStatusCommand(slack: SlackContext, ocp: string): Promise<MessageContent> {
+  const assessment = await slack.engine.assessOcp(ocp);
+  const unsettledRequests = await loadListedRequests(slack, assessment.unsettledRequests);
+  const report = { ...createViewContext(slack), ...assessment, unsettledRequests };
+  const button = report.eligibleCount === 0 ? undefined : renderSelectAllButton(ocp);
+  return renderDecommissionReport(report, button);
 }

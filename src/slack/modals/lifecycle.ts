@@ -4,7 +4,7 @@ import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmi
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
 import { formatActionError, reportError } from '../client/error-reporter.ts';
-import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
+import { getPlatformErrorCode, isPermanentSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { buildModal, buildSections } from '../text/blocks.ts';
@@ -105,7 +105,7 @@ export function renderConfirmationModal(
       notifyOnClose: true,
       blocks,
     }),
-    session,
+    session: { ...session, kind: 'confirmation' },
   };
 }
 
@@ -168,7 +168,7 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
   return toResponseAction(view, toErrorResponse(view, text));
 }
 
-type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
+export type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
 const PENDING_MESSAGE = '⏳ Working on it… Editing or closing this dialog does not undo your submission.';
 const IGNORED_CLICK_MESSAGE = 'This click was ignored, because Moveout was still checking the previous one.';
@@ -228,7 +228,7 @@ export async function handleModalSubmission(
 
   const submission = onSubmit(view.state.values).catch((error: unknown) => {
     reportError(slack, 'submission', error, { user: userId });
-    return toErrorResponse(view, formatActionError(wrapSlackError(error)));
+    return toErrorResponse(view, formatActionError(error));
   });
   const isInTime = await pTimeout(
     submission.then(() => true),

@@ -1,6 +1,6 @@
 /** Keeps the state of open modals on the server, so that a submission cannot forge what it confirms. */
 import type { ModalView } from '@slack/types';
-import type { FormDraft } from '../form/model.ts';
+import type { FormDraft, FormModel } from '../form/model.ts';
 import type { ViewState } from './view-state.ts';
 
 /** The state behind a confirmation modal: who may submit it, and what submitting does. */
@@ -10,13 +10,18 @@ export interface ConfirmationSession {
   onSubmit(state: ViewState): Promise<ModalResponse | undefined>;
 }
 
-export interface SubmissionState {
+interface SubmissionState {
   /** Set while a submission is being checked. Its inputs stay on screen, but changing them has no effect. */
   readonly isSubmitting?: true;
 }
 
 /** The state behind an open modal: a request form or a confirmation. */
-type ModalSession = (FormDraft | ConfirmationSession) & SubmissionState;
+type ModalSession = SubmissionState &
+  (
+    | ({ readonly kind: 'draft' } & FormDraft)
+    | ({ readonly kind: 'form' } & FormModel)
+    | ({ readonly kind: 'confirmation' } & ConfirmationSession)
+  );
 
 /** A modal's view and session. Without `session`, the modal keeps its previous one. */
 export interface RenderedModal {

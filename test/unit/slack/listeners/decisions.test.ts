@@ -43,7 +43,7 @@ async function submit({ only, kinds, clusters, reason }: Submission) {
     { header: { title: 'Close', callbackId: 'close' }, decision },
     only,
   );
-  assert('session' in modal && modal.session && 'onSubmit' in modal.session);
+  assert('session' in modal && modal.session?.kind === 'confirmation');
   const state = {
     kinds: select(kinds),
     clusters: clusters && select(clusters),

@@ -1,5 +1,3 @@
-/** Slack may apply an ack after a `views.update` that was sent later. The result must still replace the placeholder. */
-import type { App } from '@slack/bolt';
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -7,7 +5,7 @@ import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
-import { registerFormListeners } from '../../../../src/slack/listeners/form.ts';
+import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
 import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
@@ -28,7 +26,7 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
     if (ackDelayMs !== 'never') setTimeout(() => shown.push(view), ackDelayMs);
   };
   const modalSessions = createModalSessionStore();
-  modalSessions.set('V1', { userId: 'U1', selection: '' });
+  modalSessions.set('V1', { kind: 'draft', userId: 'U1', selection: '' });
   const slack = {
     channel: 'C0ONCALL',
     modalSessions,
@@ -71,9 +69,7 @@ it('replaces the loading view that follows the cluster picker', async () => {
   const { slack, shown, args } = createSubmission(600, {
     [FIELDS.picker]: { [FIELDS.picker]: { selected_options: [{ value }] } },
   });
-  const listeners = new Map<unknown, (event: object) => Promise<void>>();
-  registerFormListeners({ action: vi.fn(), view: listeners.set.bind(listeners) } as unknown as App, slack);
-  const handled = listeners.get(FIELDS.picker)?.(args);
+  const handled = handlePickerSubmission(slack, args);
   await vi.advanceTimersByTimeAsync(10_000);
   await handled;
   expect(shown).toContainEqual(renderLoadingView());
@@ -82,7 +78,7 @@ it('replaces the loading view that follows the cluster picker', async () => {
 
 it("ignores and logs a submission of another user's modal", async () => {
   const { slack, args } = createSubmission(0);
-  slack.modalSessions.set('V1', { userId: 'U2', selection: '' });
+  slack.modalSessions.set('V1', { kind: 'draft', userId: 'U2', selection: '' });
   await handleModalSubmission(slack, args, () => expect.unreachable());
   expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
 });
@@ -90,7 +86,7 @@ it("ignores and logs a submission of another user's modal", async () => {
 it('stores the session before it shows a view, and shows an error only if Slack rejects that view', async () => {
   const { slack, shown, update } = createSubmission(0);
   update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
-  const session = { userId: 'U1', selection: 'payments' };
+  const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
   const updated = updateModal(slack, 'V1', { view: renderLoadingView(), session });
   expect(slack.modalSessions.get('V1')).toBe(session);
   await updated;
