@@ -12,75 +12,36 @@ export interface StoredRequest {
   readonly events: readonly RequestEvent[];
 }
 
-const alertEpisodeSchema = z.object({
-  migrationIndex: z.number(),
-  /** The code, state and OCP of the problem that was last alerted. */
-  code: z.string(),
-  state: z.enum(['blocked', 'stalled', 'delayed']),
-  ocp: z.string().optional(),
-  isCritical: z.boolean(),
-  /** What the thread got: an alert with mentions, one without, or none because it shares another's alert. */
-  notice: z.enum(['mention', 'line', 'none']),
-  since: z.string(),
-  alertedAt: z.string(),
-  /** Since when the problem has been gone, while its all-clear is not due yet. */
-  goneAt: z.string().optional(),
-  /** The step that a slow subtask belongs to, and its position in OCP's task. */
-  slowStep: z.object({ kind: z.string(), position: z.number().optional() }).optional(),
+const alertStateSchema = z.object({
+  /** Its newest message, and the one that also went to the channel. Absent if it went out by direct message. */
+  ts: z.string().optional(),
+  channelTs: z.string().optional(),
+  /** When the newest message was posted, and whether that was a reminder. */
+  postedAt: z.iso.datetime(),
+  isReminder: z.boolean(),
+  /** Every cause that it has announced. For these three fields, see `slack/publisher/alerts.ts`. */
+  causes: z.array(z.string()).readonly(),
+  migrations: z.array(z.number()).readonly(),
+  summary: z.string(),
+  /** The request's sequence number when a cause was last seen, and since when none has been. */
+  seenSeq: z.number(),
+  goneAt: z.iso.datetime().optional(),
 });
-
-/** A problem that the thread has alerted, and that awaits an all-clear or a decision. Times are ISO 8601. */
-export type AlertEpisode = Readonly<z.infer<typeof alertEpisodeSchema>>;
-
-const openAlertSchema = z.object({
-  ts: z.string(),
-  /** Absent for the notice about a pause. */
-  problem: alertEpisodeSchema.pick({ migrationIndex: true, code: true, state: true }).optional(),
-  /** In mrkdwn. */
-  mentions: z.string(),
-  /** What the message will say once it is out of date. */
-  closedText: z.string(),
-  isBroadcast: z.boolean(),
-});
-
-/** An alert's message, for as long as Moveout still has to edit it. */
-export type OpenAlert = Readonly<z.infer<typeof openAlertSchema>>;
+/** An alert that was posted, and is not closed yet. */
+export type AlertState = Readonly<z.infer<typeof alertStateSchema>>;
 
 export const cursorSchema = z.object({
   /** The sequence number of the last event that was posted to the thread; initially 0. */
   postedSeq: z.number().int().min(0),
-  card: z.object({ channel: z.string(), ts: z.string() }).optional(),
-  /** The timestamp of the newest progress message. */
-  progressTs: z.string().optional(),
-  /** What the progress messages show, by migration index. */
-  progress: z
-    .object({
-      earlier: z.array(z.object({ ts: z.string(), results: z.array(z.number()).readonly() })).readonly(),
-      results: z.array(z.number()).readonly(),
-      active: z.number().optional(),
-      /** The keys of the clusters whose result says that their backups are off. */
-      backupsOff: z.array(z.string()).readonly(),
-      /** Another reply was posted after the newest progress message. */
-      isBuried: z.boolean(),
-    })
-    .optional(),
-  episodes: z.array(alertEpisodeSchema).readonly().optional(),
-  /** The oldest first. */
-  alerts: z.array(openAlertSchema).readonly().optional(),
-  /** The keys of the unapproved results that the thread has alerted, for as long as they are open. */
-  alertedResults: z.array(z.string()).readonly().optional(),
-  /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
-  lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
-  /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */
-  publishAlertedAt: z.string().optional(),
-  /** Set while the channel rejects messages. They go out as direct messages, and the card may be out of date. */
-  isRedirected: z.literal(true).optional(),
-  /** The timestamp of the message that lists the manual steps. */
-  checklistTs: z.string().optional(),
   /** The last 09:00 for which the open follow-ups were reported, or none was open. */
   lastMorning: z.iso.datetime().optional(),
+  card: z.object({ channel: z.string(), ts: z.string() }).optional(),
+  /** The timestamp of each reply that is kept current, by key. */
+  messages: z.record(z.string(), z.string()).optional(),
+  alerts: z.record(z.string(), alertStateSchema).optional(),
+  /** Set while the channel rejects messages. They go out as direct messages, and the card may be out of date. */
+  isRedirected: z.literal(true).optional(),
 });
-
 /** Tracks which of a request's messages were posted to Slack. If it is lost, a message may be posted twice. */
 export type Cursor = Readonly<z.infer<typeof cursorSchema>>;
 

@@ -51,7 +51,7 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
   const confirmation = await waitForConfirmation(grace, 'approve');
   expect(confirmation.text()).toContain(OFF_PEAK_START);
   await confirmation.submit();
-  await ada.waitForReply(card, /@U0GRACE/);
+  await ada.waitForReply(card, /Grace Hopper/);
   expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
   await clickCardAction(linus, card, 'approve');
   expect(getMessageText(await ada.waitForReply(card, new RegExp(PHASE_ICONS.scheduled)))).toContain(

@@ -1,9 +1,11 @@
 /** Threads, alerts and direct messages. */
+
 import { buildSections } from '../../src/slack/text/blocks.ts';
 import {
   formatAlert,
+  formatAlertSummary,
   formatAllClear,
-  formatReplacedAlert,
+  formatClosedAlert,
   formatStaleClickNotice,
 } from '../../src/slack/views/thread/alerts.ts';
 import {
@@ -69,7 +71,6 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
       now: view.now,
       isLimitsOnly,
     },
-    { name: `all-clear: ${title}`, content: formatAllClear(view, problem, mentions).text, isLimitsOnly },
   ];
 }
 
@@ -93,11 +94,10 @@ export const THREAD_SAMPLES: readonly Sample[] = [
   ...listFixtures()
     .filter(({ name }) => name.startsWith('problem-'))
     .flatMap(renderAlerts),
-  ...stalled.status.problems.map((problem) => ({
-    name: 'an alert in the channel that a reminder has replaced',
-    content: renderReply(formatReplacedAlert(stalled, problem, formatOperatorMentions(stalled))),
-  })),
   ...nameSamples({
+    'all-clear': formatAllClear(stalled, stalled.status.clusters).text,
+    'a closed alert': formatClosedAlert(formatAlertSummary(stalled, stalled.status.problems[0]), 'resolved')
+      .text,
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),
     'a reply that is too long': renderReply({ text: `${'集'.repeat(999)}\n`.repeat(9) }),
     'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,

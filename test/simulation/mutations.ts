@@ -91,10 +91,9 @@ export const MUTATIONS: readonly PlantedBug[] = [
     breaks: 'guarantee 5',
     situation: 'reports an approval although Slack goes down between the card and the reply',
     invariant: 'announcesEvents',
-    file: 'slack/publisher/replies.ts',
-    search: 'for (const reply of replies) await postAndTrackReply(thread, reply);',
-    replacement:
-      'await thread.save(cursor);\n    for (const reply of replies) await postAndTrackReply(thread, reply);',
+    file: 'slack/publisher/thread.ts',
+    search: 'if (reply !== undefined) await',
+    replacement: 'await thread.save(cursor); if (reply !== undefined) await',
   },
   {
     title: 'forgets the open requests at startup',
@@ -120,8 +119,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'alerts and reminds everyone about a failed takeover',
     invariant: 'mentionsEveryoneInAlerts',
     file: 'slack/publisher/alerts.ts',
-    search: "if (problem.state !== 'blocked') return 'mention';",
-    replacement: "if (problem.state !== 'blocked') return 'line';",
+    search: 'problem, formatOperatorMentions(view, extraUserIds))',
+    replacement: 'problem, formatMentions([view.spec.requester]))',
   },
   {
     title: 'sends no direct message if the channel rejects a reply',
@@ -155,7 +154,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     breaks: 'guarantee 7',
     situation: 'reports the backup strategies that the target rejects',
     invariant: 'reportsWhatIsMissing',
-    file: 'slack/publisher/daily-reminder.ts',
+    file: 'slack/publisher/timeline.ts',
     search: 'followUps.every(isRoutine)',
     replacement: 'true',
   },

@@ -80,11 +80,10 @@ it('prefills a new request with the clusters that did not move, and shows detail
     });
   }));
 
-it('denies an action on a replaced or outdated alert, but still shows the task', () =>
+it('denies an action on an outdated alert, but still shows the task', () =>
   runTrial({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
     await trial.migrate();
     const message = { ts: '0.5', thread_ts: '0' };
-    expect((await click(trial, 'roll-back', { message }))?.view).toMatchObject({ submit: undefined });
     const outdated = {
       type: 'button',
       action_id: 'card.roll-back',

@@ -166,7 +166,8 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
       await story.getEngine().checkFollowUps();
       await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
       expect(story.getStatus()).toMatchObject({ phase: 'paused', pause: { reason: 'unapproved-result' } });
-      expect(story.listMentions('unapproved-result')).toHaveLength(1);
+      // The second one is the reminder of the pause.
+      expect(story.listMentions('unapproved-result')).toHaveLength(2);
     },
   ));
 

@@ -1,12 +1,13 @@
 /** A thread in memory, for running the timeline without Slack or the engine. */
+
 import type { RequestEvent } from '../../src/domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../src/ports/storage.ts';
-import { syncReplies } from '../../src/slack/publisher/replies.ts';
 import type { EditResult, Thread } from '../../src/slack/publisher/thread.ts';
-import { planTimeline } from '../../src/slack/publisher/timeline.ts';
+import { syncThread } from '../../src/slack/publisher/thread.ts';
+import { planThread } from '../../src/slack/publisher/thread-plan.ts';
 import type { Reply } from '../../src/slack/views/thread/reply.ts';
 import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
 
@@ -64,11 +65,12 @@ export class MemoryThread implements Thread {
     const request = foldRequest('MO-3QF0T1', events);
     const createView = (state: MigrationRequest) => createSnapshotView(state, snapshot);
     const previousCount = this.replies.length;
-    const entries = planTimeline({ request, events }, this.#cursor, {
+    const entries = planThread({ request, events }, this.#cursor, {
       createView,
       admins: [ADMIN],
+      userNames: new Map([['U0GRACE', 'Grace Hopper']]),
     });
-    await syncReplies(this, entries, () => createView(request));
+    await syncThread(this, entries);
     return this.posts.slice(previousCount).map(({ text }) => text);
   }
 }

@@ -45,7 +45,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   resume: (story) => story.add({ type: 'resumed' }),
   retry: (story) => story.choose('retry'),
   'hand off': (story) =>
-    story.check({ ocps: ['hz'], hasLeft: false }).record({ type: 'ended', outcome: 'handed-off' }),
+    story.check({ ocps: ['hz'], hasLeft: false }).record({ type: 'ended', outcome: 'handed-off' }, 'U0GRACE'),
   'give up': (story) => story.record({ type: 'ended', outcome: 'not-migrated' }),
   next: (story) => story.next(),
   previous: (story) => story.next(-1),
@@ -121,7 +121,7 @@ export async function playThread(
 /** Reduces a reply to its icons and mentions. The `@operators` are the requester and the approver. */
 export function describeReply({ text, isBroadcast }: Reply): string {
   const marks = text.match(/^\p{Extended_Pictographic}\S*|(?<=^[^\w\s]+ )(<@\w+> )+/gmu) ?? [];
-  return [...marks, isBroadcast ? '#channel' : '']
+  return [...marks, isBroadcast && marks.length > 0 ? '#channel' : '']
     .map((mark) => mark.replace('<@U0ADA> <@U0GRACE>', '@operators').replace('<@U0ADMIN>', '@admin').trim())
     .join(' ')
     .trim();

@@ -40,8 +40,8 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   if (!isSettled(request)) return undefined;
   const { id, seq } = request;
-  const { postedSeq, isRedirected, alerts } = await engine.requestStore.loadCursor(id);
-  if (postedSeq < seq || isRedirected || alerts !== undefined)
+  const { postedSeq, isRedirected, alerts = {} } = await engine.requestStore.loadCursor(id);
+  if (postedSeq < seq || isRedirected || Object.keys(alerts).length > 0)
     return getTimeAfter(engine, engine.timeouts.stalledPollMs);
   await engine.requestStore.archive(id);
   engine.checkMemories.delete(id);

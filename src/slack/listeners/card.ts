@@ -17,7 +17,6 @@ import {
   openModal,
   type ViewSubmissionArgs,
 } from '../modals/lifecycle.ts';
-import { isAlertReplaced } from '../publisher/open-alerts.ts';
 import { formatSubmitLabel } from '../text/actions.ts';
 import { buildSection, formatLink } from '../text/blocks.ts';
 import { formatOutdatedCard } from '../text/errors.ts';
@@ -162,8 +161,7 @@ async function redirectStaleAlert(
   const isOffered = view.status.actions.some(
     (offer) => offer.kind === action && offer.versionToken === versionToken,
   );
-  if (isOffered && !isAlertReplaced(click.message?.ts ?? '', await slack.cursors.loadCursor(id)))
-    return false;
+  if (isOffered) return false;
   await openModal(
     slack,
     click.trigger_id,

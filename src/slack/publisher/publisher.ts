@@ -1,31 +1,29 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
-import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import { hasEnded, isSettled, type MigrationRequest } from '../../domain/request/request.ts';
 import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
 import type { MessageQueue } from '../client/rate-limiter.ts';
+import { fetchUserName } from '../client/user-directory.ts';
 import { createRequestView, type SlackContext } from '../context.ts';
 import type { MessageContent } from '../text/blocks.ts';
 import { renderCard } from '../views/card/card.ts';
 import { renderReply } from '../views/thread/reply-blocks.ts';
-import {
-  formatChecklist,
-  formatMentions,
-  formatPublishFailure,
-  formatPublishRecovery,
-} from '../views/thread/timeline.ts';
-import { ALL_CLEAR_DELAY_MS } from './alerts.ts';
+import { formatChecklist } from '../views/thread/timeline.ts';
+import { ALL_CLEAR_DELAY_MS, planOpenAlert } from './alert-lifecycle.ts';
+import { createPublisherAlert } from './alerts.ts';
 import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
-import { postAndTrackReply, syncReplies } from './replies.ts';
 import type { EditResult, Thread } from './thread.ts';
-import { planTimeline } from './timeline.ts';
+import { collectPosts, syncThread } from './thread.ts';
+import type { PlannedMessage } from './thread-plan.ts';
+import { planThread } from './thread-plan.ts';
 
+type ThreadPlanner = (cursor: Cursor) => PlannedMessage[];
 type MessageRef = NonNullable<Cursor['card']>;
 
 /** Compares cursors as they are stored, which drops undefined fields. */
@@ -45,14 +43,9 @@ export function createPublisher(
 ): (id: string) => Promise<Date | undefined> {
   const { engine, admins, clock, monotonicClock, intervals } = slack;
   const queue = addContentFallback(messageQueue, (error) => reportError(slack, 'message', error));
-  /**
-   * The last content of each message, by `ts`. Identical edits are skipped only up to `until`, so that a
-   * deleted message is eventually noticed.
-   */
-  const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
+  /** What each message was last sent as, and when on the monotonic clock, by request ID and then by `ts`. */
+  const sent = new Map<string, Map<string, { readonly json: string; readonly at: number }>>();
   const { loadCursor, saveCursor } = createCursorStore(slack.cursors);
-  /** When publishing a request last ended with an internal error, by request ID. */
-  const failureTimes = new Map<string, Date>();
 
   /** The check also asks the engine again, because a migration may have stalled since the request was loaded. */
   const createUrgencyCheck = (request: MigrationRequest) => {
@@ -64,10 +57,6 @@ export function createPublisher(
     return () => isUrgent || engine.getActivity(request).hasStall;
   };
   const createView = (request: MigrationRequest) => createRequestView(slack, request);
-  const planReplies = (stored: StoredRequest, cursor: Cursor) =>
-    planTimeline(stored, cursor, { createView, admins });
-  const mentionEveryone = ({ spec, approvals }: MigrationRequest) =>
-    formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...admins]);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -78,180 +67,160 @@ export function createPublisher(
     const stored = await engine.loadRequest(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
+    const userNames = await fetchActorNames(stored, await loadCursor(id));
+    const plan: ThreadPlanner = (cursor) => planThread(stored, cursor, { createView, admins, userNames });
     try {
-      await syncThread(stored);
+      const thread = openThread(request, await syncCard(request, plan));
+      await syncThread(thread, plan(thread.getCursor()));
+      await thread.save({ isRedirected: undefined });
     } catch (error) {
-      if (isPermanentSlackError(error)) await fallBackToDirectMessages(stored, error);
-      if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
+      if (isPermanentSlackError(error)) await fallBackToDirectMessages(request, plan, error);
+      if (!(wrapSlackError(error) instanceof OperationalError))
+        await alertInternalError(request).catch((alertError: unknown) =>
+          reportError(slack, 'alert', alertError, { request: id }),
+        );
       throw error;
     }
-    const { episodes = [], publishAlertedAt } = await loadCursor(id);
+    if (isSettled(request)) sent.delete(id);
+    const delayMs = getNextDelayMs(request, await loadCursor(id));
+    return delayMs === undefined ? undefined : new Date(clock.now().getTime() + delayMs);
+  }
+
+  /** A user whose name Slack does not return is mentioned instead. */
+  async function fetchActorNames({ request }: StoredRequest, { postedSeq }: Cursor) {
+    const ids = new Set(request.decisions.filter(({ seq }) => seq > postedSeq).map(({ by }) => by));
+    const fetchName = (id: string) => fetchUserName(slack.clients.interactive, id).catch(() => undefined);
+    return new Map(await Promise.all([...ids].map(async (id) => [id, await fetchName(id)] as const)));
+  }
+
+  function getNextDelayMs(request: MigrationRequest, { alerts = {} }: Cursor): number | undefined {
     const { cardRefreshMs, progressIntervalMs, stalledPollMs } = intervals;
     const { pace, requestCount } = engine.getActivity(request);
-    if (pace !== 'idle') {
-      // All requests share Slack's limit.
-      const intervalMs = progressIntervalMs * Math.max(1, requestCount);
-      // What is known about a stalled migration changes only as often as it is observed.
-      return getTimeAfter(pace === 'stalled' ? Math.max(intervalMs, stalledPollMs) : intervalMs);
-    }
-    if (episodes.length > 0 || publishAlertedAt !== undefined)
-      return getTimeAfter(Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS));
-    return hasEnded(request) ? undefined : getTimeAfter(cardRefreshMs);
+    // All requests share Slack's limit.
+    const intervalMs = progressIntervalMs * Math.max(1, requestCount);
+    if (pace === 'running') return intervalMs;
+    // What is known about a stalled migration changes only as often as it is observed.
+    if (pace === 'stalled') return Math.max(intervalMs, stalledPollMs);
+    if (hasEnded(request) && !('internal-error' in alerts)) return undefined;
+    return Object.keys(alerts).length > 0 ? Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS) : cardRefreshMs;
   }
 
-  function getTimeAfter(ms: number): Date {
-    return new Date(clock.now().getTime() + ms);
-  }
-
-  function getAgeMs(time: Date | string): number {
-    return Math.abs(clock.now().getTime() - new Date(time).getTime());
-  }
-
-  /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
   async function alertInternalError(request: MigrationRequest): Promise<void> {
-    const now = clock.now();
-    failureTimes.set(request.id, now);
-    try {
-      const cursor = await loadCursor(request.id);
-      const { card, publishAlertedAt } = cursor;
-      if (publishAlertedAt !== undefined && getAgeMs(publishAlertedAt) < HOUR_MS) return;
-      const message = renderReply(formatPublishFailure(request.id, mentionEveryone(request)));
-      await queue.post(
-        card?.channel ?? slack.channel,
-        () => message,
-        card?.ts,
-        () => true,
-      );
-      await saveCursor(request.id, { ...cursor, publishAlertedAt: now.toISOString() });
-    } catch (error) {
-      reportError(slack, 'alert', error, { request: request.id });
-    }
+    const cursor = await loadCursor(request.id);
+    const alert = createPublisherAlert(request, admins);
+    const update = planOpenAlert(alert, cursor.alerts?.[alert.key], {
+      now: clock.now(),
+      seq: request.seq,
+      admins,
+    });
+    await syncThread(
+      openThread(request, cursor, () => true),
+      [update],
+    );
   }
 
-  /** Posts the all-clear for {@link alertInternalError}. */
-  async function clearInternalError(request: MigrationRequest, thread: Thread): Promise<void> {
-    const { publishAlertedAt } = thread.getCursor();
-    if (publishAlertedAt === undefined) return;
-    if (getAgeMs(failureTimes.get(request.id) ?? publishAlertedAt) < ALL_CLEAR_DELAY_MS) return;
-    await postAndTrackReply(thread, formatPublishRecovery(request.id, mentionEveryone(request)));
-    await thread.save({ publishAlertedAt: undefined });
-    failureTimes.delete(request.id);
-  }
-
-  /** Updates the card, and then the replies. */
-  async function syncThread(stored: StoredRequest): Promise<void> {
-    const { request } = stored;
-    const cursor = await syncCard(stored, await loadCursor(request.id));
-    const { card } = cursor;
-    if (card === undefined) return;
-    const thread = openThread(request, card, cursor);
-    await syncReplies(thread, planReplies(stored, cursor), () => createView(request));
-    await clearInternalError(request, thread);
-    await thread.save({ isRedirected: undefined });
-    if (!hasEnded(request)) return;
-    const { progressTs = '', checklistTs = '', progress } = thread.getCursor();
-    for (const ts of [card.ts, progressTs, checklistTs]) lastEdits.delete(ts);
-    for (const { ts } of progress?.earlier ?? []) lastEdits.delete(ts);
-  }
-
-  function openThread(request: MigrationRequest, card: MessageRef, initialCursor: Cursor): Thread {
-    let cursor = initialCursor;
+  /** Without a card, the replies go to the channel. */
+  function openThread(
+    request: MigrationRequest,
+    initial: Cursor,
+    isUrgent = createUrgencyCheck(request),
+  ): Thread {
+    const { channel = slack.channel, ts: cardTs } = initial.card ?? {};
+    let cursor = initial;
     return {
       getCursor: () => cursor,
       async save(changes) {
         const next = { ...cursor, ...changes };
-        if (isSameCursor(cursor, next)) return;
-        if (next.progressTs !== cursor.progressTs) lastEdits.delete(cursor.progressTs ?? '');
-        for (const { ts } of cursor.alerts ?? [])
-          if (!next.alerts?.some((alert) => alert.ts === ts)) lastEdits.delete(ts);
-        cursor = await saveCursor(request.id, next);
+        if (!isSameCursor(cursor, next)) cursor = await saveCursor(request.id, next);
       },
-      post: (reply) =>
-        queue.post(
-          card.channel,
-          () => ({ ...renderReply(reply), ...(reply.isBroadcast && { reply_broadcast: true }) }),
-          card.ts,
-          createUrgencyCheck(request),
-        ),
-      edit: (ts, reply) => editMessage(request, { ...card, ts }, () => renderReply(reply)),
+      async post(reply) {
+        const message = renderReply(reply);
+        const ts = await queue.post(
+          channel,
+          () => ({ ...message, ...(reply.isBroadcast && { reply_broadcast: true }) }),
+          cardTs,
+          isUrgent,
+        );
+        noteSent(request, ts, message);
+        return ts;
+      },
+      edit: (ts, reply) => editMessage(request, { channel, ts, isUrgent }, () => renderReply(reply)),
     };
   }
 
-  /** Edits a message unless it is up to date. */
+  function noteSent({ id }: MigrationRequest, ts: string, message: MessageContent): MessageContent {
+    sent.set(
+      id,
+      (sent.get(id) ?? new Map()).set(ts, {
+        json: JSON.stringify(message),
+        at: monotonicClock.now().getTime(),
+      }),
+    );
+    return message;
+  }
+
+  /** Edits a message, unless the same content was sent within `refreshMs`. */
   async function editMessage(
     request: MigrationRequest,
-    { channel, ts }: MessageRef,
+    target: MessageRef & { readonly isUrgent: () => boolean },
     render: () => MessageContent,
+    refreshMs = Number.POSITIVE_INFINITY,
   ): Promise<EditResult> {
-    const lastEdit = lastEdits.get(ts);
-    if (lastEdit?.text === JSON.stringify(render()) && monotonicClock.now().getTime() < lastEdit.until)
+    const last = sent.get(request.id)?.get(target.ts);
+    if (last?.json === JSON.stringify(render()) && monotonicClock.now().getTime() - last.at < refreshMs)
       return 'updated';
     try {
-      await queue.edit({ channel, ts, isUrgent: createUrgencyCheck(request) }, () => {
-        const message = render();
-        lastEdits.set(ts, {
-          text: JSON.stringify(message),
-          until: monotonicClock.now().getTime() + intervals.cardRefreshMs,
-        });
-        return message;
-      });
+      await queue.edit(target, () => noteSent(request, target.ts, render()));
       return 'updated';
     } catch (error) {
-      const code = getPlatformErrorCode(error) ?? '';
+      sent.get(request.id)?.delete(target.ts);
+      const code = getPlatformErrorCode(error);
       if (code === 'edit_window_closed' || code === 'cant_update_message') return 'locked';
-      lastEdits.delete(ts);
       if (code === 'message_not_found') return 'deleted';
       throw error;
     }
   }
 
   /** Edits the card, or posts a new one if that is impossible. Resolves to the updated cursor. */
-  async function syncCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
-    const { request } = stored;
+  async function syncCard(request: MigrationRequest, plan: ThreadPlanner): Promise<Cursor> {
+    const cursor = await loadCursor(request.id);
     const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
     const render = () => renderCard(createView(request), { notice });
+    const isUrgent = createUrgencyCheck(request);
     const { channel } = slack;
-    // MOVEOUT_CHANNEL may have changed since the card was posted.
-    const isInChannel = cursor.card?.channel === channel;
-    const editResult =
-      cursor.card !== undefined && isInChannel ? await editMessage(request, cursor.card, render) : 'deleted';
-    // A locked card is replaced only when there is something new to say.
-    const hasNewMessages = () =>
-      planReplies(stored, cursor).some(
-        (entry) => entry.cursor.postedSeq !== undefined && entry.replies.length > 0,
-      );
-    if (editResult === 'updated' || (editResult === 'locked' && !hasNewMessages())) return cursor;
-    // If Slack rejects the new card, the next run must not mistake the old one for up to date.
-    lastEdits.delete(cursor.card?.ts ?? '');
-    const ts = await queue.post(channel, render, undefined, createUrgencyCheck(request));
+    // MOVEOUT_CHANNEL may have changed since the card was posted. An unchanged edit reveals a deleted card.
+    const result =
+      cursor.card?.channel === channel
+        ? await editMessage(request, { ...cursor.card, isUrgent }, render, intervals.cardRefreshMs)
+        : 'deleted';
+    if (result === 'updated' || (result === 'locked' && !plan(cursor).some(isNews))) return cursor;
+    const ts = await queue.post(channel, render, undefined, isUrgent);
     // Replaying the events asks the approvers again in the new thread.
-    const postedSeq = editResult === 'deleted' && !request.isApproved ? 0 : cursor.postedSeq;
-    return saveCursor(request.id, {
-      ...cursor,
-      postedSeq,
-      card: { channel, ts },
-      progressTs: undefined,
-      checklistTs: undefined,
-    });
+    const postedSeq = result === 'deleted' && !request.isApproved ? 0 : cursor.postedSeq;
+    return saveCursor(request.id, { postedSeq, lastMorning: cursor.lastMorning, card: { channel, ts } });
   }
 
   /** Sends pending messages and alerts by direct message, because Slack rejects posts to the channel. */
-  async function fallBackToDirectMessages(stored: StoredRequest, channelError: unknown): Promise<void> {
-    const { request } = stored;
-    const cursor = await loadCursor(request.id);
-    const entries = planReplies(stored, cursor);
-    const texts = entries.flatMap(({ replies }) => replies.map(({ text }) => text));
+  async function fallBackToDirectMessages(
+    request: MigrationRequest,
+    plan: ThreadPlanner,
+    channelError: unknown,
+  ): Promise<void> {
+    const before = await loadCursor(request.id);
+    const { texts, cursor } = await collectPosts(before, plan(before));
     // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
-    const isFirstNotice = !cursor.isRedirected && !hasEnded(request);
+    const isFirstNotice = !before.isRedirected && !hasEnded(request);
     if (texts.length > 0 || isFirstNotice) {
       // The final message relies on the checklist, which cannot be posted either.
       if (hasEnded(request)) texts.push(formatChecklist(createView(request)).text);
       await notifyByDirectMessage(slack, request, texts, channelError);
     }
-    const next: Cursor = Object.assign(
-      { ...cursor, isRedirected: true },
-      ...entries.map((entry) => entry.cursor),
-    );
-    if (!isSameCursor(cursor, next)) await saveCursor(request.id, next);
+    await openThread(request, before).save({ ...cursor, isRedirected: true });
   }
+}
+
+/** Whether a message is worth replacing a card that can no longer be edited. A reminder is not. */
+function isNews(message: PlannedMessage): boolean {
+  if (message.kind === 'alert') return message.post !== undefined && message.state?.isReminder === false;
+  return message.reply?.topic?.kind === 'event';
 }

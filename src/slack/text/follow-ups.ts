@@ -6,7 +6,6 @@ import {
   areBackupsOff,
   type FollowUp,
   includesFollowUp,
-  isAboutLocation,
   isRoutine,
   needsReason,
 } from '../../domain/follow-up/follow-up.ts';
@@ -28,16 +27,8 @@ import { formatFailure } from './failures.ts';
 import { formatAffected, formatBackupScope } from './follow-up-names.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import {
-  formatClusters,
-  formatCount,
-  formatNames,
-  formatOcps,
-  joinItems,
-  MAX_LIST_LENGTH,
-  selectPlural,
-} from './lists.ts';
-import { compact, escapeText, formatCode, formatMention, formatPlainName } from './mrkdwn.ts';
+import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
+import { compact, escapeText, formatCode, formatMention } from './mrkdwn.ts';
 import {
   DELETE_WARNING,
   formatActNow,
@@ -213,7 +204,7 @@ function formatPreviousStrategy(subject: string, { summary, rejection, obstacle 
   ]).join(' ');
 }
 
-function formatFirstBackup(followUp: FollowUp, view: RequestView): string {
+export function formatFirstBackup(followUp: FollowUp, view: RequestView): string {
   const {
     scope = '',
     ocps: [ocp],
@@ -289,36 +280,6 @@ export function formatUnsettledLines(
     formatFollowUpOpening({ ...view, status: { ...view.status, followUps } }),
     ...groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, view)),
   ]);
-}
-
-const IMPACTS: Partial<Record<FollowUpKind, string>> = {
-  'managed-twice': 'Two OCPs manage',
-  unmanaged: 'No OCP that Moveout knows manages',
-  'backup-overdue': 'A first backup is overdue in',
-};
-
-/** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
-export function formatResultAlert(group: FollowUpGroup, view: RequestView, mentions: string): Reply {
-  const isCritical = isAboutLocation(group[0]);
-  const prefix = `${SEVERITY_ICONS[isCritical ? 'critical' : 'warning']} ${mentions}`;
-  const impact = IMPACTS[group[0].kind] ?? 'Backups are off in';
-  const labels = listAffectedClusters(view.status, group).map(({ label }) => label);
-  const example = group[0].kind === 'first-backup' ? [formatFirstBackup(group[0], view)] : [];
-  return {
-    text: [
-      `${prefix} *${impact} ${formatNames(labels, 3)}*`,
-      ...example,
-      ...formatUnsettledLines(view, group),
-    ].join('\n'),
-    notification: `${prefix} ${impact} ${joinItems(labels.map(formatPlainName), 3)}`,
-    topic: { kind: 'unapproved-result' },
-    isBroadcast: isCritical,
-  };
-}
-
-/** Formats the all-clear for clusters that two OCPs managed. */
-export function formatManagedTwiceEnd(clusters: readonly ClusterStatus[]): string {
-  return `${PHASE_ICONS.completed} Only one OCP manages ${formatClusters(clusters)} now.`;
 }
 
 /** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */

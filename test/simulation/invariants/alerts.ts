@@ -5,7 +5,7 @@ import type { OcpFault } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
-import { ADMIN } from '../world/slack.ts';
+import { ADMIN, type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,
@@ -15,7 +15,6 @@ import {
   listEvents,
   listOperators,
   listPosts,
-  listStalls,
   wasClockSet,
   wasRedirected,
 } from './history.ts';
@@ -69,13 +68,12 @@ export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
   const { phase } = subject.shown;
   if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined)
     return true;
-  const blockedAt = listStalls(subject, world)[0]?.at ?? 0;
-  const isOthersAlert = ({ topic, at }: Entry<'post'>) =>
-    topic?.kind === 'alert' &&
-    topic.state === 'blocked' &&
-    topic.migrationIndex !== subject.index &&
-    at > blockedAt - 6 * MINUTE;
-  return phase === 'blocked' && listPosts(subject, world).some(isOthersAlert);
+  const isSharedAlert = (message: Message) => {
+    const topic = readTopic(message);
+    return message.requestId === subject.request.id && topic?.kind === 'alert' && topic.state === 'blocked';
+  };
+  // A closed alert has no topic.
+  return phase === 'blocked' && world.slack.messages.some(isSharedAlert);
 }
 
 /** A request that waits for an operator mentions the administrators after 15 minutes, and then hourly. */
@@ -96,19 +94,7 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   );
 }
 
-/** No alert goes to one person alone. Migrations that are blocked alike may share a mention. */
-export function mentionsEveryoneInAlerts(
-  { topic, notified }: Entry<'post'>,
-  subject: Subject,
-  world: World,
-): boolean {
-  if (topic?.kind !== 'alert') return true;
-  const isBlockedAlike = ({ topic: other }: Entry<'post'>) =>
-    other?.kind === 'alert' &&
-    other.state === 'blocked' &&
-    other.code === topic.code &&
-    other.migrationIndex !== subject.index;
-  const sharesMention =
-    topic.state === 'blocked' && !notified.includes(ADMIN) && listPosts(subject, world).some(isBlockedAlike);
-  return sharesMention || listOperators(subject).every((user) => notified.includes(user));
+/** No alert goes to one person alone. */
+export function mentionsEveryoneInAlerts({ topic, notified }: Entry<'post'>, subject: Subject): boolean {
+  return topic?.kind !== 'alert' || listOperators(subject).every((user) => notified.includes(user));
 }

@@ -39,7 +39,6 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
   'approved',
   'scheduled',
   'hosts-retained',
-  'paused',
   'resumed',
   'recovery-chosen',
   'follow-ups-closed',
@@ -49,7 +48,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
 export function announcesEvents(subject: Subject, world: World): boolean {
   const posts = listPosts(subject, world);
   const end = listRequestEntries(subject, world).find(({ request }) => request.endedAt);
-  const decisions = listEvents(subject, world, 'closed', 'ended').filter(
+  const decisions = listEvents(subject, world, 'closed', 'ended', 'paused').filter(
     ({ event }) => event.actor !== 'moveout',
   );
   return [...listEvents(subject, world, ...ANNOUNCED_EVENTS), ...decisions, ...(end ? [end] : [])].every(

@@ -145,7 +145,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
 const topics = new WeakMap<Message, { readonly blocks: string; readonly topic: ReplyTopic | undefined }>();
 
 /** Reads what a reply is about from the ID of its first block. */
-function readTopic(message: Message): ReplyTopic | undefined {
+export function readTopic(message: Message): ReplyTopic | undefined {
   const { blocks, isCard } = message;
   if (topics.get(message)?.blocks !== blocks) {
     const id = isCard || blocks === '' ? undefined : JSON.parse(blocks)[0]?.block_id;

@@ -1,18 +1,23 @@
 /** The wording of the thread's alerts and all-clears. */
 
+import type { FollowUp, FollowUpKind } from '../../../domain/follow-up/follow-up.ts';
+import { isAboutLocation } from '../../../domain/follow-up/follow-up.ts';
+import type { Decision } from '../../../domain/request/decision-log.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
-import { getProblemOcp } from '../../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../../domain/status/request-status.ts';
-import { listMigrationClusters } from '../../../domain/status/status.ts';
-import { formatHeadline } from '../../text/headline.ts';
-import { getStatusIcon, PHASE_ICONS } from '../../text/icons.ts';
+import type { ClusterStatus, RequestStatus } from '../../../domain/status/status.ts';
+import { listAffectedClusters, listMigrationClusters } from '../../../domain/status/status.ts';
+import { formatDecision } from '../../text/decisions.ts';
+import { formatFirstBackup, formatUnsettledLines } from '../../text/follow-ups.ts';
+import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
+import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters } from '../../text/lists.ts';
-import { compact, type TextParts } from '../../text/mrkdwn.ts';
-import { formatProblem, formatProblemEnd } from '../../text/problems.ts';
+import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
+import { formatProblem } from '../../text/problems.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
-import { formatFactLines, formatHeadlineReply } from './timeline.ts';
+import { formatFactLines, formatHeadlineReply, formatOperatorMentions } from './timeline.ts';
 
 /** Formats an alert: the severity icon, `mentions`, a headline, the facts, the problem and the next step. */
 export function formatAlert(view: RequestView, problem: Problem, mentions: string): Reply {
@@ -21,7 +26,7 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
   const otherBlocked = status.clusters.filter(
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
-  const reply = formatProblemReply(view, problem, mentions, [
+  const reply = formatHeadlineReply(focusOnProblem(view, problem), mentions, [
     ...formatFactLines(describeProblemClusters(problem, status), view),
     `*Problem:* ${text.problem}`,
     `*Next step:* ${text.nextStep}`,
@@ -29,32 +34,33 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
       otherBlocked.length > 0 &&
       `*Also blocked:* ${formatClusters(otherBlocked)}`,
   ]);
-  return { ...reply, alert: { view, problem, mentions } };
+  const { migrationIndex, state, code } = problem;
+  return { ...reply, topic: { kind: 'alert', migrationIndex, state, code }, alert: { view, problem } };
 }
 
-/** Formats the line about a blocked migration that shares the alert of a similar one. */
-export function formatSharedAlert(view: RequestView, problem: Problem): Reply {
-  return formatProblemReply(view, problem, '', [
-    `*Problem:* ${formatProblem(problem, view).problem}`,
-    "The request's card has the next step and the buttons.",
-  ]);
-}
-
-/** Formats an alert in the channel whose problem has a newer alert in the thread. */
-export function formatReplacedAlert(view: RequestView, problem: Problem, mentions: string): Reply {
-  return formatProblemReply(view, problem, mentions, [
-    'This is *still open*. The newest alert in the thread has the next step and the buttons.',
-  ]);
-}
-
-/** Formats what remains of an alert once it is out of date: a record without an icon or instructions. */
-export function formatClosedAlert(view: RequestView, problem: Problem | undefined, mentions: string): string {
+/** Formats what remains of a problem or a pause once its alert is closed: no icon, instruction or relative time. */
+export function formatAlertSummary(view: RequestView, problem?: Problem): string {
   const dated = { ...view, hasFullDates: true, consoles: {} };
-  if (problem === undefined) return `*Earlier notice* for ${mentions}\n> ${formatHeadline(dated)}`;
-  return [
-    `*Earlier alert* for ${mentions}. The request's card has the current state.`,
-    `> ${formatHeadline(focusOnProblem(dated, problem))}. ${formatProblem(problem, dated).problem}`,
-  ].join('\n');
+  if (problem === undefined) return formatHeadline(dated);
+  return `${formatHeadline(focusOnProblem(dated, problem))}. ${formatProblem(problem, dated).problem}`;
+}
+
+const ENDINGS = {
+  replaced: 'A newer message replaces it.',
+  unconfirmed: "The request's card has the current state.",
+  resolved: 'It is resolved.',
+  'not-migrated': 'Moveout has stopped trying.',
+};
+
+export type AlertEnding =
+  | keyof typeof ENDINGS
+  | { readonly decision: Decision; readonly status: RequestStatus };
+
+/** Formats an alert that is out of date: how it ended, and what it was about. */
+export function formatClosedAlert(summary: string, ending: AlertEnding): Reply {
+  const sentence =
+    typeof ending === 'string' ? ENDINGS[ending] : formatDecision(ending.decision, ending.status);
+  return { text: `*Earlier alert.* ${sentence}\n> ${summary}` };
 }
 
 /** Formats the response to a click on an alert that is out of date. `cardLink` is mrkdwn. */
@@ -64,14 +70,6 @@ export function formatStaleClickNotice(view: RequestView, cardLink: string): str
     `${getStatusIcon(view.status)} *${formatHeadline(view)}*`,
     `Use the card of ${cardLink}.`,
   ];
-}
-
-function formatProblemReply(view: RequestView, problem: Problem, mentions: string, lines: TextParts): Reply {
-  const { migrationIndex, state, code } = problem;
-  return {
-    ...formatHeadlineReply(focusOnProblem(view, problem), mentions, lines),
-    topic: { kind: 'alert', migrationIndex, state, code, ocp: getProblemOcp(problem) },
-  };
 }
 
 /** Narrows a view to one problem, because the request's own headline may be about another migration. */
@@ -85,35 +83,48 @@ function focusOnProblem(view: RequestView, problem: Problem): RequestView {
   };
 }
 
-/** A problem that was alerted and is over. */
-export interface Recovery {
-  readonly migrationIndex: number;
-  readonly code: string;
-  readonly ocp?: string | undefined;
-  readonly state: Problem['state'];
+/** Formats the all-clear of an alert about these clusters, or about the request if there are none. */
+export function formatAllClear(view: RequestView, clusters: readonly ClusterStatus[]): Reply {
+  return {
+    text: `${PHASE_ICONS.completed} ${formatOperatorMentions(view)} Recovered: the problem with ${formatClusters(clusters) || view.status.id} is resolved.`,
+    topic: { kind: 'all-clear', migrations: clusters.map(({ migrationIndex }) => migrationIndex) },
+  };
 }
 
-/**
- * Formats the all-clear for a problem: what has changed, and whether the migration goes on. It gives no duration,
- * because a problem begins before its alert, and a restart forgets when.
- */
-export function formatAllClear({ status }: RequestView, recovery: Recovery, mentions: string): Reply {
-  const clusters = listMigrationClusters(status, recovery.migrationIndex);
-  const names = formatClusters(clusters);
-  const isRunning = clusters.some(({ phase }) =>
-    ['moving-out', 'taking-over', 'rolling-back'].includes(phase),
+const IMPACTS: Partial<Record<FollowUpKind, string>> = {
+  'managed-twice': 'Two OCPs manage',
+  unmanaged: 'No OCP that Moveout knows manages',
+  'backup-overdue': 'A first backup is overdue in',
+};
+
+type Results = readonly [FollowUp, ...FollowUp[]];
+
+/** Names the worst of the results that no one approved. */
+export function formatResultHeadline(
+  results: Results,
+  { status }: RequestView,
+  formatName: (name: string) => string = formatCode,
+): string {
+  const [{ kind }] = results;
+  const clusters = listAffectedClusters(
+    status,
+    results.filter((result) => result.kind === kind),
   );
-  const wasBlocked = recovery.state === 'blocked';
-  const change = wasBlocked
-    ? `The migration of ${names} is no longer blocked.`
-    : formatProblemEnd(recovery, names);
+  return `${IMPACTS[kind] ?? 'Backups are off in'} ${formatHeadlineNames(clusters, formatName)}`;
+}
+
+/** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
+export function formatResultAlert(results: Results, view: RequestView, mentions: string): Reply {
+  const prefix = `${SEVERITY_ICONS[isAboutLocation(results[0]) ? 'critical' : 'warning']} ${mentions}`;
   return {
     text: compact([
-      PHASE_ICONS.completed,
-      mentions,
-      'Recovered.',
-      change,
-      isRunning && !wasBlocked && `The migration of ${names} continues.`,
-    ]).join(' '),
+      `${prefix} *${formatResultHeadline(results, view)}*`,
+      results[0].kind === 'first-backup' && formatFirstBackup(results[0], view),
+      ...formatUnsettledLines(view, results),
+      view.status.pause !== undefined && 'No further cluster starts until someone resumes the request.',
+    ]).join('\n'),
+    notification: `${prefix} ${formatResultHeadline(results, view, formatPlainName)}`,
+    topic: { kind: 'unapproved-result' },
+    ...(view.status.phase === 'paused' && { alert: { view } }),
   };
 }

@@ -14,42 +14,25 @@ import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdw
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
-/** What one progress message shows, by migration index. */
-export interface ProgressContent {
-  /** The ended migrations, in order. */
-  readonly results: readonly number[];
-  /** The migration in progress. */
-  readonly active?: number | undefined;
-}
-
 const INDENT = '      ';
 
-/** Formats a progress message. A request with only one migration keeps its steps after the end. */
-export function formatProgressMessage(view: RequestView, { results, active }: ProgressContent): Reply {
-  const { status } = view;
-  const icon = getActiveIcon(view, active);
-  const steps = status.steps[active ?? 0] ?? [];
-  const showsSteps = active !== undefined || status.steps.length === 1;
-  return {
-    text: compact([
-      ...formatResults(view, results),
-      active !== undefined && `${icon} ${formatClusters(listMigrationClusters(status, active))}`,
-      ...(showsSteps ? steps.map((step) => `${INDENT}${formatStep(step, icon, view)}`) : []),
-    ]).join('\n'),
-    topic: { kind: 'progress', results, active },
-  };
+/** Formats the progress of the migrations with these indexes. A start that OCP has rejected may leave none. */
+export function formatProgressMessage(view: RequestView, indexes: readonly number[]): Reply {
+  const lines = indexes.flatMap((index) => formatMigration(view, index));
+  return { text: lines.join('\n') || 'The migration has not started.', topic: { kind: 'progress' } };
 }
 
-/** Formats the last version of a progress message that a newer one replaces. It shows nothing that could go stale. */
-export function formatReplacedProgress(view: RequestView, { results, active }: ProgressContent): Reply {
-  const clusters = listMigrationClusters(view.status, active);
-  return {
-    text: compact([
-      ...formatResults(view, results),
-      clusters.length > 0 && `The progress of ${formatClusters(clusters)} continues below.`,
-    ]).join('\n'),
-    topic: { kind: 'progress', results },
-  };
+/** A request with only one migration keeps its steps after the end. */
+function formatMigration(view: RequestView, index: number): string[] {
+  const { status } = view;
+  const clusters = listMigrationClusters(status, index);
+  const icon = getActiveIcon(view, index);
+  const steps = (status.steps[index] ?? []).map((step) => `${INDENT}${formatStep(step, icon, view)}`);
+  if (clusters[0]?.endedAt === undefined) return [`${icon} ${formatClusters(clusters)}`, ...steps];
+  return [
+    ...clusters.map((cluster) => formatResult(cluster, view)),
+    ...(status.steps.length === 1 ? steps : []),
+  ];
 }
 
 function getActiveIcon({ status }: RequestView, active: number | undefined): string {
@@ -58,12 +41,6 @@ function getActiveIcon({ status }: RequestView, active: number | undefined): str
   );
   const severity = stall === undefined ? 'none' : getProblemSeverity(stall, status);
   return severity === 'none' ? PHASE_ICONS.running : SEVERITY_ICONS[severity];
-}
-
-function formatResults(view: RequestView, results: readonly number[]): string[] {
-  return results
-    .flatMap((index) => listMigrationClusters(view.status, index))
-    .map((cluster) => formatResult(cluster, view));
 }
 
 function formatResult(cluster: ClusterStatus, view: RequestView): string {

@@ -11,7 +11,7 @@ export interface Reply {
   /** Whether it also appears in the channel. */
   readonly isBroadcast?: boolean;
   /** Set for an alert, which has buttons and is kept up to date. Without a problem, it is about the pause. */
-  readonly alert?: { readonly view: RequestView; readonly problem?: Problem; readonly mentions: string };
+  readonly alert?: { readonly view: RequestView; readonly problem?: Problem };
 }
 
 /**
@@ -21,10 +21,6 @@ export interface Reply {
 export type ReplyTopic =
   /** Reports the event with this sequence number. */
   | { readonly kind: 'event'; readonly seq: number }
-  | ({ readonly kind: 'alert'; readonly ocp?: string | undefined } & Pick<
-      Problem,
-      'migrationIndex' | 'state' | 'code'
-    >)
+  | ({ readonly kind: 'alert' } & Pick<Problem, 'migrationIndex' | 'state' | 'code'>)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
-  | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
-  | { readonly kind: 'unapproved-result' | 'managed-once' | 'checklist' | 'daily-reminder' };
+  | { readonly kind: 'unapproved-result' | 'progress' | 'checklist' | 'daily-reminder' };

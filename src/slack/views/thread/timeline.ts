@@ -27,12 +27,15 @@ export function formatMentions(ids: readonly string[]): string {
   return [...new Set(ids)].map(formatMention).join(' ');
 }
 
-/** Mentions the requester, everyone who approved, and `extraUserIds`, each once. */
+/** Mentions the requester, everyone who approved, and `extraUserIds`, but not the user whose click it is about. */
 export function formatOperatorMentions(
   { spec, status }: RequestView,
   extraUserIds: readonly string[] = [],
+  clickedBy?: string,
 ): string {
-  return formatMentions([spec.requester, ...status.approvedBy, ...extraUserIds]);
+  return formatMentions(
+    [spec.requester, ...status.approvedBy, ...extraUserIds].filter((id) => id !== clickedBy),
+  );
 }
 
 /** Formats a reply that starts with the request's icon, `mentions` and headline. */
@@ -68,12 +71,10 @@ export function formatReviewRequest({ spec, status }: RequestView, isReminder: b
 }
 
 /** Formats the request's most recent decision; `undefined` if there is none. */
-export function formatLatestDecision({ status }: RequestView): Reply | undefined {
+export function formatLatestDecision({ status }: RequestView, userName?: string): Reply | undefined {
   const decision = status.decisions.at(-1);
   if (decision === undefined) return undefined;
-  const sentence = formatDecision(decision, status);
-  if (decision.action === 'pause') return { text: `${PHASE_ICONS.paused} ${sentence}` };
-  if (decision.action === 'resume') return { text: `${PHASE_ICONS.running} ${sentence}` };
+  const sentence = formatDecision(decision, status, userName);
   if (decision.action !== 'approve') return { text: sentence };
   const missing = status.approval?.missing ?? 0;
   const needed = `${formatCount(missing, 'more approval')} ${selectPlural(missing, 'is', 'are')} needed.`;
@@ -113,25 +114,25 @@ export function formatRetainedHosts(
 }
 
 /** Tells the operators that the request has paused, and what to do next. */
-export function formatPauseNotice(view: RequestView, mentions = formatOperatorMentions(view)): Reply {
+export function formatPauseNotice(view: RequestView, mentions: string): Reply {
   const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
   const reply = formatHeadlineReply(view, mentions, [
     ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters, view) : []),
     formatPauseText(view),
   ]);
-  return { ...reply, alert: { view, mentions } };
+  return { ...reply, alert: { view } };
 }
 
 /** Formats the final message of a request. It leaves the chores to the checklist. */
-export function formatFinalMessage(view: RequestView): Reply {
+export function formatFinalMessage(view: RequestView, userName?: string): Reply {
   const { status } = view;
   const { startedAt, endedAt, clusters, progress } = status;
   const decision = status.decisions.findLast(({ at }) => at === endedAt);
   const notMigrated = listClustersInPhase(status, 'not-migrated');
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
   const unsettled = listUnsettledClusters(status);
-  return formatHeadlineReply(view, formatOperatorMentions(view), [
-    decision && formatDecision(decision, status),
+  return formatHeadlineReply(view, formatOperatorMentions(view, [], decision?.by), [
+    decision && formatDecision(decision, status, userName),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     formatBackupResult(status),
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
@@ -168,9 +169,4 @@ export function formatPublishFailure(requestId: string, mentions: string): Reply
   };
 }
 
-/** The all-clear for {@link formatPublishFailure}. */
-export function formatPublishRecovery(requestId: string, mentions: string): Reply {
-  return {
-    text: `${PHASE_ICONS.completed} ${mentions} Recovered: the card of ${requestId} is up to date again.`,
-  };
-}
+export const PUBLISH_FAILURE_SUMMARY = 'Moveout could not update the card because of an internal error.';

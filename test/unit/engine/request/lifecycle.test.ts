@@ -51,7 +51,21 @@ it.each<[Partial<Cursor>, number]>([
   [{}, 0],
   [{ postedSeq: 2 }, 1],
   [{ isRedirected: true }, 1],
-  [{ alerts: [] }, 1],
+  [
+    {
+      alerts: {
+        pause: {
+          postedAt: new Date(0).toISOString(),
+          isReminder: false,
+          causes: [],
+          migrations: [],
+          summary: '',
+          seenSeq: 1,
+        },
+      },
+    },
+    1,
+  ],
 ])(
   'forgets an ended request, and archives it only once its thread is complete: %j',
   async (cursor, activeCount) => {

@@ -15,12 +15,6 @@ it.each<ScriptRow>([
     `move out, run takeover, rolled back in OCP => 🚨 @operators #channel`,
   ],
   [
-    'mentions the operators in a shared all-clear whose first blockage got only a line',
-    `busy, next, upgrading => ❌ @operators, ❌
-     next, hz down => ❌ @operators
-     clear, -0.6 min, previous, clear, 1 min => ✅ ✅ @operators`,
-  ],
-  [
     'shares no alert between a blockage and an earlier stall',
     `move out, hz down, next, hz down => 🚨 @operators #channel, ❌ @operators`,
   ],
@@ -36,11 +30,6 @@ it.each<ScriptRow>([
     'alerts again when a stalled cluster is seen in two OCPs',
     `start, run, task fails => ❌ @operators
      seen twice => 🚨 @operators #channel`,
-  ],
-  [
-    'alerts again when a stall recurs with its cluster at risk',
-    `start, run, task fails => ❌ @operators
-     clear, failed read, task fails => 🚨 @operators #channel`,
   ],
   [
     'reminds after 15 minutes and then hourly, and starts over after a decision',
@@ -78,10 +67,25 @@ it.each<ScriptRow>([
      resume, 60 min => nothing`,
   ],
   [
-    'announces the pause after a hand-off only once no migration is in progress',
+    'announces the pause after a hand-off once no migration is in progress, but not to the user who clicked',
     `start, run, next, moved by hand => 🚨 @operators #channel
      hand off, unmanaged => nothing
-     previous, confirm, finish => ⚠️ @operators`,
+     previous, confirm, finish => ⚠️ <@U0ADA>`,
+  ],
+  [
+    'gives no all-clear while an attempt is unanswered, or the migration has another problem',
+    `busy => ❌ @operators
+     clear, start, send => nothing
+     2 min => nothing
+     no answer, 2 min => 🚨 @operators #channel
+     2 min => nothing`,
+  ],
+  [
+    'mentions everyone once for a result and its pause, and asks for Resume once it is fixed',
+    `migrate, backups off => ⚠️ @operators @admin
+     15 min => ⚠️ @operators @admin
+     fixed => ⏸️ @operators
+     1 min => ✅ @operators`,
   ],
   [
     'reminds when the clock was set back',
@@ -110,7 +114,8 @@ it.each<ScriptRow>([
     `move out, sh down => 🚨 @operators #channel
      clear => nothing
      sh down, 3 min => nothing
-     clear, 0.3 min => nothing
+     clear => nothing
+     0.9 min => nothing
      0.1 min => ✅ @operators
      5 min => nothing`,
   ],
@@ -129,65 +134,31 @@ it.each<ScriptRow>([
      clear, run takeover, task fails => 🚨 @operators`,
   ],
   [
-    'keeps late alerts and all-clears in order, and before the result',
-    `move out, sh down, clear, 2 min, sh down, clear, finish => 🚨 @operators #channel, ✅ @operators, 🚨 @operators, ✅ @operators, ✅ @operators`,
-    'single',
-  ],
-  [
-    'gives identical blockages one alert, similar ones a line, and all of them one all-clear',
-    `busy, next, busy => ❌ @operators
-     next, upgrading => ❌
+    'gives all blockages one alert, which mentions everyone again only for a new kind of cause',
+    `busy, next, upgrading => ❌ @operators
      next, busy => nothing
-     clear, 1 min => nothing
-     previous, clear, -0.5 min, previous, previous, clear, 1 min => ✅ @operators ✅`,
-  ],
-  [
-    'shares no alert between different blockages, or after five minutes',
-    `busy, next, hz down => ❌ @operators, ❌ @operators
-     next, wrong password, next, wrong SSH key => ❌ @operators, ❌ @operators
-     3 min, next, busy => ❌ @operators`,
-  ],
-  [
-    'shares an alert for five minutes, but never with a stall',
-    `wrong password, next, hz down => ❌ @operators, ❌ @operators
-     4 min, next, hz down => nothing
-     next, move out, hz down => 🚨 @operators #channel`,
+     next, wrong password => ❌ @operators
+     clear => nothing
+     1 min => nothing`,
   ],
   [
     'does not repeat the alert about a blockage while other migrations proceed',
     `busy => ❌ @operators
-     clear, hz down => nothing
      next, start, run, 61 min => nothing
      previous, give up, 2 min => nothing`,
-  ],
-  [
-    'clears a rejection only once OCP accepts the move-out',
-    `start, send, rejected => ❌ @operators
-     clear, 2 min => nothing
-     run, 1 min => ✅ @operators`,
-  ],
-  [
-    'clears a slow subtask when the next step begins, and alerts separately about another delay',
-    `start, run, slow subtask => ⚠️ @operators
-     disk full => ❌ @operators
-     restart, confirm, run takeover, 1 min => ✅ @operators ✅`,
-  ],
-  [
-    'does not clear a blockage while the attempt after it may still fail',
-    `busy => ❌ @operators
-     clear, start, 2 min => nothing
-     send, 2 min => nothing`,
   ],
   [
     'keeps the alerts of two migrations apart',
     `busy, next, start, run, task fails => ❌ @operators, ❌ @operators
      retry, task fails => ❌ @operators
-     previous, clear, 1 min => ✅ @operators`,
+     previous, clear => nothing
+     1 min => ✅ @operators`,
   ],
   [
     'clears a blockage while another migration awaits an answer',
     `busy, next, start, send => ❌ @operators
-     previous, clear, 1 min => ✅ @operators`,
+     previous, clear => nothing
+     1 min => ✅ @operators`,
   ],
   [
     'sends the first critical alert of each migration to the channel',
@@ -198,38 +169,10 @@ it.each<ScriptRow>([
     `metadata cluster, give up, next, brief outage => nothing`,
   ],
   [
-    'repeats a storage failure hourly, and clears it',
+    'reminds of a storage failure, and clears it',
     `start, run, disk full => ❌ @operators
-     59 min => nothing
-     1 min => ❌ @operators @admin
-     59 min => nothing
-     restart => nothing
-     1 min => ✅ @operators`,
-  ],
-  [
-    'keeps one alert for an internal error across stalls, decisions and migrations',
-    `start, run, bug => ❌ @operators
-     task fails => ❌ @operators
-     retry => nothing
-     hand off, resume, next, start, run => ❌ @operators
-     restart => nothing
-     1 min => ✅ @operators`,
-  ],
-  [
-    'reminds of a blockage during an internal error, and clears only the error',
-    `busy, bug => ❌ @operators, ❌ @operators
      15 min => ❌ @operators @admin
-     45 min => ❌ @operators @admin
      restart => nothing
-     1 min => ✅ @operators`,
-    'single',
-  ],
-  [
-    'clears a slow subtask only when the task has moved on, although a restart forgets the task',
-    `start, run, slow subtask => ⚠️ @operators
-     restart => nothing
-     2 min, same subtask => nothing
-     2 min, next subtask => nothing
      1 min => ✅ @operators`,
   ],
   [
@@ -239,18 +182,13 @@ it.each<ScriptRow>([
      retry, 2 min => nothing`,
   ],
   [
-    'clears a stall although a subtask is slow',
-    `start, run, task fails => ❌ @operators
-     clear, slow subtask, 1 min => ✅ @operators, ⚠️ @operators`,
-  ],
-  [
-    'tells the channel when two OCPs manage a migrated cluster, and when one does',
+    'tells the channel when two OCPs manage a migrated cluster, and closes that alert once one does',
     `migrate => ✅ @operators
      managed twice => 🚨 @operators @admin #channel
      managed twice => nothing
-     fixed => ✅ #channel
+     fixed => ✅ @operators
      managed twice => 🚨 @operators @admin #channel
-     unmanaged => 🚨 @operators @admin #channel`,
+     unmanaged => 🚨 @operators @admin`,
     'single',
   ],
 ])('%s', (_, script, size) => {
@@ -262,6 +200,6 @@ it.each<ScriptRow>([
       .splice(0)
       .filter(({ topic }) => topic?.kind !== 'progress')
       .map(describeReply)
-      .filter((marks) => /@operators|❌|✅/.test(marks));
+      .filter((marks) => /@operators|ADA|❌|✅/.test(marks));
   });
 });

@@ -1,6 +1,5 @@
 /** What each alert in the thread has become. */
 import { expect, it } from 'vitest';
-import { isAlertReplaced } from '../../../../src/slack/publisher/open-alerts.ts';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
 import { MemoryThread } from '../../../support/memory-thread.ts';
 import {
@@ -14,17 +13,16 @@ it.each<ScriptRow>([
   [
     'moves the buttons to each reminder, and keeps the alert in the channel open until a decision',
     `move out, sh down => 🚨 @operators #channel with buttons
-     15 min => 🚨 @operators #channel, 🚨 @operators @admin with buttons
-     60 min => 🚨 @operators #channel, closed, 🚨 @operators @admin with buttons
+     15 min => 🚨 @operators @admin #channel with buttons, 🚨 @operators @admin with buttons
+     60 min => 🚨 @operators @admin #channel with buttons, closed, 🚨 @operators @admin with buttons
      retry => closed, closed, closed`,
   ],
   [
     'reopens an alert whose problem recurs before the all-clear',
-    `move out, sh down, clear => closed
-     sh down => 🚨 @operators #channel with buttons
-     clear, 2 min => closed
-     sh down => closed, 🚨 @operators #channel with buttons
-     hand off => closed, closed`,
+    `start, run, task fails => ❌ @operators with buttons
+     clear => closed
+     task fails => ❌ @operators with buttons
+     hand off => closed`,
     'single',
   ],
   [
@@ -53,11 +51,4 @@ it.each<ScriptRow>([
         return `${describeReply(reply) || 'closed'}${hasButtons ? ' with buttons' : ''}`;
       });
   });
-});
-
-it('counts every alert as replaced but the newest, and one that is not stored yet', async () => {
-  const story = startThreadStory().approve().moveOut().stall({ reason: 'unreachable' });
-  const thread = new MemoryThread();
-  for (const minutes of [0, 15, 60]) await thread.sync(story.wait(minutes));
-  expect(['3', '4', '5', '6'].filter((ts) => isAlertReplaced(ts, thread.getCursor()))).toEqual(['3', '4']);
 });

@@ -18,46 +18,23 @@ it.each<ScriptRow>([
     'large',
   ],
   [
-    'keeps an alert last until its all-clear, even if the progress cannot be edited',
-    `migrate, move out, sh down => [✓🚨], alert
-     1 min (locked) => [✓🚨], alert
-     clear => [✓▶️], alert
-     1 min => [✓], alert, all-clear, [▶️]`,
-  ],
-  [
-    'starts no progress message below an alert',
+    'keeps the progress where it was posted',
     `migrate => [✓]
-     start, run, disk full => [✓], alert
-     restart, bug, confirm, finish, next, start => [✓], alert, all-clear, alert, [✓▶️]`,
+     schedule, move out, sh down => [✓🚨], alert, event
+     retry => [✓▶️], alert, event, event`,
   ],
   [
-    'continues below the alert of a blockage, and lists results in the order of their ends',
-    `busy, next, start => alert, [▶️]
-     migrate, previous, previous, give up => alert, [✓⚠️]`,
-  ],
-  [
-    'lists the results of a deleted message again, but not those of a locked one',
+    'posts the progress again if it cannot be edited',
     `migrate => [✓]
-     migrate (locked) => [✓], [✓]
-     migrate (deleted) => [✓], [✓], [✓✓]`,
+     migrate (locked) => [✓], [✓✓]
+     migrate (deleted) => [✓], [✓✓], [✓✓✓]`,
   ],
-  [
-    'marks an earlier result while its backups are off',
-    `migrate, backups unknown => checklist, [✓]
-     backups off, start => checklist, [⚠️], unapproved-result, [▶️]
-     fixed => resolved checklist, [✓], unapproved-result, [▶️]`,
-  ],
-  [
-    'continues below the alert of another migration',
-    `migrate, start, next, moved by hand => [✓], alert, [▶️]`,
-  ],
-  ['starts a new message each night', `migrate, schedule, start => [✓], event, [▶️]`],
   ['lists a pair once', `migrate => [✓✓], event`, 'pair'],
   [
     'posts one checklist after the result, and none for a credential import',
     `migrate, fixed => [✓], event
      backups off => [⚠️], event, unapproved-result, checklist
-     fixed => [✓], event, unapproved-result, resolved checklist`,
+     fixed => [✓], event, alert, resolved checklist, all-clear`,
     'single',
   ],
 ])('%s', (_, script, size) => {

@@ -94,8 +94,8 @@ it.each([
     'replaces a deleted card, and asks again only for an approval that is missing',
     `0 min => post card, post event GRACE
      5 min (edit card: message_not_found) => post card, post event GRACE
-     approve, migrate, backups unknown, start => post event GRACE, post checklist, post progress
-     5 min (edit card: message_not_found) => post card, post checklist, post progress`,
+     approve, migrate, backups unknown, start => post event GRACE, post progress, post checklist
+     5 min (edit card: message_not_found) => post card, post progress, post checklist`,
     /post/,
   ],
   [
@@ -105,13 +105,6 @@ it.each([
      task fails (edit card: cant_update_message) => post card
      15 min (edit card: edit_window_closed) => nothing`,
     /post card/,
-  ],
-  [
-    'does not ask for the approval again when it replaces a locked card, even at the second attempt',
-    `0 min => post card, post event GRACE
-     downtime (card|tell: edit_window_closed) => nothing
-     0 min (edit card: edit_window_closed) => post card, post event ADA`,
-    /post/,
   ],
   [
     'repeats an identical edit only after five minutes or a failure',
@@ -125,8 +118,8 @@ it.each([
   ],
   [
     'posts only the missing replies after a transient failure',
-    `approve, busy (post alert: internal_error) => post card, post event GRACE, post event GRACE
-     0 min => post alert ADA GRACE
+    `approve, busy (post alert: internal_error) => post card
+     0 min => post alert ADA GRACE, post event GRACE, post event GRACE
      next, migrate (post progress: internal_error) => nothing
      0 min => post progress
      start (edit progress: message_not_found) => post progress
@@ -157,36 +150,22 @@ it.each([
     'keeps a reply that no one can receive, and is silent about an ended request',
     `approve => post card, post event GRACE, post event GRACE
      cancel (edit|tell: restricted_action) => nothing
-     0 min => post event ADA GRACE
+     0 min => post event ADA
      5 min (edit: is_archived) => nothing`,
     /tell|post/,
   ],
   [
-    'alerts hourly while it cannot render a request, and gives the all-clear after a minute',
-    `approve => post card, post event GRACE, post event GRACE
+    'alerts while it cannot render a request, and gives the all-clear after a minute',
+    `0 min => post card, post event GRACE
      0 min (broken|post: internal_error) => nothing
-     0 min (broken) => post reply ADA GRACE ADMIN ONCALL
-     59 min (broken) => nothing
-     1 min (broken) => post reply ADA GRACE ADMIN ONCALL
-     5 min (broken) => nothing
-     0.5 min => nothing
-     0.5 min (post: internal_error) => nothing
-     0 min => post reply ADA GRACE ADMIN ONCALL
-     5 min => nothing`,
+     0 min (broken) => post reply ADA ADMIN ONCALL
+     14 min (broken) => nothing
+     1 min (broken) => post reply ADA ADMIN ONCALL
+     0 min => nothing
+     1 min => post all-clear ADA`,
     /post/,
   ],
   ['alerts in the channel if it cannot render the first card', '0 min (broken) => post card', /post/],
-  [
-    'stops editing an alert that is deleted or closed',
-    `approve, busy => edit alert ADA GRACE
-     5 min (edit alert: message_not_found) => nothing
-     5 min => nothing
-     downtime => edit reply ADA GRACE
-     resume (edit reply: internal_error) => nothing
-     0 min => edit reply ADA GRACE
-     5 min => nothing`,
-    /edit [ar]/,
-  ],
   [
     'posts one reminder each morning, until nothing is left',
     `approve, migrate the rest, unmanaged => nothing
@@ -205,9 +184,7 @@ it.each([
      0 min (ten requests) => again in 30 s
      task fails => again in 15 s
      0 min (ten requests) => again in 30 s
-     hand off, cancel => never again
-     0 min (broken) => nothing
-     0 min => again in 60 s`,
+     hand off, cancel => never again`,
     /again/,
   ],
   [

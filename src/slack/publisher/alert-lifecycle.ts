@@ -1,0 +1,98 @@
+/** Opens an alert, repeats it, and closes it, whatever its cause. */
+
+import { isAboutLocation } from '../../domain/follow-up/follow-up.ts';
+import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import type { AlertState } from '../../ports/storage.ts';
+import type { RequestView } from '../text/view-context.ts';
+import type { AlertEnding } from '../views/thread/alerts.ts';
+import { formatAllClear, formatClosedAlert } from '../views/thread/alerts.ts';
+import type { Reply } from '../views/thread/reply.ts';
+import type { Alert } from './alerts.ts';
+import { PAUSE_KEY } from './alerts.ts';
+/** How long a problem must be gone before the thread says so. One that recurs sooner mentions nobody. */
+export const ALL_CLEAR_DELAY_MS = 60_000;
+const FIRST_REMINDER_DELAY_MS = WAIT_LIMIT_MINUTES * 60_000;
+
+/** What the messages of one alert should become. */
+export interface AlertUpdate {
+  readonly kind: 'alert';
+  readonly key: string;
+  /** What its newest message and its copy in the channel should say. */
+  readonly content: Reply;
+  /** A new message: the alert, a reminder or the all-clear. */
+  readonly post?: Reply | undefined;
+  /** Absent once the alert is closed. */
+  readonly state?: AlertState;
+}
+
+/** If the clock was set back, `time` is in the future. That counts as elapsed, because early is better than never. */
+function hasElapsed(time: string, durationMs: number, now: Date): boolean {
+  const elapsedMs = now.getTime() - Date.parse(time);
+  return elapsedMs < 0 || elapsedMs >= durationMs;
+}
+
+/** Plans an open alert. It is posted for each new cause, after 15 minutes, and then hourly. */
+export function planOpenAlert(
+  alert: Alert,
+  before: AlertState | undefined,
+  { now, seq, admins }: { readonly now: Date; readonly seq: number; readonly admins: readonly string[] },
+): AlertUpdate {
+  const { key, summary, migrations } = alert;
+  const causes = [...new Set([...(before?.causes ?? []), ...alert.causes])];
+  const isNew = before === undefined || causes.length > before.causes.length;
+  const isDue =
+    isNew ||
+    (alert.needsReminders &&
+      hasElapsed(before.postedAt, before.isReminder ? HOUR_MS : FIRST_REMINDER_DELAY_MS, now));
+  const timing = isDue ? { postedAt: now.toISOString(), isReminder: !isNew } : before;
+  const content = alert.format(timing.isReminder ? admins : undefined);
+  const isBroadcast = alert.severity === 'critical' && before?.channelTs === undefined;
+  return {
+    kind: 'alert',
+    key,
+    content,
+    post: isDue ? { ...content, isBroadcast } : undefined,
+    state: { ...before, ...timing, causes, summary, migrations, seenSeq: seq, goneAt: undefined },
+  };
+}
+
+/** Plans an alert whose cause is gone. It ends with a decision, with the end of its migrations, or with an all-clear. */
+export function planClosingAlert(key: string, state: AlertState, view: RequestView): AlertUpdate {
+  const { status, now } = view;
+  const { summary, migrations, goneAt = now.toISOString() } = state;
+  const clusters = status.clusters.filter(({ migrationIndex }) => migrations.includes(migrationIndex));
+  const close = (ending: AlertEnding): AlertUpdate => ({
+    kind: 'alert',
+    key,
+    content: formatClosedAlert(summary, ending),
+  });
+
+  const decision = status.decisions.findLast(
+    (candidate) =>
+      candidate.seq > state.seenSeq &&
+      candidate.action !== 'pause' &&
+      (key === PAUSE_KEY || clusters.some((cluster) => candidate.clusters.includes(cluster.key))),
+  );
+  if (decision !== undefined) return close({ decision, status });
+  if (key === PAUSE_KEY) return close('unconfirmed');
+  if (clusters.length > 0 && clusters.every(({ phase }) => phase === 'not-migrated'))
+    return close('not-migrated');
+  if (mayStillFail(clusters, status))
+    return { ...close('unconfirmed'), state: { ...state, goneAt: undefined } };
+  if (status.endedAt === undefined && !hasElapsed(goneAt, ALL_CLEAR_DELAY_MS, now))
+    return { ...close('unconfirmed'), state: { ...state, goneAt } };
+  return { ...close('resolved'), post: formatAllClear(view, clusters) };
+}
+
+/** Whether a cluster has run into another problem, or OCP has yet to answer the attempt that is under way. */
+function mayStillFail(clusters: readonly ClusterStatus[], status: RequestStatus): boolean {
+  return clusters.some(
+    ({ key, migrationIndex }) =>
+      status.problems.some((problem) => problem.migrationIndex === migrationIndex) ||
+      status.followUps.some(({ kind, cluster }) => cluster === key && kind === 'location-unknown') ||
+      status.unapprovedResults.some((result) => result.cluster === key && isAboutLocation(result)) ||
+      (status.isAwaitingAcceptance && migrationIndex === status.activeMigrationIndex),
+  );
+}

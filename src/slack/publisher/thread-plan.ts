@@ -1,0 +1,80 @@
+/** Lists the messages that a request's thread should have. It does no I/O. */
+
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
+import { groupBy } from '../../lib/grouping.ts';
+import type { Cursor, StoredRequest } from '../../ports/storage.ts';
+import type { RequestView } from '../text/view-context.ts';
+import { formatProgressMessage } from '../views/thread/progress-message.ts';
+import type { Reply } from '../views/thread/reply.ts';
+import { formatChecklist } from '../views/thread/timeline.ts';
+import type { AlertUpdate } from './alert-lifecycle.ts';
+import { planClosingAlert, planOpenAlert } from './alert-lifecycle.ts';
+import { listAlerts } from './alerts.ts';
+import type { TimelineContext, TimelineEntry } from './timeline.ts';
+import { listEventReplies, planDailyReminder } from './timeline.ts';
+/** A reply that stays where it was posted, and is edited. */
+export interface CurrentMessage {
+  readonly kind: 'current';
+  readonly key: string;
+  readonly reply: Reply;
+}
+
+/** The thread's three mechanisms: post once, keep current, and open, remind and close. */
+export type PlannedMessage = TimelineEntry | CurrentMessage | AlertUpdate;
+
+const CLUSTERS_PER_MESSAGE = 20;
+
+/** Plans a thread in the order in which Slack should get it, alerts first. */
+export function planThread(
+  stored: StoredRequest,
+  cursor: Cursor,
+  context: TimelineContext,
+): PlannedMessage[] {
+  const { request } = stored;
+  const { admins } = context;
+  const view = context.createView(request);
+  const alerts = listAlerts(request, view, admins);
+  const closing = Object.entries(cursor.alerts ?? {}).filter(
+    ([key]) => !alerts.some((alert) => alert.key === key),
+  );
+  const entries = listEventReplies(stored, cursor.postedSeq, context);
+  return [
+    ...closing.map(([key, state]) => planClosingAlert(key, state, view)),
+    ...alerts.map((alert) =>
+      planOpenAlert(alert, cursor.alerts?.[alert.key], { now: view.now, seq: request.seq, admins }),
+    ),
+    ...entries.filter(({ isFinal }) => !isFinal),
+    ...planProgress(view, cursor),
+    ...entries.filter(({ isFinal }) => isFinal),
+    ...planChecklist(view, cursor),
+    ...planDailyReminder(view, cursor, admins),
+    { kind: 'once', cursor: { postedSeq: request.seq } },
+  ];
+}
+
+/** Each progress message covers a fixed range of clusters, and is posted when the first of them starts. */
+function planProgress(view: RequestView, cursor: Cursor): CurrentMessage[] {
+  const { clusters, steps } = view.status;
+  const started = clusters.filter(
+    ({ endedAt, migrationIndex }) => endedAt !== undefined || steps[migrationIndex]?.length,
+  );
+  const getRange = (index: number) =>
+    Math.floor(clusters.findIndex(({ migrationIndex }) => migrationIndex === index) / CLUSTERS_PER_MESSAGE);
+  const ranges = groupBy([...steps.keys()], getRange);
+  return ranges.flatMap((indexes, range) => {
+    const key = `progress ${range}`;
+    const shown = indexes.filter((index) => started.some(({ migrationIndex }) => migrationIndex === index));
+    return shown.length > 0 || cursor.messages?.[key]
+      ? { kind: 'current', key, reply: formatProgressMessage(view, shown) }
+      : [];
+  });
+}
+
+/** An import and a running backup need no checklist, because the card shows them. */
+function planChecklist(view: RequestView, { messages }: Cursor): CurrentMessage[] {
+  const { followUps, manualSteps, endedAt } = view.status;
+  const hasWork = followUps.some((followUp) => !isRoutine(followUp) || followUp.kind === 'hand-off');
+  const isNeeded =
+    hasWork || messages?.checklist !== undefined || (endedAt !== undefined && manualSteps.length > 0);
+  return isNeeded ? [{ kind: 'current', key: 'checklist', reply: formatChecklist(view) }] : [];
+}
