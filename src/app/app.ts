@@ -13,9 +13,9 @@ import { describeError } from '../ports/errors.ts';
 import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
-import { guardWithLease } from '../storage/lease.ts';
 import { createEngineContext, refreshFollowUps, startHeartbeat } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
+import { guardWithLease } from './lease-guard.ts';
 import { logOcpProblems } from './ocp-checks.ts';
 import {
   type OcpClientPool,
@@ -109,7 +109,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     access: options.slack,
     channel,
     callTimed,
-    callAsLeader,
+    callAsLeader: callAsLeader.slack,
     log,
     internalErrors,
   });
@@ -117,7 +117,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     config,
     stores,
     ocpConnections,
-    callAsLeader,
+    callAsLeader: callAsLeader.ocp,
     slackPorts: api.ports,
     publish: (id) => slackApp.publish(id),
     log,

@@ -80,7 +80,7 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
  * Retries reconnects that Slack refuses, because the resulting rejection would otherwise end the process.
  * Errors of the first connection, and errors during shutdown, are still thrown.
  */
-function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger): void {
+export function retryReconnectForever(client: SocketModeReceiver['client'], log: Pick<Logger, 'warn'>): void {
   const connect = client.start.bind(client);
   let shouldReconnect = false;
   client.on('connected', () => (shouldReconnect = true));
@@ -94,6 +94,8 @@ function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger
         const reason = formatSetupAdvice(error, 'SLACK_APP_TOKEN') ?? formatError(error);
         log.warn('Slack refused a connection; retrying', { error: reason });
         await sleep(10_000, undefined, { ref: false });
+        // Connecting after a shutdown would take clicks away from the next leader.
+        if (!shouldReconnect) return { ok: false };
       }
     }
   };

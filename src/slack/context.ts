@@ -19,26 +19,26 @@ interface SlackAppConfig {
   readonly approvers?: Allowlist | undefined;
   /** MOVEOUT_ADMINS. Its user groups are only mentioned, so they must never be expanded. */
   readonly admins: readonly string[];
-  readonly schedulePolicy: SchedulePolicy;
-  /** The URL of each console's start page, by OCP name. */
-  readonly consoles: Readonly<Record<string, string>>;
   /** How often the publisher updates messages; see `domain/planner/timeouts.ts`. */
   readonly intervals: Readonly<Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs', number>>;
 }
 
-/** The Slack app's in-memory state, which is lost on restart. */
-interface SlackAppState {
-  readonly modalSessions: ModalSessionStore;
-  readonly passwordAttempts: PasswordAttemptLimiter;
+/** What it takes to turn a request into a view. */
+interface ViewSources {
+  readonly engine: Engine;
+  readonly clock: Clock;
+  readonly schedulePolicy: SchedulePolicy;
+  /** The URL of each console's start page, by OCP name. */
+  readonly consoles: Readonly<Record<string, string>>;
 }
 
 /** All dependencies of the Slack app. A function that needs only a few of them declares just those. */
-export interface SlackContext extends SlackAppConfig, SlackAppState {
-  readonly engine: Engine;
+export interface SlackContext extends SlackAppConfig, ViewSources {
+  readonly modalSessions: ModalSessionStore;
+  readonly passwordAttempts: PasswordAttemptLimiter;
   readonly clients: SlackClients;
   readonly users: UserDirectory;
   readonly cursors: CursorStore;
-  readonly clock: Clock;
   readonly monotonicClock: Clock;
   readonly log: Logger;
   readonly errors: ErrorReporter;
@@ -47,18 +47,11 @@ export interface SlackContext extends SlackAppConfig, SlackAppState {
   fetchCardLink(id: string): Promise<string | undefined>;
 }
 
-export function createViewContext({
-  clock,
-  schedulePolicy,
-  consoles,
-}: Pick<SlackContext, 'clock' | 'schedulePolicy' | 'consoles'>): ViewContext {
+export function createViewContext({ clock, schedulePolicy, consoles }: ViewSources): ViewContext {
   return { now: clock.now(), timezone: schedulePolicy.calendar.timezone, consoles };
 }
 
 /** Returns a request's spec and current status. */
-export function createRequestView(
-  slack: Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles'>,
-  request: MigrationRequest,
-): RequestView {
+export function createRequestView(slack: ViewSources, request: MigrationRequest): RequestView {
   return { ...createViewContext(slack), spec: request.spec, status: slack.engine.getStatus(request) };
 }

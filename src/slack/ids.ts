@@ -1,16 +1,16 @@
 /** Encodes and parses the IDs and values that Slack sends back in clicks. Actions keep their domain names. */
 
-import type { ActionKind } from '../domain/request/events.ts';
+import * as z from 'zod';
 import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
 
-const MODAL_ACTIONS = ['task', 'details', 'summary', 'request-again'] as const;
+const cardActionSchema = z.enum([...ACTION_KINDS, 'task', 'details', 'summary', 'request-again']);
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
-export type CardAction = ActionKind | (typeof MODAL_ACTIONS)[number];
+export type CardAction = z.infer<typeof cardActionSchema>;
 
 /** Parses the name of an action. Returns `undefined` for a name that no card carries. */
 export function parseCardAction(name: string): CardAction | undefined {
-  return [...ACTION_KINDS, ...MODAL_ACTIONS].find((action) => action === name);
+  return cardActionSchema.safeParse(name).data;
 }
 
 /** Matches the action IDs of a card's buttons and menu, and the callback IDs of the modals that they open. */
@@ -21,15 +21,17 @@ export function toCardActionId(action: CardAction): string {
   return `card.${action}`;
 }
 
-/** The decoded value of a card button or menu item. */
-export interface CardButtonValue {
-  readonly action: CardAction;
-  readonly id: string;
+const buttonValueSchema = z.object({
+  action: cardActionSchema,
+  id: z.string().regex(REQUEST_ID_PATTERN),
   /** Detects a click on an outdated card. Empty for an action that only opens a modal. */
-  readonly versionToken: string;
+  versionToken: z.string().default(''),
   /** The key of the only cluster whose follow-ups are to be closed. */
-  readonly cluster?: string | undefined;
-}
+  cluster: z.string().optional(),
+});
+
+/** The decoded value of a card button or menu item. */
+export type CardButtonValue = Readonly<z.infer<typeof buttonValueSchema>>;
 
 /** Encodes a button value as `action|requestId|versionToken`, with an optional `|cluster`. */
 export function encodeButtonValue({ action, id, versionToken, cluster }: CardButtonValue): string {
@@ -38,9 +40,6 @@ export function encodeButtonValue({ action, id, versionToken, cluster }: CardBut
 
 /** Reverses {@link encodeButtonValue}. Returns `undefined` for a value that no card carries. */
 export function parseButtonValue(value = ''): CardButtonValue | undefined {
-  const [name = '', id = '', versionToken = '', cluster] = value.split('|');
-  const action = parseCardAction(name);
-  return action !== undefined && REQUEST_ID_PATTERN.test(id)
-    ? { action, id, versionToken, cluster }
-    : undefined;
+  const [action, id, versionToken, cluster] = value.split('|');
+  return buttonValueSchema.safeParse({ action, id, versionToken, cluster }).data;
 }

@@ -2,8 +2,6 @@
 import { uptime } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ignoreOperationalError, isSystemError, SetupError } from '../ports/errors.ts';
-import { OcpError } from '../ports/ocp-client.ts';
-import type { CallInterceptor } from '../ports/runtime.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 
 /** The leader stops relying on its lease early by this fraction of the TTL, to allow for clock drift. */
@@ -133,18 +131,5 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
       shutdown.abort();
       if (renewedAt > Number.NEGATIVE_INFINITY) await store.release();
     },
-  };
-}
-
-/**
- * Wraps `runCall` so that only the leader calls Slack and the OCPs. Without the lease, a call
- * rejects with a retryable {@link OcpError}, and nothing is sent.
- */
-export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallInterceptor): CallInterceptor {
-  return async (...args) => {
-    if (isLeaseHeld()) return runCall(...args);
-    const message = 'Moveout cannot reach its storage, so it is not sending any requests.';
-    // The lease is renewed every 5 s, so a retry after that may succeed.
-    throw new OcpError({ message, origin: 'moveout' }, { outcome: 'not-sent', retryAfterMs: 5_000 });
   };
 }

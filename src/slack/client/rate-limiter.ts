@@ -36,9 +36,13 @@ export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
   return {
     post: (channel: string, render: () => MessageContent, threadTs?: string, isUrgent?: UrgencyCheck) =>
       sendPost(async () => {
-        const noUnfurl = { unfurl_links: false, unfurl_media: false };
         const destination = threadTs === undefined ? { channel } : { channel, thread_ts: threadTs };
-        const { ts } = await client.chat.postMessage({ ...destination, ...render(), ...noUnfurl });
+        const { ts } = await client.chat.postMessage({
+          ...destination,
+          ...render(),
+          unfurl_links: false,
+          unfurl_media: false,
+        });
         if (ts === undefined) throw new SlackError('Slack returned no timestamp for the message.');
         return ts;
       }, isUrgent),

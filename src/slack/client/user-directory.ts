@@ -46,23 +46,21 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
       isFullMember: async () => isFullMember(await getUser(userId), await options.identity),
       isInGroup: async (id) => (await getGroupMembers(id)).includes(userId),
     });
-  const reportAndReturn =
-    <T>(fallback: T) =>
-    (error: unknown) => {
-      options.onError(toLookupError(error));
-      return fallback;
-    };
+  const report = (error: unknown) => void options.onError(toLookupError(error));
   return {
     checkRole: (userId, role) =>
-      checkRole(userId, role).catch((error: unknown) => reportAndReturn(classifyLookupError(error))(error)),
+      checkRole(userId, role).catch((error: unknown) => {
+        report(error);
+        return classifyLookupError(error);
+      }),
     async fetchAccountStatus(user) {
-      const account = await getUser(user).catch(reportAndReturn(undefined));
+      const account = await getUser(user).catch(report);
       if (account === undefined) return 'unknown';
       return account.deleted ? 'deactivated' : 'active';
     },
     async expandGroups(ids) {
       const lists = await Promise.all(
-        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(reportAndReturn(undefined)) : [id])),
+        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(report) : [id])),
       );
       const userIds = [...new Set(lists.flatMap((list) => list ?? []))];
       return { userIds, isComplete: !lists.includes(undefined) };

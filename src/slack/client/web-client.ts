@@ -119,18 +119,20 @@ const REDUNDANT_LINE_PATTERN = /^(http request failed|Failed to retrieve a new W
 /** Adapts our logger for Bolt. Debug and info lines are dropped, because payloads contain secrets. */
 export function createBoltLogger(log: Logger): BoltLogger {
   const noop = () => undefined;
-  const write = (level: 'warn' | 'error', args: unknown[]) => {
-    const line = args.map(formatLogArgument).join(' ');
-    log[REDUNDANT_LINE_PATTERN.test(line) ? 'debug' : level](line);
-  };
+  const createWriter =
+    (level: 'warn' | 'error') =>
+    (...args: unknown[]) => {
+      const line = args.map(formatLogArgument).join(' ');
+      log[REDUNDANT_LINE_PATTERN.test(line) ? 'debug' : level](line);
+    };
   return {
     debug: noop,
     info: noop,
     setLevel: noop,
     setName: noop,
     getLevel: () => LogLevel.WARN,
-    warn: (...args: unknown[]) => write('warn', args),
-    error: (...args: unknown[]) => write('error', args),
+    warn: createWriter('warn'),
+    error: createWriter('error'),
   };
 }
 

@@ -72,20 +72,19 @@ async function runCardAction(
   value: CardButtonValue,
 ): Promise<void> {
   const { action, id, versionToken } = value;
-  const { user, trigger_id: triggerId } = click;
-  const userId = user.id;
+  const userId = click.user.id;
+  const triggerId = click.trigger_id;
   const view = createRequestView(slack, request);
   if (action === 'request-again') {
-    const { spec } = request;
     const selection = {
-      ocp: spec.source,
+      ocp: view.spec.source,
       clusters: view.status.requestableClusters.map(({ key }) => key),
       withStandbys: true,
     };
     return openForm(slack, triggerId, {
       userId,
       selection,
-      values: toFormValues(spec, view.now),
+      values: toFormValues(view.spec, view.now),
     });
   }
   const callbackId = toCardActionId(action);
@@ -177,11 +176,7 @@ function findParentTs({ message }: CardClick): string | undefined {
 }
 
 /** Replies wherever the clicked message appears. Slack does not say on which copy of a broadcast the user clicked. */
-async function replyPrivately(
-  { clients }: Pick<SlackContext, 'clients'>,
-  click: CardClick,
-  text: string,
-): Promise<void> {
+async function replyPrivately({ clients }: SlackContext, click: CardClick, text: string): Promise<void> {
   const recipient = { userId: click.user.id, channel: click.channel?.id };
   await sendPrivateMessage(clients, { ...recipient, threadTs: findParentTs(click) }, text);
   if (click.message?.subtype === 'thread_broadcast') await sendPrivateMessage(clients, recipient, text);

@@ -15,13 +15,19 @@ import {
   validateTakeoverInputs,
 } from '../form/fields/takeover.ts';
 import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
-import { type ModalHeader, rejectInputs, renderConfirmationModal } from '../modals/lifecycle.ts';
-import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
-import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
+import { type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
+import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
+import { getSelectedValues, getTextValue } from '../modals/view-state.ts';
+import { buildModal } from '../text/blocks.ts';
 import { formatDenial } from '../text/errors.ts';
 import { formatChannel } from '../text/mrkdwn.ts';
 import { filterFollowUps } from '../text/view-context.ts';
-import { REASON_BLOCK_ID, REST_BLOCK_ID, renderConfirmation } from '../views/modals/confirmation.ts';
+import {
+  CONFIRMATION_CLOSE_LABEL,
+  REASON_BLOCK_ID,
+  REST_BLOCK_ID,
+  renderConfirmation,
+} from '../views/modals/confirmation.ts';
 import {
   CLUSTERS_BLOCK_ID,
   FOLLOW_UPS_CLOSED,
@@ -80,7 +86,8 @@ export async function prepareClosing(
   if (view.status.followUps.length === 0)
     return [reportDenial(slack, decision, 'action-unavailable', request)];
 
-  const onSubmit = async (state: ViewState) => {
+  const blocks = [...renderConfirmation(kind, view), ...renderClosingInputs(view)];
+  return renderConfirmationModal({ header, decision }, blocks, async (state) => {
     const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
     const clusters = state[CLUSTERS_BLOCK_ID] && getSelectedValues(state, CLUSTERS_BLOCK_ID);
     const isSelected = (key?: string) => key === undefined || (clusters?.includes(key) ?? true);
@@ -91,38 +98,55 @@ export async function prepareClosing(
     const reason = getTextValue(state, REASON_BLOCK_ID).trim();
     if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec)))
       return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
-    const denial = await withRequestId(id, () => recordDecision(slack, { ...decision, followUps, reason }));
+    const denial = await recordDecision(slack, { ...decision, followUps, reason });
     return denial ?? { text: FOLLOW_UPS_CLOSED };
-  };
-  return renderConfirmationModal(header, [...renderConfirmation(kind, view), ...renderClosingInputs(view)], {
-    userId,
-    onSubmit,
   });
 }
 
+/**
+ * Renders a modal that asks the user to confirm an action.
+ *
+ * The action lives in the session, not in the view. Someone who holds the bot token can therefore change what
+ * the modal says, but not what it does.
+ */
+function renderConfirmationModal(
+  { header, decision: { id, userId } }: PendingConfirmation,
+  blocks: KnownBlock[],
+  submit: ConfirmationSession['onSubmit'],
+): RenderedModal {
+  return {
+    view: buildModal({
+      ...header,
+      submit: header.title,
+      close: CONFIRMATION_CLOSE_LABEL,
+      notifyOnClose: true,
+      blocks,
+    }),
+    session: { kind: 'confirmation', userId, onSubmit: (state) => withRequestId(id, () => submit(state)) },
+  };
+}
+
 function renderPendingConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
-  const { header, decision, body = [], prompts } = confirmation;
+  const { decision, body = [], prompts } = confirmation;
   const blocks = [...body, ...renderTakeoverFields(prompts, true)];
-  const onSubmit = (state: ViewState) =>
-    withRequestId(decision.id, async () => {
-      const enteredSecrets = parseTakeoverSecrets(prompts, state);
-      const errors = validateTakeoverInputs(prompts, state);
-      if (Object.keys(errors).length > 0) return rejectInputs(errors);
-      const errorResponse = await verifyPasswords(slack, confirmation, enteredSecrets);
-      return (
-        errorResponse ??
-        recordDecision(
-          slack,
-          {
-            ...decision,
-            reason: getTextValue(state, REASON_BLOCK_ID),
-            coversRest: getSelectedValues(state, REST_BLOCK_ID).length > 0,
-          },
-          prompts && enteredSecrets,
-        )
-      );
-    });
-  return renderConfirmationModal(header, blocks, { userId: decision.userId, onSubmit });
+  return renderConfirmationModal(confirmation, blocks, async (state) => {
+    const enteredSecrets = parseTakeoverSecrets(prompts, state);
+    const errors = validateTakeoverInputs(prompts, state);
+    if (Object.keys(errors).length > 0) return rejectInputs(errors);
+    const errorResponse = await verifyPasswords(slack, confirmation, enteredSecrets);
+    return (
+      errorResponse ??
+      recordDecision(
+        slack,
+        {
+          ...decision,
+          reason: getTextValue(state, REASON_BLOCK_ID),
+          coversRest: getSelectedValues(state, REST_BLOCK_ID).length > 0,
+        },
+        prompts && enteredSecrets,
+      )
+    );
+  });
 }
 
 /** Verifies the entered passwords with the OCP. Resolves to `undefined` if none is known to be wrong. */

@@ -39,12 +39,9 @@ export async function handleOpenFormClick(
       selection: parseSelection(action.value),
     });
   const session = getFormSession(slack, view.id);
-  await updateModal(
-    slack,
-    view.id,
-    session ? { view: renderLoadingView() } : renderNoticeModal(SESSION_EXPIRED_MESSAGE),
-  );
-  if (session === undefined) return;
+  if (session === undefined)
+    return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
+  await updateModal(slack, view.id, { view: renderLoadingView() });
   const selection =
     action.action_id === CHECK_AGAIN_ACTION_ID ? session.selection : parseSelection(action.value);
   await populateForm(slack, view.id, { ...session, selection });

@@ -10,18 +10,16 @@ import { reportError } from '../client/error-reporter.ts';
 import { createRequestView, type SlackContext } from '../context.ts';
 import { formatListLine, type ListedRequest } from '../views/commands/request-list.ts';
 
-type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'consoles' | 'fetchCardLink'>;
-
 /** Returns a request's view together with the link to its card. */
 export async function loadListedRequest(
-  slack: ListSources,
+  slack: SlackContext,
   request: MigrationRequest,
 ): Promise<ListedRequest> {
   return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 
 export function loadListedRequests(
-  slack: ListSources,
+  slack: SlackContext,
   requests: readonly MigrationRequest[],
 ): Promise<ListedRequest[]> {
   return Promise.all(requests.map((request) => loadListedRequest(slack, request)));
@@ -29,7 +27,7 @@ export function loadListedRequests(
 
 /** Formats a request on one line. With a `cluster` name or key, shows that cluster's outcome if it has one. */
 export async function formatRequestLine(
-  slack: ListSources,
+  slack: SlackContext,
   request: MigrationRequest,
   cluster = '',
 ): Promise<string> {
@@ -37,7 +35,7 @@ export async function formatRequestLine(
   return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
 }
 
-export async function loadRequestsWithFollowUps(slack: ListSources): Promise<ListedRequest[]> {
+export async function loadRequestsWithFollowUps(slack: SlackContext): Promise<ListedRequest[]> {
   const requests = await slack.engine.loadActiveRequests();
   return loadListedRequests(
     slack,

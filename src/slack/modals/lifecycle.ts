@@ -1,7 +1,7 @@
 /** Opens and updates modals, and responds to their submissions. */
 
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
-import type { KnownBlock, ModalView } from '@slack/types';
+import type { ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
 import { formatActionError, reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError } from '../client/errors.ts';
@@ -16,7 +16,6 @@ import {
 } from '../text/errors.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
 import { escapeText, formatChannel } from '../text/mrkdwn.ts';
-import { CONFIRMATION_CLOSE_LABEL } from '../views/modals/confirmation.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
 
 /** The fixed parts of a modal, which are known before its content has loaded. */
@@ -66,7 +65,7 @@ export async function openModal(
  * If Slack rejects the view, the modal shows an error, because it would otherwise seem to load forever.
  */
 export function updateModal(
-  slack: Pick<SlackContext, 'clients' | 'modalSessions' | 'errors'>,
+  slack: SlackContext,
   viewId: string,
   { view, session }: RenderedModal,
 ): Promise<boolean> {
@@ -82,31 +81,6 @@ export function updateModal(
       renderTextModal(header, `${SEVERITY_ICONS.error} ${VIEW_REJECTED_MESSAGE}`),
     );
   });
-}
-
-/**
- * Renders a modal that asks the user to confirm an action.
- *
- * The action lives in `session`, not in the view. Someone who holds the bot token can therefore change what
- * the modal says, but not what it does.
- */
-export function renderConfirmationModal(
-  header: ModalHeader,
-  blocks: KnownBlock[],
-  session: ConfirmationSession,
-): RenderedModal {
-  const { title, callbackId } = header;
-  return {
-    view: buildModal({
-      title,
-      submit: title,
-      callbackId,
-      close: CONFIRMATION_CLOSE_LABEL,
-      notifyOnClose: true,
-      blocks,
-    }),
-    session: { ...session, kind: 'confirmation' },
-  };
 }
 
 /** Attaches an error to the last input, right above the submit button, so that the user's input is kept. */

@@ -1,25 +1,37 @@
 /** Builds Slack's blocks and elements, and keeps their texts within Slack's limits. */
 
-import type * as slack from '@slack/types';
-import type { PlainTextOption, SectionBlock } from '@slack/types';
+import type {
+  ActionsBlock,
+  Button,
+  Checkboxes,
+  ContextBlock,
+  InputBlock,
+  KnownBlock,
+  ModalView,
+  MultiStaticSelect,
+  PlainTextElement,
+  PlainTextInput,
+  PlainTextOption,
+  SectionBlock,
+} from '@slack/types';
 import { buildMrkdwn, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from './mrkdwn.ts';
 
-function buildPlainText(text: string, limit: number): slack.PlainTextElement {
+function buildPlainText(text: string, limit: number): PlainTextElement {
   const line = toSingleLine(text);
   const truncated = truncate(line === '' ? '(no name)' : line, limit);
   // `emoji` is set only where it matters: with hundreds of options, it would use a sixth of a view's size
   // limit.
-  return { type: 'plain_text', text: truncated, ...(truncated.includes(':') ? { emoji: false } : {}) };
+  return { type: 'plain_text', text: truncated, ...(truncated.includes(':') && { emoji: false }) };
 }
 
 /** Builds a section from mrkdwn that fits Slack's limit. Use {@link buildSections} for text of any length. */
-export function buildSection(text: string): slack.SectionBlock {
+export function buildSection(text: string): SectionBlock {
   // Without `expand`, Slack may fold the text, and hide a warning while its buttons stay visible.
   return { type: 'section', text: buildMrkdwn(text), expand: true };
 }
 
 /** Builds a line of small gray text from mrkdwn. */
-export function buildContextBlock(text: string): slack.ContextBlock {
+export function buildContextBlock(text: string): ContextBlock {
   return { type: 'context', elements: [buildMrkdwn(text)] };
 }
 
@@ -28,8 +40,8 @@ export function buildButton(
   label: string,
   actionId: string,
   value: string,
-  appearance: Pick<slack.Button, 'style' | 'confirm'> = {},
-): slack.Button {
+  appearance: Pick<Button, 'style' | 'confirm'> = {},
+): Button {
   return {
     type: 'button',
     text: buildPlainText(label, SLACK_LIMITS.buttonText),
@@ -40,13 +52,13 @@ export function buildButton(
 }
 
 /** Builds an option for checkboxes, radio buttons or a select. `value` is never truncated, so it must fit. */
-export function buildOption(text: string, value: string, description?: string): slack.PlainTextOption {
+export function buildOption(text: string, value: string, description?: string): PlainTextOption {
   return {
     text: buildPlainText(text, SLACK_LIMITS.optionText),
     value,
-    ...(description === undefined
-      ? {}
-      : { description: buildPlainText(description, SLACK_LIMITS.optionDescription) }),
+    ...(description !== undefined && {
+      description: buildPlainText(description, SLACK_LIMITS.optionDescription),
+    }),
   };
 }
 
@@ -69,9 +81,9 @@ export function buildSelectOptions(options: PlainTextOption[], selected: PlainTe
 /** Builds a multi-select. `initial_options` is omitted if none is selected, because Slack rejects `[]`. */
 export function buildMultiSelect(
   actionId: string,
-  options: slack.PlainTextOption[],
+  options: PlainTextOption[],
   selectedValues: readonly string[] = [],
-): slack.MultiStaticSelect {
+): MultiStaticSelect {
   const selected = options.filter(({ value = '' }) => selectedValues.includes(value));
   return {
     type: 'multi_static_select',
@@ -84,15 +96,15 @@ export function buildMultiSelect(
 /** Builds a checkbox group. `initial_options` is omitted if none is checked, because Slack rejects `[]`. */
 export function buildCheckboxes(
   actionId: string,
-  options: readonly slack.PlainTextOption[],
+  options: readonly PlainTextOption[],
   isChecked: (value: string) => boolean,
-): slack.Checkboxes {
+): Checkboxes {
   const checked = options.filter((option) => isChecked(option.value ?? ''));
   return {
     type: 'checkboxes',
     action_id: actionId,
     options: [...options],
-    ...(checked.length === 0 ? {} : { initial_options: checked }),
+    ...(checked.length > 0 && { initial_options: checked }),
   };
 }
 
@@ -107,14 +119,14 @@ export interface InputOptions {
 }
 
 /** Wraps an element in an input block, which is required unless `optional` is set. */
-export function buildInput(field: InputOptions, element: slack.InputBlock['element']): slack.InputBlock {
+export function buildInput(field: InputOptions, element: InputBlock['element']): InputBlock {
   return {
     type: 'input',
     block_id: field.id,
     label: buildPlainText(field.label, SLACK_LIMITS.inputLabel),
     element,
     optional: field.optional ?? false,
-    ...(field.hint === undefined ? {} : { hint: buildPlainText(field.hint, SLACK_LIMITS.inputHint) }),
+    ...(field.hint !== undefined && { hint: buildPlainText(field.hint, SLACK_LIMITS.inputHint) }),
   };
 }
 
@@ -125,7 +137,7 @@ export function buildTextInput({
   initialValue,
   ...field
 }: InputOptions &
-  Pick<slack.PlainTextInput, 'multiline' | 'max_length'> & { readonly initialValue?: string | undefined }) {
+  Pick<PlainTextInput, 'multiline' | 'max_length'> & { readonly initialValue?: string | undefined }) {
   return buildInput(field, {
     type: 'plain_text_input',
     action_id: field.actionId ?? field.id,
@@ -139,21 +151,19 @@ export function buildTextInput({
 export function buildModal(options: {
   readonly title?: string;
   readonly callbackId: string;
-  readonly blocks: slack.ModalView['blocks'];
+  readonly blocks: ModalView['blocks'];
   readonly submit?: string;
   readonly close?: string;
   /** Asks Slack for a `view_closed` event, so that the modal's session can be deleted. */
   readonly notifyOnClose?: boolean;
-}): slack.ModalView {
+}): ModalView {
   return {
     type: 'modal',
     callback_id: options.callbackId,
     title: buildPlainText(options.title ?? 'Move Out Clusters', SLACK_LIMITS.viewTitle),
     close: buildPlainText(options.close ?? 'Close', SLACK_LIMITS.viewButton),
     blocks: options.blocks,
-    ...(options.submit === undefined
-      ? {}
-      : { submit: buildPlainText(options.submit, SLACK_LIMITS.viewButton) }),
+    ...(options.submit !== undefined && { submit: buildPlainText(options.submit, SLACK_LIMITS.viewButton) }),
     ...(options.notifyOnClose && { notify_on_close: true }),
   };
 }
@@ -162,11 +172,11 @@ export interface MessageContent {
   /** The fallback for notifications and screen readers, which must stand alone. At most 4,000 bytes. */
   readonly text: string;
   /** At most 50 blocks. */
-  readonly blocks: slack.KnownBlock[];
+  readonly blocks: KnownBlock[];
 }
 
 /** Builds a row of buttons. Returns no block if there are none, because Slack rejects an empty row. */
-export function buildButtonRow(buttons: readonly slack.Button[]): slack.ActionsBlock[] {
+export function buildButtonRow(buttons: readonly Button[]): ActionsBlock[] {
   return buttons.length === 0 ? [] : [{ type: 'actions', elements: [...buttons] }];
 }
 

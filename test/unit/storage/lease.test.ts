@@ -2,12 +2,7 @@ import os from 'node:os';
 import timers from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
-import {
-  createLease,
-  guardWithLease,
-  type LeaseCallbacks,
-  type LeaseStore,
-} from '../../../src/storage/lease.ts';
+import { createLease, type LeaseCallbacks, type LeaseStore } from '../../../src/storage/lease.ts';
 import { replaceBuiltin } from '../../support/builtin-mock.ts';
 
 const OUTAGE = new StorageUnavailableError('The database is down.');
@@ -120,16 +115,4 @@ it.each<[string, Partial<LeaseStore & LeaseCallbacks>, string]>([
   ],
 ])('%s', async (_, store, expected) => {
   expect(await traceLease(store)).toBe(expected);
-});
-
-it('reports a call without the lease as not sent', async () => {
-  const guard = guardWithLease(
-    () => false,
-    () => expect.unreachable(),
-  );
-  await expect(guard('hz', 'moveOut', vi.fn())).rejects.toMatchObject({
-    outcome: 'not-sent',
-    retryAfterMs: 5_000,
-    failure: { origin: 'moveout' },
-  });
 });
