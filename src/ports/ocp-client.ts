@@ -130,8 +130,8 @@ export interface OcpDescription {
   readonly name: string;
   /** A notice for every card, modal and list, set if Moveout does not touch real clusters. */
   readonly notice?: string | undefined;
-  /** How to export credentials in the console, in Slack mrkdwn. Set only if Moveout cannot export them itself. */
-  readonly manualExportInstructions?: string | undefined;
+  /** Whether users must export credentials in the console, because Moveout cannot. */
+  readonly needsManualExport?: boolean;
 }
 
 type CacheableReads = Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'>;

@@ -8,11 +8,6 @@ const cardActionSchema = z.enum([...ACTION_KINDS, 'task', 'details', 'summary', 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
 export type CardAction = z.infer<typeof cardActionSchema>;
 
-/** Parses the name of an action. Returns `undefined` for a name that no card carries. */
-export function parseCardAction(name: string): CardAction | undefined {
-  return cardActionSchema.safeParse(name).data;
-}
-
 /** Matches the action IDs of a card's buttons and menu, and the callback IDs of the modals that they open. */
 export const CARD_ACTION_PATTERN = /^card\./;
 

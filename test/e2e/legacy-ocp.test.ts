@@ -11,9 +11,8 @@ import {
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 it('requires the user to confirm the manual credential export and the impact on OBProxies', async () => {
-  const manualExportInstructions = 'Export the credentials in the OCP console.';
   const { ada, stop } = await startAppHarness({
-    wrapOcp: (ocp) => ({ ...ocp, manualExportInstructions, hasMoveOutOptions: async () => false }),
+    wrapOcp: (ocp) => ({ ...ocp, needsManualExport: true, hasMoveOutOptions: async () => false }),
   });
   await (await openForm(ada, 'orders:1002')).click(BUTTONS.withStandbys);
   const form = await selectNoTarget(await waitForForm(ada));

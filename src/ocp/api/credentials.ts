@@ -10,17 +10,13 @@ import { getOcpSettingName } from '../http/connection.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { isHtml, isOcpResponse, tryParseJson } from '../http/response.ts';
 
-const formatConsoleExportInstructions = (ocp: string) =>
-  `Export the credentials before you continue. In OCP ${ocp}, open *Credential Management* (*Password Box* before V4.2.2) and select the *OceanBase* tab. Select every row for the clusters in this request, on all pages, then click *Batch Export*.`;
-
 /** Creates the `OcpClient` members that export credentials and explain how to import them. */
 export function createCredentialApi(api: OcpHttpClient) {
   const { credentialExport, name: ocp } = api.connection;
   return {
     formatImportInstructions: async () =>
       "After the takeover, open Credential Management in the new OCP's console, click Import Credential, and enter your encryption key.",
-    manualExportInstructions:
-      credentialExport === 'console' ? formatConsoleExportInstructions(ocp) : undefined,
+    needsManualExport: credentialExport === 'console',
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (credentialExport === 'console') {
         const message = `Credentials must be exported manually in OCP ${ocp}'s console.`;

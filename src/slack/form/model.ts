@@ -264,7 +264,7 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     excluded: [...excluded],
     ...(keepClusterInfo && mayHaveProxies && canRetainClusterInfo(form) && { keepClusterInfo }),
     ...(form.takeoverRequirements?.isOcpEmpty && { isTargetEmpty: true }),
-    ...(ocp.manualExportInstructions !== undefined && { exportedInConsole: true }),
+    ...(ocp.needsManualExport && { exportedInConsole: true }),
     ...(hasCanary(form) && { pauseAfterFirst: true }),
     ...(needsFirstBackups(form) && values.startsFirstBackups !== false && { startsFirstBackups: true }),
     hours: { timezone, offPeak },

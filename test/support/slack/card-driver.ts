@@ -1,12 +1,11 @@
 /** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
 import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
-import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
-import { type CardAction, parseCardAction, toCardActionId } from '../../../src/slack/ids.ts';
+import { type CardAction, parseButtonValue, toCardActionId } from '../../../src/slack/ids.ts';
 import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
 import type { WaitOptions } from '../wait-until.ts';
 import { getMessageText } from './block-text.ts';
-import { type Button, listButtons } from './button-finder.ts';
+import { listButtons } from './button-finder.ts';
 import { FIELDS } from './ids.ts';
 import type { ModalDriver } from './modal-driver.ts';
 import type { UserDriver } from './user-driver.ts';
@@ -14,17 +13,12 @@ import type { UserDriver } from './user-driver.ts';
 /** A card that the test has seen, a request ID, or a name in the first line of a card in the main channel. */
 export type CardReference = MessageSnapshot | string;
 
-function parseCardButton({ value }: Button) {
-  const [name = '', id = ''] = value.split('|');
-  return REQUEST_ID_PATTERN.test(id) ? { action: parseCardAction(name), id } : undefined;
-}
-
 function listCardButtons({ blocks }: Pick<MessageSnapshot, 'blocks'>) {
-  return listButtons(blocks).flatMap((button) => parseCardButton(button) ?? []);
+  return listButtons(blocks).flatMap(({ value }) => parseButtonValue(value) ?? []);
 }
 
 /** Lists the action of each button and menu entry on a card. */
-export function listCardActions(card: Pick<MessageSnapshot, 'blocks'>): (CardAction | undefined)[] {
+export function listCardActions(card: Pick<MessageSnapshot, 'blocks'>): CardAction[] {
   return listCardButtons(card).map(({ action }) => action);
 }
 
@@ -83,7 +77,7 @@ export function clickCardButton(
 ): Promise<UserActionResult> {
   if (!listCardActions(card).includes(action))
     throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
-  return user.clickButton(card, (button) => parseCardButton(button)?.action === action);
+  return user.clickButton(card, ({ value }) => parseButtonValue(value)?.action === action);
 }
 
 /** The actions that always open a confirmation modal. */

@@ -45,9 +45,11 @@ const FORM_FIELDS: readonly FormField[] = [
   FIRST_BACKUPS_FIELD,
   {
     id: EXPORTED_BLOCK_ID,
-    isVisible: ({ ocp }) => ocp.manualExportInstructions !== undefined,
+    isVisible: ({ ocp }) => ocp.needsManualExport === true,
     render: ({ ocp }) => [
-      buildSection(ocp.manualExportInstructions ?? ''),
+      buildSection(
+        `Export the credentials before you continue. In OCP ${ocp.name}, open *Credential Management* (*Password Box* before V4.2.2) and select the *OceanBase* tab. Select every row for the clusters in this request, on all pages, then click *Batch Export*.`,
+      ),
       buildCheckbox(
         { id: EXPORTED_BLOCK_ID, label: 'Credential export' },
         'I have exported the credentials and saved the file and its encryption key',
@@ -56,7 +58,7 @@ const FORM_FIELDS: readonly FormField[] = [
   },
   {
     id: KEY_BLOCK_ID,
-    isVisible: ({ ocp }) => ocp.manualExportInstructions === undefined,
+    isVisible: ({ ocp }) => !ocp.needsManualExport,
     render: () => [
       buildTextInput({
         id: KEY_BLOCK_ID,

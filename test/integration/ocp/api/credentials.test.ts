@@ -21,7 +21,7 @@ it('sends the key in the body, and returns the file under a safe name', async ()
     bytes: Buffer.from('cipher<'),
   });
   expect(requests).toEqual(['POST //own/5?id=1001&name=shop%2Fa%26b']);
-  expect(ocp.manualExportInstructions).toBeUndefined();
+  expect(ocp.needsManualExport).toBe(false);
   expect(requestBodies).toEqual([{ secret: KEY }]);
 });
 
@@ -45,6 +45,6 @@ it.each([
 
 it('refers to the console if no export endpoint is configured', async () => {
   const { ocp } = await stubOcp(dropConnection);
-  expect(ocp.manualExportInstructions).toContain('Batch Export');
+  expect(ocp.needsManualExport).toBe(true);
   await expect(ocp.exportCredentials(SHOP, KEY)).rejects.toMatchObject({ outcome: 'rejected' });
 });
