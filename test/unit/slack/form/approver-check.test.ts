@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { SlackContext } from '../../../../src/slack/context.ts';
 import { APPROVERS_UNKNOWN_MESSAGE, validateApprovers } from '../../../../src/slack/form/approver-check.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
+import { createIdleSlack } from '../../../fixtures/slack.ts';
 
 const GROUP = ['U0ADA', ...Array.from({ length: 59 }, (_, index) => `U${index}`)];
 
@@ -18,8 +18,8 @@ async function validate(approvers: string[], isDenied: (id: string) => boolean, 
       return isDenied(id) ? denial : undefined;
     },
   };
-  const clients = { interactive: { users: { info: async () => ({}) } } };
-  const slack = { users, admins: [], clients } as unknown as SlackContext;
+  const slack = await createIdleSlack();
+  Object.assign(slack.users, users);
   const form = buildForm([], undefined, {
     requiredApprovals: 2,
     values: { start: { kind: 'on-approval' }, approvers },

@@ -1,9 +1,9 @@
 import { afterEach, assert, beforeEach, expect, it, vi } from 'vitest';
-import type { SlackContext } from '../../../../src/slack/context.ts';
 import { createPasswordAttemptLimiter } from '../../../../src/slack/form/password-attempts.ts';
 import { checkCredentials } from '../../../../src/slack/form/password-check.ts';
 import { buildClusterFacts } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
+import { createIdleSlack } from '../../../fixtures/slack.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -37,15 +37,11 @@ it.each([
     ).takeoverRequirements;
     assert(prompts);
     const check = { prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
-    const passwordAttempts = createPasswordAttemptLimiter();
-    const slack = {
-      engine: { checkSecrets: precheck },
-      log: { warn: vi.fn() },
-      passwordAttempts,
-    } as unknown as SlackContext;
+    const slack = await createIdleSlack();
+    Object.assign(slack.engine, { checkSecrets: precheck });
     await Promise.allSettled(Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', check)));
     expect(precheck).toHaveBeenCalledTimes(5);
-    expect(passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+    expect(slack.passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
 
     // A lockout must not prevent a recovery that needs no new password.
     await Promise.allSettled([checkCredentials(slack, 'U0ADA', { ...check, secrets: {} })]);

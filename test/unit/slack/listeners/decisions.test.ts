@@ -1,11 +1,11 @@
 /** What the Close Follow-Ups modal passes to the engine. */
 import { assert, expect, it, vi } from 'vitest';
-import type { SlackContext } from '../../../../src/slack/context.ts';
 import { parseButtonValue } from '../../../../src/slack/ids.ts';
 import { prepareClosing } from '../../../../src/slack/listeners/decisions.ts';
 import type { ViewState } from '../../../../src/slack/modals/view-state.ts';
 import { renderCloseButton } from '../../../../src/slack/views/commands/follow-ups.ts';
-import { GRACE, PAYMENTS, UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
+import { GRACE, PAYMENTS } from '../../../fixtures/requests.ts';
+import { createIdleSlack } from '../../../fixtures/slack.ts';
 import { buildFixture } from '../../../gallery/requests.ts';
 
 const STANDBY = 'payments-dr:1002';
@@ -31,7 +31,8 @@ async function submit({ only, kinds, clusters, reason }: Submission) {
     prepareAction: async () => ({}),
     handleAction: vi.fn().mockResolvedValue({}),
   };
-  const slack = { engine, clock: { now: () => fixture.view.now }, schedulePolicy: UNRESTRICTED_SCHEDULE };
+  const slack = await createIdleSlack();
+  Object.assign(slack.engine, engine);
   const decision = {
     kind: 'close-follow-ups',
     id: fixture.request.id,
@@ -39,7 +40,7 @@ async function submit({ only, kinds, clusters, reason }: Submission) {
     versionToken: '',
   } as const;
   const modal = await prepareClosing(
-    slack as unknown as SlackContext,
+    slack,
     { header: { title: 'Close', callbackId: 'close' }, decision },
     only,
   );

@@ -2,20 +2,19 @@ import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
-import type { SlackContext } from '../../../../src/slack/context.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
 import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
-import { createModalSessionStore } from '../../../../src/slack/modals/modal-sessions.ts';
 import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
+import { createIdleSlack } from '../../../fixtures/slack.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Creates a submitted modal whose ack Slack applies after `ackDelayMs`, or never. */
-function createSubmission(ackDelayMs: number | 'never', values = {}) {
+async function createSubmission(ackDelayMs: number | 'never', values = {}) {
   const shown: ModalView[] = [];
   const update = vi.fn(async ({ view, hash }: { view: ModalView; hash?: string }) => {
     if (hash !== undefined && hash !== String(shown.length))
@@ -25,16 +24,10 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
   const ack = async ({ view }: { view: ModalView }) => {
     if (ackDelayMs !== 'never') setTimeout(() => shown.push(view), ackDelayMs);
   };
-  const modalSessions = createModalSessionStore();
-  modalSessions.set('V1', { kind: 'draft', userId: 'U1', selection: '' });
-  const slack = {
-    channel: 'C0ONCALL',
-    modalSessions,
-    errors: { report: vi.fn() },
-    log: { warn: vi.fn() },
-    clients: { interactive: { views: { update } } },
-    users: { checkRole: async () => 'not-in-channel' },
-  } as unknown as SlackContext;
+  const slack = await createIdleSlack();
+  slack.modalSessions.set('V1', { kind: 'draft', userId: 'U1', selection: '' });
+  Object.assign(slack.clients.interactive.views, { update });
+  vi.mocked(slack.users.checkRole).mockResolvedValue('not-in-channel');
   const view = {
     id: 'V1',
     hash: '0',
@@ -50,7 +43,7 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
 it.each([0, 600, 2_500, 'never'] as const)(
   'shows the result of a submission (ack delay: %s)',
   async (delay) => {
-    const { slack, shown, update, args } = createSubmission(delay);
+    const { slack, shown, update, args } = await createSubmission(delay);
     // A failed check says nothing about the ack.
     update.mockRejectedValueOnce(new Error('Timed out.'));
     const handled = handleModalSubmission(slack, args, async () => {
@@ -66,7 +59,7 @@ it.each([0, 600, 2_500, 'never'] as const)(
 
 it('replaces the loading view that follows the cluster picker', async () => {
   const value = encodeSelection({ ocp: 'hz', clusters: ['payments:1001'] });
-  const { slack, shown, args } = createSubmission(600, {
+  const { slack, shown, args } = await createSubmission(600, {
     [FIELDS.picker]: { [FIELDS.picker]: { selected_options: [{ value }] } },
   });
   const handled = handlePickerSubmission(slack, args);
@@ -77,14 +70,14 @@ it('replaces the loading view that follows the cluster picker', async () => {
 });
 
 it("ignores and logs a submission of another user's modal", async () => {
-  const { slack, args } = createSubmission(0);
+  const { slack, args } = await createSubmission(0);
   slack.modalSessions.set('V1', { kind: 'draft', userId: 'U2', selection: '' });
   await handleModalSubmission(slack, args, () => expect.unreachable());
   expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
 });
 
 it('stores the session before it shows a view, and shows an error only if Slack rejects that view', async () => {
-  const { slack, shown, update } = createSubmission(0);
+  const { slack, shown, update } = await createSubmission(0);
   update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
   const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
   const updated = updateModal(slack, 'V1', { view: renderLoadingView(), session });
@@ -96,7 +89,7 @@ it('stores the session before it shows a view, and shows an error only if Slack 
 });
 
 it('shows errors in a notice, in place of an earlier one, if one of them has no input', async () => {
-  const { slack, shown, args } = createSubmission(0);
+  const { slack, shown, args } = await createSubmission(0);
   const blocks = [{ type: 'input', block_id: 'key' }, { block_id: 'hosts' }, { block_id: 'notice' }];
   Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
   await handleModalSubmission(slack, args, async () => rejectInputs({ key: 'Short.', hosts: '<!here>' }));
