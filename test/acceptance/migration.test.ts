@@ -208,7 +208,7 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
       .some((line) => line.includes('▶') && secondSubtask !== undefined && line.includes(secondSubtask)),
   );
   faults.clear();
-  await ada.waitForUpdate(progress, /❌ .*loyalty-b1/);
+  await ada.waitForUpdate(progress, /🚨 .*loyalty-b1/);
 
   // The task succeeds, but OCP still lists the cluster.
   let isListed = true;

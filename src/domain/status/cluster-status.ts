@@ -123,6 +123,7 @@ function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
   if (!mayHaveLeftSource(migration)) return stallReason === undefined ? 'queued' : 'blocked';
   if (stallReason !== undefined) return 'stalled';
   if (destination === 'source') return 'rolling-back';
+  if (Object.values(knownLocations).every((location) => location === 'target')) return 'setting-up-backups';
   return knownLocations[key] === 'source' || destination === 'none' ? 'moving-out' : 'taking-over';
 }
 
@@ -193,18 +194,17 @@ function confirmLocation(
 }
 
 function deriveDatabaseStatus(
-  { request, migration, key, observation }: ClusterEvidence,
+  { migration, key, observation }: ClusterEvidence,
   clusterSpec: ClusterSpec,
   management: Management,
 ): DatabaseStatus {
   const { history, stallReason, outcome } = migration;
   const state = observation.databaseStates?.[key] ?? history.statuses[key] ?? clusterSpec.status;
-  if (management.kind === 'managed') return { state };
   // If Moveout did not move the cluster out, someone may have deleted it.
   const wasRemoved = stallReason === 'moved-externally' || outcome === 'not-migrated';
   if (management.kind === 'unmanaged' && history.movedOutAt === undefined && wasRemoved)
     return { state: undefined };
-  return { state, asOf: history.movedOutAt ?? history.startedAt ?? request.requestedAt };
+  return { state };
 }
 
 /** Moveout learns of a takeover in a console from a check, or from a user's confirmation. */

@@ -5,8 +5,10 @@ import type { Problem, ProblemCode } from './problem.ts';
 interface ProblemRule {
   /** What to click for a stall, in order of preference. Empty if it ends automatically, or needs an override. */
   readonly recommended: readonly ActionKind[];
-  /** The actions that get a button of their own during a stall, if the request offers them. */
+  /** The actions that get a button of their own during a stall, if the request offers them and they override nothing. */
   readonly likely: readonly ActionKind[];
+  /** Whether someone must act now even though one OCP manages the cluster. */
+  readonly isUrgent?: true;
   /** What failed, if it is not the migration: a service that Moveout calls, or Moveout itself. */
   readonly fault?: 'outage' | 'moveout';
   /** Whether a passed preflight shows that it no longer blocks a migration. Otherwise, OCP must accept the move-out. */
@@ -23,7 +25,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   rejected: NEEDS_FIX,
   'credentials-rejected': NEEDS_FIX,
   'record-exists': { ...NEEDS_FIX, recommended: ['roll-back', 'retry'] },
-  'host-offline': NEEDS_FIX,
+  'host-offline': { ...NEEDS_FIX, isUrgent: true },
   'clock-skew': NEEDS_FIX,
   'host-check-failed': NEEDS_FIX,
   'task-failed': NEEDS_FIX,
@@ -33,9 +35,13 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'ocp-unreachable': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
   'ocp-inconclusive': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
   'non-ocp-failure': { ...WAITING, fault: 'outage' },
-  'hosts-not-deleted': { recommended: [], likely: ['take-over-anyway'] },
-  'hosts-unreadable': { recommended: [], likely: ['take-over-anyway'] },
-  'backups-failed': { recommended: ['retry-backups'], likely: ['retry-backups', 'skip-backups'] },
+  'hosts-not-deleted': WAITING,
+  'hosts-unreadable': WAITING,
+  'backups-failed': {
+    recommended: ['retry-backups'],
+    likely: ['retry-backups', 'skip-backups'],
+    isUrgent: true,
+  },
   'managed-twice': NEEDS_JUDGMENT,
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
   'moved-externally': NEEDS_JUDGMENT,

@@ -49,7 +49,7 @@ type ProblemCause =
   /** A task is running while the migration is stalled, so the stall's own advice does not apply. */
   | { readonly code: 'console-task'; readonly ocp: string }
   /** The watchdog's alert. `ocp` is the OCP that the migration is waiting for. */
-  | { readonly code: 'no-progress'; readonly ocp: string; readonly isAwaitingHosts: boolean }
+  | { readonly code: 'no-progress'; readonly ocp: string }
   | { readonly code: 'storage-failed' | 'internal-error' };
 
 export type ProblemCode = ProblemCause['code'];
@@ -207,7 +207,7 @@ export function listMigrationProblems(
       (key) => migration.hostDeletion.cleared[key] === undefined,
     );
     const awaitedOcp = delay?.failure.ocp ?? (isAwaitingHosts ? route.source : ocp);
-    const cause = { code: 'no-progress', ocp: awaitedOcp, isAwaitingHosts } as const;
+    const cause = { code: 'no-progress', ocp: awaitedOcp } as const;
     return [{ ...cause, ...delayed, since: idleSince, failure: delay?.failure }];
   }
   const problems: Problem[] = [];

@@ -24,6 +24,10 @@ export interface RecoveryStatus {
   readonly undeletedHosts: readonly string[];
 }
 
+type RecoveryContext = Pick<RequestSpec, 'source' | 'target'> & {
+  readonly recovery?: RecoveryStatus | undefined;
+};
+
 /** Derives the recovery facts of the active migration; `undefined` if there is none. */
 export function deriveRecoveryStatus(
   request: MigrationRequest,
@@ -62,17 +66,16 @@ function findDoubts(
   return { possibleManagers, ocpsInDoubt: possibleManagers.filter((ocp) => silentOcps.includes(ocp)) };
 }
 
+/** Lists the OCPs that may have the clusters unseen, apart from the one that an action sends them to. */
+export function listRivalOcps(kind: ActionKind, { source, target, recovery }: RecoveryContext): string[] {
+  if (kind !== 'roll-back' && kind !== 'roll-forward') return [];
+  const destination = kind === 'roll-back' ? source : target;
+  return recovery?.ocpsInDoubt.filter((ocp) => ocp !== destination) ?? [];
+}
+
 /** Whether an action would now override a check, or leave a cluster without an OCP. */
-export function isOverride(
-  kind: ActionKind,
-  {
-    source,
-    target,
-    recovery,
-  }: Pick<RequestSpec, 'source' | 'target'> & { readonly recovery?: RecoveryStatus | undefined },
-): boolean {
-  const hasRival = (destination: string) => recovery?.ocpsInDoubt.some((ocp) => ocp !== destination) === true;
-  if (kind === 'roll-back') return hasRival(source);
-  if (kind === 'roll-forward') return target === undefined || !recovery?.isReturning || hasRival(target);
+export function isOverride(kind: ActionKind, context: RecoveryContext): boolean {
+  if (listRivalOcps(kind, context).length > 0) return true;
+  if (kind === 'roll-forward') return context.target === undefined || !context.recovery?.isReturning;
   return kind === 'take-over-anyway' || kind === 'skip' || kind === 'resend';
 }

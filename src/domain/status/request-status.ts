@@ -148,17 +148,24 @@ export const SEVERITY_RANK: Readonly<Record<Severity, number>> = {
   none: 3,
 };
 
-/** Returns how urgent a problem is, given who manages the clusters of its migration. */
-export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
+/** Whether a problem has or may have left a cluster unmanaged, or managed twice. */
+export function isEndangering(problem: Problem, status: Pick<RequestStatus, 'clusters'>): boolean {
   const clusters = listMigrationClusters(status, problem.migrationIndex);
-  if (
+  return (
     problem.code === 'managed-twice' ||
     problem.code === 'no-progress' ||
     clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster)) ||
     // Before a stall, the watchdog decides when an unknown location has lasted too long.
     (problem.state === 'stalled' && clusters.some(isAtRisk))
-  )
-    return 'critical';
+  );
+}
+
+/** Returns how urgent a problem is. It is critical if someone must act now. */
+export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
+  const { isUrgent, fault } = PROBLEMS[problem.code];
+  // OCP finishes a move-out even while Moveout is unable to follow it with the takeover.
+  const isUnattended = fault === 'moveout' && status.clusters.some(({ phase }) => phase === 'moving-out');
+  if (isUrgent || isUnattended || isEndangering(problem, status)) return 'critical';
   return isBriefOutage(problem) || problem.code === 'slow-subtask' ? 'warning' : 'error';
 }
 
@@ -190,7 +197,7 @@ function listProblems(
   // Among equals, the headline and the reminders follow the buttons.
   const activeIndex = findActiveMigrationIndex(request);
   const activeFirst = sortBy(problems, ({ migrationIndex }) => Number(migrationIndex !== activeIndex));
-  return sortBy(activeFirst, rank);
+  return sortBy(sortBy(activeFirst, rank), (problem) => Number(!isEndangering(problem, { clusters })));
 }
 
 /**

@@ -38,7 +38,7 @@ export type RequestPhase =
 
 /** How urgent a request or problem is. */
 export type Severity =
-  /** A migration has or may have left a cluster unmanaged, or two OCPs manage it. */
+  /** Someone must act now, for example because a cluster is unmanaged. */
   | 'critical'
   /** A migration needs attention, but has not put its cluster at risk. */
   | 'error'
@@ -52,6 +52,7 @@ export type ClusterPhase =
   | 'blocked'
   | 'moving-out'
   | 'taking-over'
+  | 'setting-up-backups'
   | 'rolling-back'
   | 'stalled'
   | 'migrated'
@@ -75,8 +76,6 @@ export type Management =
 export interface DatabaseStatus {
   /** `undefined` if someone removed the cluster in a console, so that the last report may be wrong. */
   readonly state: string | undefined;
-  /** The time of that report. Set only if no OCP can see the cluster now. */
-  readonly asOf?: string | undefined;
 }
 
 export interface ClusterStatus {

@@ -32,8 +32,6 @@ interface ActionText {
   namedLabel?(name: string, status: RequestStatus): string;
   /** Replaces a label that is too long for a modal. */
   shortLabel?(status: RequestStatus): string;
-  /** Says why the button is not safe, for when it is red. */
-  risk?(status: RequestStatus): string;
   /** Completes a sentence that begins with the user, in mrkdwn. `names` are the clusters that it concerns. */
   report(decision: Decision & { readonly names: string }, status: RequestStatus): string;
 }
@@ -61,7 +59,6 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   'take-over-anyway': {
     label: 'Take Over Anyway',
     namedLabel: (name) => `Take Over ${name} Anyway`,
-    risk: () => 'it skips the check of the hosts, so two OCPs could then manage the same hosts.',
     report: ({ names }, { source }) =>
       `chose to take over ${names} although OCP ${source}'s inventory may still list the hosts.`,
   },
@@ -95,7 +92,6 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
           : `Keep ${name} in OCP ${status.source}`,
       ),
     shortLabel: (status) => (isActiveUnmanaged(status) ? 'Return to Source OCP' : 'Keep in Source OCP'),
-    risk: (status) => formatRivals(status, status.source),
     report: ({ names }, { source }) => `chose to roll back the migration of ${names} to OCP ${source}.`,
   },
   'roll-forward': {
@@ -103,10 +99,6 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     namedLabel: (name, { target }) =>
       target === undefined ? `Move Out ${name} Anyway` : `Continue Migrating ${name} to OCP ${target}`,
     shortLabel: () => 'Continue to Target OCP',
-    risk: (status) =>
-      status.target === undefined
-        ? 'it leaves the cluster without monitoring or backups until someone takes it over.'
-        : formatRivals(status, status.target),
     report: ({ names }, { source, target }) =>
       target === undefined
         ? `chose to move ${names} out of OCP ${source} anyway.`
@@ -194,11 +186,6 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
     (candidate) => getTextLength(candidate) <= SLACK_LIMITS.viewButton,
   );
   return fitting ?? ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
-}
-
-function formatRivals({ recovery, source }: RequestStatus, destination: string): string {
-  const rival = recovery?.ocpsInDoubt.find((ocp) => ocp !== destination) ?? source;
-  return `OCP ${rival} may have the cluster even if it does not list it, so two OCPs could then manage it.`;
 }
 
 function formatRetryLabel(status: RequestStatus): string {

@@ -1,6 +1,5 @@
 /** Lines about the clusters of a request that are not simply queued, in progress or migrated. */
 import type { Problem } from '../../domain/status/problem.ts';
-import { isRetriedAutomatically } from '../../domain/status/problem-rules.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
@@ -12,7 +11,7 @@ import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
 import { compact, escapeText, formatMention } from './mrkdwn.ts';
-import { formatProblem, formatWaitingCost } from './problems.ts';
+import { formatProblem, formatRetryDeadline } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Clusters with an equal note share a line. */
@@ -92,9 +91,8 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 }
 
 function describeBlocked(problem: Problem, view: RequestView): Note {
-  const text = formatProblem(problem, view);
-  const outlook = isRetriedAutomatically(problem) ? formatWaitingCost(problem, view) : text.nextStep;
-  return { kind: 'blocked', detail: `${text.problem} ${outlook}` };
+  const sentences = [formatProblem(problem, view).problem, formatRetryDeadline(problem, view)];
+  return { kind: 'blocked', detail: compact(sentences).join(' ') };
 }
 
 function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): Note | undefined {

@@ -2,10 +2,10 @@ import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { ClusterStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
-import { formatEstimatedDuration, formatEstimatedTime, formatTimeAgo } from './dates.ts';
+import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import { compact, escapeText, formatMention, truncate } from './mrkdwn.ts';
-import type { RequestView, ViewContext } from './view-context.ts';
+import type { RequestView } from './view-context.ts';
 
 /** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
 export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
@@ -14,11 +14,11 @@ export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 
   return style === 'plain' ? words : escapeText(words);
 }
 
-/** Formats the value of the Database field, such as `Last seen running at 21:14 UTC`. */
-export function formatDatabase({ database: { state, asOf } }: ClusterStatus, context: ViewContext): string {
+/** Formats the value of the Database field, such as `Last seen running`. */
+export function formatDatabase({ database: { state }, management }: ClusterStatus): string {
   if (state === undefined) return 'Unknown';
   const text = formatOcpConstant(state);
-  return asOf === undefined ? text : `Last seen ${text.toLowerCase()} at ${formatTimeAgo(asOf, context)}`;
+  return management.kind === 'managed' ? text : `Last seen ${text.toLowerCase()}`;
 }
 
 /** Formats the value of the Managed by field, such as `OCP hz` or `No OCP`. */
@@ -35,17 +35,6 @@ export function formatManagement({ management }: Pick<ClusterStatus, 'management
     case 'unknown':
       return 'Unknown';
   }
-}
-
-/** Formats the Database field for several clusters. Those in the same state share the oldest report's time. */
-export function formatDatabases(clusters: readonly ClusterStatus[], context: ViewContext): string {
-  return formatPerCluster(clusters, (cluster) => {
-    const { state, asOf } = cluster.database;
-    const [oldest] = clusters
-      .flatMap(({ database }) => (database.state === state && database.asOf) || [])
-      .toSorted();
-    return formatDatabase({ ...cluster, database: { state, asOf: asOf && oldest } }, context);
-  });
 }
 
 /** These keep a field within Slack's 2,000 characters. */

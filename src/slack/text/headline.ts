@@ -1,13 +1,14 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { isRoutine } from '../../domain/follow-up/follow-up.ts';
-import { describeProblemClusters, getUrgency } from '../../domain/status/advice.ts';
+import type { FollowUpKind } from '../../domain/follow-up/follow-up.ts';
+import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
-import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
+import { findMainProblem, getProblemSeverity, isEndangering } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
   isUnmanaged,
+  listAffectedClusters,
   listClustersInPhase,
   listMigrationClusters,
   listUnsettledClusters,
@@ -23,6 +24,17 @@ import type { RequestView } from './view-context.ts';
 type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
 
 const MAX_HEADLINE_NAMES = 2;
+
+/** What a final headline says about its worst follow-up. It leaves out routine ones. */
+const FOLLOW_UP_RISKS: Partial<Record<FollowUpKind, string>> = {
+  unmanaged: 'monitoring and backups are off',
+  'location-unknown': 'monitoring and backups may be off',
+  'obproxy-takeover': 'an OBProxy needs a takeover',
+  'backups-off': 'backups are off',
+  'first-backup': 'a first backup is needed',
+  'backup-overdue': 'a first backup is overdue',
+  'backups-unknown': 'backups may be off',
+};
 
 /**
  * Formats a request's headline, without its icon.
@@ -80,14 +92,17 @@ function formatProblemHeadline(
     const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
-  if (problem.code !== 'managed-twice' && getProblemSeverity(problem, status) === 'critical')
+  if (problem.code !== 'managed-twice' && isEndangering(problem, status))
     return `${name(clusters)} may have no monitoring or backups`;
+  if (problem.code === 'host-offline')
+    return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${name(clusters)} went offline`;
   if (problem.code === 'backups-failed') return `Moveout could not set up the backups of ${name(clusters)}`;
   if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
   if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
-  if (getUrgency(problem, status) === 'now') return `Migration of ${name(clusters)} needs attention now`;
+  if (getProblemSeverity(problem, status) === 'critical')
+    return `${name(clusters)} may be left without monitoring or backups`;
   return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 
@@ -127,15 +142,18 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
 
 function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   const outcome = formatOutcome(view, name);
-  const { followUps } = view.status;
-  const serious = followUps.filter((followUp) => !isRoutine(followUp));
+  const { status } = view;
   // Then the outcome already says that the takeover is open.
-  const isAwaitingTakeover =
-    serious.every(({ kind }) => kind === 'unmanaged') &&
-    listClustersInPhase(view.status, 'moved-out', 'handed-off').some(isUnmanaged);
-  if (serious.length === 0 || isAwaitingTakeover) return outcome;
-  if (serious[0]?.kind === 'obproxy-takeover') return `${outcome} · OBProxy takeover open`;
-  return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
+  const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
+  const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
+  const risk = worst && FOLLOW_UP_RISKS[worst.kind];
+  if (risk === undefined) return outcome;
+  const affected = listAffectedClusters(
+    status,
+    status.followUps.filter(({ kind }) => kind === worst?.kind),
+  );
+  const scope = status.clusters.length > 1 && affected.length > 0 ? ` for ${name(affected)}` : '';
+  return `${outcome} · ${risk}${scope}`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

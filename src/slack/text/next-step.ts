@@ -1,15 +1,13 @@
-/** The parts that every next step has: who must act and when, and then the steps. */
-import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import { isAtDestination } from '../../domain/status/request-status.ts';
 import { type ClusterStatus, listClustersInPhase, type Severity } from '../../domain/status/status.ts';
-import { formatTime, formatTimeAgo } from './dates.ts';
+import { formatTimeAgo } from './dates.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
 import { compact, formatMention, type TextParts } from './mrkdwn.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
 /** Accompanies any advice near OCP's Delete button, on a line of its own. */
-export const DELETE_WARNING = '*Never use Delete on the cluster: it destroys the data.*';
+export const DELETE_WARNING = '*Never click Delete on the cluster: it destroys the data.*';
 
 /** Replaces {@link DELETE_WARNING} for a record that an unfinished takeover may have left. */
 export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
@@ -38,14 +36,6 @@ export function formatManualOwner(clusters: readonly ClusterStatus[], view: Requ
   if (handedOffBy === undefined || endedAt === undefined) return undefined;
   const names = formatClusters(open.filter((cluster) => cluster.migrationIndex === migrationIndex));
   return `${formatMention(handedOffBy)} has been finishing the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
-}
-
-/** Formats the time until which waiting is reasonable, to follow "by". */
-export function formatWaitLimit(since: string | undefined, context: ViewContext): string {
-  const limit = new Date(new Date(since ?? context.now).getTime() + WAIT_LIMIT_MINUTES * 60_000);
-  return limit > context.now
-    ? `${formatTime(limit, context)} (a ${WAIT_LIMIT_MINUTES}-minute limit)`
-    : formatTimeAgo(limit, context);
 }
 
 /** Formats steps as lines, which are numbered if there are several. */

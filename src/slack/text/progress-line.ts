@@ -17,6 +17,7 @@ const HALF_DAY_MS = 12 * 3_600_000;
 const ACTIVITIES: Partial<Record<ClusterPhase, string>> = {
   'moving-out': 'moving out',
   'taking-over': 'taking over',
+  'setting-up-backups': 'setting up backups',
   'rolling-back': 'rolling back',
 };
 

@@ -37,7 +37,7 @@ function isUndisturbed({ request, states }: Subject, world: World): boolean {
 export function keepsWorking(subject: ShownSubject, world: World): boolean {
   const { migration, status, shown } = subject;
   if (migration.outcome !== undefined || !isUndisturbed(subject, world)) return true;
-  const isActive = ['moving-out', 'taking-over', 'rolling-back'].includes(shown.phase);
+  const isActive = ['moving-out', 'taking-over', 'setting-up-backups', 'rolling-back'].includes(shown.phase);
   const isNext = shown.phase === 'queued' && status.phase === 'running';
   return !(isActive || isNext) || getIdleMs(subject, world) < MINUTE;
 }

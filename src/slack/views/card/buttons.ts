@@ -14,18 +14,18 @@ import { compact } from '../../text/mrkdwn.ts';
 
 /** Slack's limit for an overflow menu. */
 const MAX_MENU_ITEMS = 5;
-/** The actions that are dropped, in this order, if the menu is too long. */
+/** The actions that are dropped, in this order, if the menu is too long. No override is among them. */
 const DROPPABLE_ACTIONS: readonly CardAction[] = [
   'close-follow-ups',
   'details',
   'pause',
   'retry-blocked',
   'task',
-  'skip',
+  'cancel',
 ];
 
 /**
- * Renders a card's actions: the recommended one in green, the other likely ones (overrides in red), and a menu with the rest.
+ * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with overrides and the rest.
  *
  * @param isPrivate Leaves out Approve and Reject, because approval happens only on the card in the channel.
  */
@@ -53,7 +53,8 @@ function renderButtonRow(
 ): ActionsBlock {
   const primary = actions.find((action) => action === status.recommendedAction);
   const others = actions.filter((action) => action !== primary);
-  const isRed = (action: CardAction) => isRequestAction(action) && isOverride(action, status);
+  const hasButton = (action: CardAction) =>
+    likely.includes(action) && !(isRequestAction(action) && isOverride(action, status));
   const toValue = (action: CardAction) =>
     encodeButtonValue({
       action,
@@ -62,14 +63,12 @@ function renderButtonRow(
     });
   const renderButton = (action: CardAction, appearance = {}) =>
     buildButton(formatCardActionLabel(action, status), toCardActionId(action), toValue(action), appearance);
-  const options = fitToMenu(others.filter((action) => !likely.includes(action))).map((action) =>
+  const options = fitToMenu(others.filter((action) => !hasButton(action))).map((action) =>
     buildOption(formatCardActionLabel(action, status), toValue(action)),
   );
   const elements = compact([
     primary && renderButton(primary, { style: 'primary' }),
-    ...others
-      .filter((action) => likely.includes(action))
-      .map((action) => renderButton(action, isRed(action) ? { style: 'danger' } : {})),
+    ...others.filter(hasButton).map((action) => renderButton(action)),
     options.length > 0 && { type: 'overflow' as const, action_id: 'card.menu', options },
   ]);
   // A fixed block ID keeps an open menu open when the card is edited.

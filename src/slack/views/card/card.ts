@@ -27,7 +27,7 @@ import { formatFullTime, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
 import {
   formatConnectionMode,
-  formatDatabases,
+  formatDatabase,
   formatImpact,
   formatManagement,
   formatPerCluster,
@@ -117,19 +117,19 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
   return {
-    fields: listFacts(describeProblemClusters(problem, status), view),
-    lines: [`*Problem:* ${text.problem}`, `*Next step:* ${text.nextStep}`],
+    fields: listFacts(describeProblemClusters(problem, status)),
+    lines: [`*Problem:* ${text.problem}`, text.nextStep],
     notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
   };
 }
 
 /** Lists the Database and Managed by fields. `unmanagedText` replaces the plain `No OCP`. */
-function listFacts(clusters: readonly ClusterStatus[], view: RequestView, unmanagedText?: string): Field[] {
+function listFacts(clusters: readonly ClusterStatus[], unmanagedText?: string): Field[] {
   if (!clusters.some(isWatchedCluster)) return [];
   const formatManager = (cluster: ClusterStatus) =>
     (isUnmanaged(cluster) && unmanagedText) || formatManagement(cluster);
   return [
-    ['Database', formatDatabases(clusters, view)],
+    ['Database', formatPerCluster(clusters, formatDatabase)],
     ['Managed by', formatPerCluster(clusters, formatManager)],
   ];
 }
@@ -189,7 +189,6 @@ function describeProgress(view: RequestView): CardBody {
   return {
     fields: listFacts(
       status.clusters,
-      view,
       status.target === undefined ? NO_MONITORING : 'No OCP until the takeover finishes',
     ),
     notes: formatOpenNotes(view),
@@ -198,28 +197,13 @@ function describeProgress(view: RequestView): CardBody {
 
 function describePause(view: RequestView): CardBody {
   const { status } = view;
-  const { source, target } = status;
-  const queued = listClustersInPhase(status, 'queued');
-  const lines = [formatPauseText(view)];
-  const setbackIndex = findSetbackIndex(status);
-  if (setbackIndex !== undefined)
-    return {
-      fields: listFacts(listMigrationClusters(status, setbackIndex), view, NO_MONITORING),
-      lines,
-      notes: [formatProgressLine(view), ...formatOpenNotes(view)],
-    };
-  const done = listClustersInPhase(status, 'migrated', 'moved-out');
+  const setback = listMigrationClusters(status, findSetbackIndex(status));
+  const clusters =
+    setback.length > 0 ? setback : listClustersInPhase(status, 'migrated', 'moved-out', 'queued');
   return {
-    fields: compact<Field>([
-      ['Database', formatDatabases([...done, ...queued], view)],
-      done.length > 0 && [
-        target === undefined ? `Moved out of OCP ${source}` : `Migrated to OCP ${target}`,
-        formatClusters(done),
-      ],
-      queued.length > 0 && [`Queued, still in OCP ${source}`, formatClusters(queued)],
-    ]),
-    lines,
-    notes: formatOpenNotes(view),
+    fields: listFacts(clusters, NO_MONITORING),
+    lines: [formatPauseText(view)],
+    notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
   };
 }
 
@@ -240,12 +224,10 @@ function formatOpenNotes(view: RequestView): TextParts {
   ];
 }
 
-/** A stall needs an operator, so it also gets its clusters and its next step. */
+/** The next step is in the problem's own alert, so that the card has only one. */
 function formatOtherProblem(problem: Problem, view: RequestView): string {
-  const text = formatProblem(problem, view);
-  if (problem.state !== 'stalled') return text.problem;
   const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
-  return `The migration of ${names} also needs attention. ${text.problem} ${text.nextStep}`;
+  return `The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
 }
 
 function formatTopFollowUps(view: RequestView): TextParts {
@@ -283,7 +265,7 @@ function describeOpenWork(view: RequestView): CardBody {
     status.followUps.filter((followUp) => !isRoutine(followUp)),
   );
   return {
-    fields: listFacts(unsettled.length > 0 ? unsettled : affected, view, NO_MONITORING),
+    fields: listFacts(unsettled.length > 0 ? unsettled : affected, NO_MONITORING),
     lines: [formatFollowUpOpening(view), ...formatTopFollowUps(view)],
   };
 }

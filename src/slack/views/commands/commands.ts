@@ -99,6 +99,7 @@ const CLUSTER_PHASE_LABELS: Readonly<Record<ClusterPhase, string>> = {
   blocked: 'Blocked',
   'moving-out': 'Moving out',
   'taking-over': 'Being taken over',
+  'setting-up-backups': 'Setting up backups',
   'rolling-back': 'Rolling back',
   stalled: 'Needs attention',
   migrated: 'Migrated',
@@ -125,7 +126,7 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
       `${formatClusters([cluster])} · *${CLUSTER_PHASE_LABELS[cluster.phase]}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
-      `*Database:* ${formatDatabase(cluster, request)} · *Managed by:* ${formatManagement(cluster)}`,
+      `*Database:* ${formatDatabase(cluster)} · *Managed by:* ${formatManagement(cluster)}`,
     ]);
   const { text, blocks } = renderCard(request, { isPrivate: true });
   const link = cardLink && buildSection(formatLink(cardLink, 'Open this request in the channel'));

@@ -81,6 +81,7 @@ function describeOutcome(
     case 'blocked':
     case 'moving-out':
     case 'taking-over':
+    case 'setting-up-backups':
     case 'rolling-back':
     case 'stalled':
       return undefined;
@@ -102,17 +103,23 @@ function formatMainProblem(request: ListedRequest): string[] {
   const buttonNote =
     status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;
   return [
-    `*Database:* ${formatPerCluster(clusters, (cluster) => formatDatabase(cluster, request))}`,
+    `*Database:* ${formatPerCluster(clusters, formatDatabase)}`,
     `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,
     `*Problem:* ${problem}`,
-    `*Next step:* ${nextStep}${buttonNote}`,
+    `${nextStep}${buttonNote}`,
   ];
 }
 
 function formatProgress({ status }: RequestView): string[] {
   const { phase, progress } = status;
   if (phase === 'awaiting-approval' || progress.total === 1) return [];
-  const active = listClustersInPhase(status, 'moving-out', 'taking-over', 'rolling-back');
+  const active = listClustersInPhase(
+    status,
+    'moving-out',
+    'taking-over',
+    'setting-up-backups',
+    'rolling-back',
+  );
   const blocked = listClustersInPhase(status, 'blocked');
   const parts = compact([
     formatProgressCount(status),

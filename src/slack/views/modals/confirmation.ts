@@ -3,6 +3,7 @@
 import type { KnownBlock } from '@slack/types';
 import { choosesDestination } from '../../../domain/migration/migration.ts';
 import type { ActionKind } from '../../../domain/request/events.ts';
+import { listRivalOcps } from '../../../domain/status/recovery-status.ts';
 import {
   type ClusterStatus,
   findActiveStall,
@@ -47,8 +48,9 @@ export function renderConfirmation(
   view: RequestView,
   unreachableOcps: readonly string[] = [],
 ): KnownBlock[] {
+  const ocpsInDoubt = [...new Set([...unreachableOcps, ...listRivalOcps(kind, view.status)])];
   const paragraphs = compact([
-    ...unreachableOcps.map((ocp) => formatUnreachableWarning(ocp, view)),
+    ...ocpsInDoubt.map((ocp) => formatUnreachableWarning(ocp, view)),
     (kind === 'retry' || choosesDestination(kind)) &&
       findActiveStall(view.status)?.code === 'moved-externally' &&
       '⚠️ *Continue only if you know that no other OCP manages the cluster.* Moveout cannot see an OCP that is not in its settings.',

@@ -60,6 +60,7 @@ function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus
     blocked: 'blocked',
     'moving-out': `moving out of OCP ${source}`,
     'taking-over': `being taken over by OCP ${target}`,
+    'setting-up-backups': `setting up backups in OCP ${target}`,
     'rolling-back': `returning to OCP ${source}`,
     stalled: 'needs attention',
     migrated: `migrated to OCP ${target}`,

@@ -27,9 +27,9 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
   const reply = formatHeadlineReply(focusOnProblem(view, problem), mentions, [
-    ...formatFactLines(describeProblemClusters(problem, status), view),
+    ...formatFactLines(describeProblemClusters(problem, status)),
     `*Problem:* ${text.problem}`,
-    `*Next step:* ${text.nextStep}`,
+    text.nextStep,
     problem.state === 'blocked' &&
       otherBlocked.length > 0 &&
       `*Also blocked:* ${formatClusters(otherBlocked)}`,

@@ -48,15 +48,12 @@ export function formatHeadlineReply(view: RequestView, mentions: string, lines: 
 }
 
 /** Formats the Database and Managed by lines for these clusters. */
-export function formatFactLines(clusters: readonly ClusterStatus[], view: RequestView): string[] {
+export function formatFactLines(clusters: readonly ClusterStatus[]): string[] {
   const format = (label: string, formatValue: (cluster: ClusterStatus) => string) => {
     const isShared = new Set(clusters.map(formatValue)).size === 1;
     return `*${label}:*${isShared ? ' ' : '\n'}${formatPerCluster(clusters, formatValue)}`;
   };
-  return [
-    format('Database', (cluster) => formatDatabase(cluster, view)),
-    format('Managed by', formatManagement),
-  ];
+  return [format('Database', formatDatabase), format('Managed by', formatManagement)];
 }
 
 /** Asks the named approvers who have not approved yet for their review. */
@@ -117,7 +114,7 @@ export function formatRetainedHosts(
 export function formatPauseNotice(view: RequestView, mentions: string): Reply {
   const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
   const reply = formatHeadlineReply(view, mentions, [
-    ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters, view) : []),
+    ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters) : []),
     formatPauseText(view),
   ]);
   return { ...reply, alert: { view } };
@@ -142,7 +139,7 @@ export function formatFinalMessage(view: RequestView, userName?: string): Reply 
       : [
           clusters.length > 1 &&
             `*${selectPlural(unsettled.length, 'Cluster', 'Clusters')}:* ${formatClusters(unsettled)}`,
-          ...formatFactLines(unsettled, view),
+          ...formatFactLines(unsettled),
         ]),
     ...formatUnsettledLines(view),
   ]);

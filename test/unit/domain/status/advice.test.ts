@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { ACTION_KINDS } from '../../../../src/domain/request/events.ts';
 import {
   describeProblemClusters,
-  getUrgency,
   listProblemActions,
   mayNeedHandOff,
 } from '../../../../src/domain/status/advice.ts';
@@ -20,33 +19,29 @@ const forEachProblem = (judge: (problem: Problem, status: RequestStatus) => unkn
   return status.problems.map((problem) => judge(problem, status));
 };
 
-testRule(
-  'rates each problem',
-  forEachProblem((...args) => `${getProblemSeverity(...args)} ${getUrgency(...args)}`),
-  [
-    'stall blocked | error later',
-    'stall-at other | error later',
-    'stall-at both, see in-source | critical now',
-    'send move-out source, stall outcome-unknown | critical now',
-    'pair: move-out, stall rejected | critical now',
-    'pair: moving-out, stall rejected, see missing | critical now',
-    'pair: moving-out, see slow missing | warning now',
-    'moving-out, see slow | warning later',
-    'moving-out, see slow in-both | critical now',
-    'moving-out, see idle | critical now',
-    'moving-out, see bj-delay missing | warning automatic',
-    'move-out, see bj-delay | critical now',
-    'batch: next, move-out, see idle, crash | critical now',
-    'see slack-delay | warning automatic',
-    'see unclear-delay | warning automatic',
-    'moving-out, crash | error now',
-    'see full-disk | error later',
-    'moving-out, see full-disk | error now',
-    'batch: moving-out, fail-task, next, stall-at none | critical now, error later',
-    'batch: move-out, see console-task, next, stall-at other | critical now, error later',
-    'batch: stall blocked, next, stall-at none | critical now, error later',
-  ],
-);
+testRule('rates each problem', forEachProblem(getProblemSeverity), [
+  'stall blocked | error',
+  'stall-at other | error',
+  'stall-at both, see in-source | critical',
+  'send move-out source, stall outcome-unknown | critical',
+  'pair: move-out, stall rejected | critical',
+  'pair: moving-out, stall rejected, see missing | critical',
+  'pair: moving-out, see slow missing | warning',
+  'moving-out, see slow | warning',
+  'moving-out, see slow in-both | critical',
+  'moving-out, see idle | critical',
+  'moving-out, see bj-delay missing | warning',
+  'move-out, see bj-delay | critical',
+  'batch: next, move-out, see idle, crash | critical',
+  'see slack-delay | warning',
+  'see unclear-delay | warning',
+  'moving-out, crash | critical',
+  'see full-disk | error',
+  'moving-out, see full-disk | critical',
+  'batch: moving-out, fail-task, next, stall-at none | critical, error',
+  'batch: move-out, see console-task, next, stall-at other | critical, error',
+  'batch: stall blocked, next, stall-at none | critical, error',
+]);
 
 testRule(
   'offers each problem its own actions',

@@ -170,8 +170,8 @@ it.each<ScriptRow>([
   ],
   [
     'reminds of a storage failure, and clears it',
-    `start, run, disk full => ❌ @operators
-     15 min => ❌ @operators @admin
+    `start, run, disk full => 🚨 @operators #channel
+     15 min => 🚨 @operators @admin
      restart => nothing
      1 min => ✅ @operators`,
   ],
