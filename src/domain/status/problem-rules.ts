@@ -11,8 +11,6 @@ interface ProblemRule {
   readonly isUrgent?: true;
   /** What failed, if it is not the migration: a service that Moveout calls, or Moveout itself. */
   readonly fault?: 'outage' | 'moveout';
-  /** Whether a passed preflight shows that it no longer blocks a migration. Otherwise, OCP must accept the move-out. */
-  readonly isClearedByPreflight?: true;
 }
 
 const NEEDS_FIX: ProblemRule = { recommended: ['retry'], likely: ['retry', 'roll-back', 'roll-forward'] };
@@ -21,7 +19,7 @@ const NEEDS_JUDGMENT: ProblemRule = { ...NEEDS_FIX, recommended: [] };
 const WAITING: ProblemRule = { recommended: [], likely: ['roll-back', 'roll-forward'] };
 
 export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
-  'preflight-failed': { ...NEEDS_FIX, isClearedByPreflight: true },
+  'preflight-failed': NEEDS_FIX,
   rejected: NEEDS_FIX,
   'credentials-rejected': NEEDS_FIX,
   'record-exists': { ...NEEDS_FIX, recommended: ['roll-back', 'retry'] },
@@ -32,15 +30,14 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'task-rolled-back': NEEDS_FIX,
   'outcome-unknown': WAITING,
   'listing-mismatch': WAITING,
-  'ocp-unreachable': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
-  'ocp-inconclusive': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
+  'ocp-unreachable': { ...WAITING, fault: 'outage' },
+  'ocp-inconclusive': { ...WAITING, fault: 'outage' },
   'non-ocp-failure': { ...WAITING, fault: 'outage' },
   'hosts-not-deleted': WAITING,
   'hosts-unreadable': WAITING,
   'backups-failed': {
     recommended: ['retry-backups'],
     likely: ['retry-backups', 'skip-backups'],
-    isUrgent: true,
   },
   'managed-twice': NEEDS_JUDGMENT,
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
@@ -51,12 +48,6 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'storage-failed': { ...WAITING, fault: 'moveout' },
   'internal-error': { ...WAITING, fault: 'moveout' },
 };
-
-/** Finds the rule of a stored code; `undefined` if only a later version knows the code. */
-export function findProblemRule(code: string): ProblemRule | undefined {
-  const rules: Partial<Record<string, ProblemRule>> = PROBLEMS;
-  return rules[code];
-}
 
 /** Whether a problem is an outage that is too recent to mention anyone, or to fail the health check. */
 export function isBriefOutage({ state, code }: Problem): boolean {

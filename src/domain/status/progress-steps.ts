@@ -138,7 +138,3 @@ function findSubtask({ subtasks }: Task): ProgressStep['subtask'] {
   const { name, host } = subtask;
   return { position: subtasks.indexOf(subtask) + 1, total: subtasks.length, name, host };
 }
-
-export function findCurrentStep(steps: readonly ProgressStep[] = []): ProgressStep | undefined {
-  return steps.find(({ state }) => state === 'running' || state === 'stalled');
-}

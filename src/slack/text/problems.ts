@@ -1,4 +1,4 @@
-/** The wording of each problem code: what is wrong, what to do next, and the all-clear. */
+/** The wording of each problem code: what is wrong, and what to do next. */
 
 import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
@@ -36,204 +36,148 @@ type Explanation = [description: TextParts, steps: TextParts, warning?: string];
 type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 type Phrases = ReturnType<typeof createPhrases>;
 
-interface ProblemWording<Code extends ProblemCode = ProblemCode> {
-  describe(problem: ProblemWith<Code>, phrases: Phrases): Explanation;
-  /** Says what has changed when the problem is over, if there is more to say than that it is resolved. */
-  allClear?(subject: { readonly ocp: string | undefined; readonly names: string }): string;
-}
+type ProblemWording<Code extends ProblemCode> = (problem: ProblemWith<Code>, phrases: Phrases) => Explanation;
 
 const CHECK_MOVEOUT = "Run `/moveout doctor`, and ask Moveout's administrator to check its log.";
 
 const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = {
-  'preflight-failed': {
-    describe: ({ task }, { names, detail, ocpLink, taskLink, retry, alternative }) => [
-      [detail || `A preflight check of ${names} failed.`],
+  'preflight-failed': ({ task }, { names, detail, ocpLink, taskLink, retry, alternative }) => [
+    [detail || `A preflight check of ${names} failed.`],
+    [
+      `Check what blocks the cluster in ${task ? taskLink : ocpLink}, and let any running task finish.`,
+      retry,
+      alternative,
+    ],
+  ],
+  rejected: ({ ocp, operation }, { detail, ocpLink, retry, alternative }) => [
+    [`OCP ${ocp} did not accept the ${operation}.`, detail],
+    [`Fix what ${ocpLink} reported.`, retry, alternative],
+  ],
+  'credentials-rejected': ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
+    [`OCP ${ocp} needs working credentials for ${names}.`, detail],
+    [
+      retryButton &&
+        `Click ${retryButton} and ${failure?.kind === 'wrong-ssh-credential' ? 'choose a working SSH credential' : 'enter the correct password'}.`,
+      // The other OCP would ask for the same password.
+      failure?.kind === 'wrong-proxyro-password'
+        ? 'If you do not know that password, see `docs/runbook.md`.'
+        : alternative,
+    ],
+  ],
+  'record-exists': describeOldRecord,
+  'host-offline': (problem, { hostList, taskLink, retry, alternative }) => [
+    [
+      `The ${nameTask(problem)} (${taskLink}) failed because ${formatNames(problem.hosts)} ${selectPlural(problem.hosts.length, 'is', 'are')} offline.`,
+    ],
+    [`Start ${hostList(problem.hosts)}, because a replica may be down.`, retry, alternative],
+  ],
+  'clock-skew': ({ ocp, task }, { detail, failedHosts, allHosts, ocpLink, taskLink, retry, alternative }) => [
+    [`The clock check of ${task ? taskLink : ocpLink} failed.`, detail],
+    [
+      `Check the time on ${failedHosts || allHosts}.`,
+      `If it is correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`,
+      retry,
+      alternative,
+    ],
+  ],
+  'host-check-failed': ({ ocp }, { detail, failedHosts, taskLink, retry, alternative }) => [
+    [`OCP ${ocp} could not add ${failedHosts || 'the hosts'}.`, detail],
+    [`Open ${taskLink}, and fix the cause.`, retry, alternative],
+  ],
+  'task-failed'(problem, { detail, failedHosts, taskLink, retry, alternative }) {
+    const names = new Set(problem.subtasks.map(({ name }) => formatSubtaskName({ name })));
+    const steps = joinItems([...names], 3);
+    return [
       [
-        `Check what blocks the cluster in ${task ? taskLink : ocpLink}, and let any running task finish.`,
-        retry,
-        alternative,
-      ],
-    ],
-  },
-  rejected: {
-    describe: ({ ocp, operation }, { detail, ocpLink, retry, alternative }) => [
-      [`OCP ${ocp} did not accept the ${operation}.`, detail],
-      [`Fix what ${ocpLink} reported.`, retry, alternative],
-    ],
-  },
-  'credentials-rejected': {
-    describe: ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
-      [`OCP ${ocp} needs working credentials for ${names}.`, detail],
-      [
-        retryButton &&
-          `Click ${retryButton} and ${failure?.kind === 'wrong-ssh-credential' ? 'choose a working SSH credential' : 'enter the correct password'}.`,
-        // The other OCP would ask for the same password.
-        failure?.kind === 'wrong-proxyro-password'
-          ? 'If you do not know that password, see `docs/runbook.md`.'
-          : alternative,
-      ],
-    ],
-  },
-  'record-exists': { describe: describeOldRecord },
-  'host-offline': {
-    describe: (problem, { hostList, taskLink, retry, alternative }) => [
-      [
-        `The ${nameTask(problem)} (${taskLink}) failed because ${formatNames(problem.hosts)} ${selectPlural(problem.hosts.length, 'is', 'are')} offline.`,
-      ],
-      [`Start ${hostList(problem.hosts)}, because a replica may be down.`, retry, alternative],
-    ],
-  },
-  'clock-skew': {
-    describe: ({ ocp, task }, { detail, failedHosts, allHosts, ocpLink, taskLink, retry, alternative }) => [
-      [`The clock check of ${task ? taskLink : ocpLink} failed.`, detail],
-      [
-        `Check the time on ${failedHosts || allHosts}.`,
-        `If it is correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`,
-        retry,
-        alternative,
-      ],
-    ],
-  },
-  'host-check-failed': {
-    describe: ({ ocp }, { detail, failedHosts, taskLink, retry, alternative }) => [
-      [`OCP ${ocp} could not add ${failedHosts || 'the hosts'}.`, detail],
-      [`Open ${taskLink}, and fix the cause.`, retry, alternative],
-    ],
-  },
-  'task-failed': {
-    describe(problem, { detail, failedHosts, taskLink, retry, alternative }) {
-      const names = new Set(problem.subtasks.map(({ name }) => formatSubtaskName({ name })));
-      const steps = joinItems([...names], 3);
-      return [
-        [
-          `The ${nameTask(problem)} failed${steps && ` at ${steps}`}${failedHosts && ` on ${failedHosts}`}.`,
-          detail,
-        ],
-        [`Open ${taskLink}, and fix the cause.`, retry, alternative],
-      ];
-    },
-  },
-  'task-rolled-back': {
-    describe: ({ operation }, { taskLink, retryButton, alternativeButton }) => [
-      [`The ${operation} was rolled back or aborted outside Moveout.`],
-      [
-        `Find out who stopped ${taskLink}, and why.`,
-        retryButton && `If the ${operation} is still wanted, click ${retryButton}.`,
-        alternativeButton && `Otherwise, click ${alternativeButton}.`,
-      ],
-    ],
-  },
-  'outcome-unknown': {
-    describe: ({ ocp, operation }, { button, ocpLink, limit }) => [
-      [`OCP ${ocp} did not respond to the ${operation} request.`],
-      [
-        `Look for the ${operation} in the Task Center of ${ocpLink}. If it appears, Moveout continues.`,
-        button('resend') && `If there is none by ${limit}, choose ${button('resend')} from the ⋯ menu.`,
-      ],
-    ],
-    allClear: ({ ocp }) => `Moveout has found out what happened to its request in OCP ${ocp}.`,
-  },
-  'listing-mismatch': {
-    describe: ({ operation, ocp }, { names, detail, ocpLink, escalate }) => [
-      [
-        detail ||
-          `The ${operation} task has finished, but OCP ${ocp}'s cluster list does not show the result.`,
-      ],
-      [`Check the state of ${names} in ${ocpLink}.`, escalate],
-    ],
-    allClear: ({ ocp }) => `OCP ${ocp}'s cluster list now shows the expected state.`,
-  },
-  'ocp-unreachable': {
-    describe: describeUnreachableOcp,
-    allClear: ({ ocp }) => `Moveout can read OCP ${ocp} again.`,
-  },
-  'ocp-inconclusive': {
-    describe: describeInconclusiveOcp,
-    allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
-  },
-  'non-ocp-failure': { describe: (_, { detail, manualLimit }) => [[detail], [CHECK_MOVEOUT, manualLimit]] },
-  'hosts-not-deleted': {
-    describe: ({ hosts }, { source, detail, ocpLink, hostList }) => [
-      [
-        `OCP ${source} still lists ${hosts.length} of the cluster's hosts, so the takeover cannot start.`,
+        `The ${nameTask(problem)} failed${steps && ` at ${steps}`}${failedHosts && ` on ${failedHosts}`}.`,
         detail,
       ],
-      [`On the *Hosts* page of ${ocpLink}, delete ${hostList(hosts)}. Moveout then continues.`],
-      '*Never click Delete on the Clusters page: it destroys the data.*',
-    ],
-    allClear: () => 'The hosts no longer delay the takeover.',
+      [`Open ${taskLink}, and fix the cause.`, retry, alternative],
+    ];
   },
-  'hosts-unreadable': {
-    describe: (_, { source, detail, ocpLink, escalate }) => [
-      [`Moveout cannot read OCP ${source}'s host list, so the takeover cannot start.`, detail],
-      [`Check that the *Hosts* page opens in ${ocpLink}.`, escalate],
+  'task-rolled-back': ({ operation }, { taskLink, retryButton, alternativeButton }) => [
+    [`The ${operation} was rolled back or aborted outside Moveout.`],
+    [
+      `Find out who stopped ${taskLink}, and why.`,
+      retryButton && `If the ${operation} is still wanted, click ${retryButton}.`,
+      alternativeButton && `Otherwise, click ${alternativeButton}.`,
     ],
-    allClear: () => 'Moveout can read the host list again.',
-  },
-  'backups-failed': {
-    describe: ({ missingBackups }, { status, ocpLink, button }) => [
-      [formatMissingBackups(missingBackups, status)],
-      [
-        button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
-        `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery. Moveout then continues.`,
-      ],
+  ],
+  'outcome-unknown': ({ ocp, operation }, { button, ocpLink, limit }) => [
+    [`OCP ${ocp} did not respond to the ${operation} request.`],
+    [
+      `Look for the ${operation} in the Task Center of ${ocpLink}. If it appears, Moveout continues.`,
+      button('resend') && `If there is none by ${limit}, choose ${button('resend')} from the ⋯ menu.`,
     ],
-    allClear: ({ names }) => `The backups of ${names} are set up.`,
-  },
-  'managed-twice': {
-    describe: (_, { view, status: { source, target = source } }) => [
-      ['Two OCPs can run conflicting tasks on the cluster.'],
-      listReleaseSteps([source, target], view),
-      DELETE_WARNING,
+  ],
+  'listing-mismatch': ({ operation, ocp }, { names, detail, ocpLink, escalate }) => [
+    [detail || `The ${operation} task has finished, but OCP ${ocp}'s cluster list does not show the result.`],
+    [`Check the state of ${names} in ${ocpLink}.`, escalate],
+  ],
+  'ocp-unreachable': describeUnreachableOcp,
+  'ocp-inconclusive': describeInconclusiveOcp,
+  'non-ocp-failure': (_, { detail, manualLimit }) => [[detail], [CHECK_MOVEOUT, manualLimit]],
+  'hosts-not-deleted': ({ hosts }, { source, detail, ocpLink, hostList }) => [
+    [
+      `OCP ${source} still lists ${hosts.length} of the cluster's hosts, so the takeover cannot start.`,
+      detail,
     ],
-    allClear: ({ names }) => `Two OCPs no longer manage ${names} at the same time.`,
-  },
-  'managed-by-other-ocp': { describe: describeOtherOcp },
-  'moved-externally': {
-    describe: (_, { names, ocpLink }) => [
-      [`Someone moved, renamed or deleted ${names} in an OCP console.`],
-      [
-        `Check that the database accepts connections. Then look in the Task Center of ${ocpLink} for who made the change, and ask them.`,
-      ],
-      '*Click no button until you know that the cluster runs and that no OCP manages it, under any name.*',
+    [`On the *Hosts* page of ${ocpLink}, delete ${hostList(hosts)}. Moveout then continues.`],
+    '*Never click Delete on the Clusters page: it destroys the data.*',
+  ],
+  'hosts-unreadable': (_, { source, detail, ocpLink, escalate }) => [
+    [`Moveout cannot read OCP ${source}'s host list, so the takeover cannot start.`, detail],
+    [`Check that the *Hosts* page opens in ${ocpLink}.`, escalate],
+  ],
+  'backups-failed': ({ missingBackups }, { status, ocpLink, button }) => [
+    [formatMissingBackups(missingBackups, status)],
+    [
+      button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
+      `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery. Moveout then continues.`,
     ],
-  },
-  'console-task': {
-    describe: ({ ocp }, { names, taskLink, ifStuck }) => [
-      [`Moveout is waiting for a task on ${names} in OCP ${ocp}.`],
-      [`Open ${taskLink}, and let it finish.`, ifStuck],
+  ],
+  'managed-twice': (_, { view, status: { source, target = source } }) => [
+    ['Two OCPs can run conflicting tasks on the cluster.'],
+    listReleaseSteps([source, target], view),
+    DELETE_WARNING,
+  ],
+  'managed-by-other-ocp': describeOtherOcp,
+  'moved-externally': (_, { names, ocpLink }) => [
+    [`Someone moved, renamed or deleted ${names} in an OCP console.`],
+    [
+      `Check that the database accepts connections. Then look in the Task Center of ${ocpLink} for who made the change, and ask them.`,
     ],
-  },
-  'slow-subtask': {
-    describe: ({ subtask }, { taskLink, ifStuck }) => [
-      [`${subtask ? `Step ${formatSubtaskName(subtask)}` : 'The task'} is taking longer than expected.`],
-      [`Open ${taskLink}.`, ifStuck],
-    ],
-    allClear: ({ ocp }) => `The slow step in OCP ${ocp} has ended.`,
-  },
-  'no-progress': { describe: describeIdleMigration },
-  'storage-failed': {
-    describe: (_, { detail, manualLimit }) => [
-      ['Moveout cannot save its own data, so it cannot start a takeover.', detail],
-      ["Ask Moveout's administrator to fix its storage.", manualLimit],
-    ],
-    allClear: () => 'Moveout can save its data again.',
-  },
-  'internal-error': {
-    describe: (_, { manualLimit }) => [
-      ['Moveout hit an internal error and keeps retrying.'],
-      [CHECK_MOVEOUT, manualLimit],
-    ],
-    allClear: () => 'The internal error has stopped.',
-  },
+    '*Click no button until you know that the cluster runs and that no OCP manages it, under any name.*',
+  ],
+  'console-task': ({ ocp }, { names, taskLink, ifStuck }) => [
+    [`Moveout is waiting for a task on ${names} in OCP ${ocp}.`],
+    [`Open ${taskLink}, and let it finish.`, ifStuck],
+  ],
+  'slow-subtask': ({ subtask }, { taskLink, ifStuck }) => [
+    [`${subtask ? `Step ${formatSubtaskName(subtask)}` : 'The task'} is taking longer than expected.`],
+    [`Open ${taskLink}.`, ifStuck],
+  ],
+  'no-progress': describeIdleMigration,
+  'storage-failed': (_, { detail, manualLimit }) => [
+    ['Moveout cannot save its own data, so it cannot start a takeover.', detail],
+    ["Ask Moveout's administrator to fix its storage.", manualLimit],
+  ],
+  'internal-error': (_, { manualLimit }) => [
+    ['Moveout hit an internal error and keeps retrying.'],
+    [CHECK_MOVEOUT, manualLimit],
+  ],
 };
+
+function explain<Code extends ProblemCode>(problem: ProblemWith<Code>, phrases: Phrases): Explanation {
+  const code: Code = problem.code;
+  return PROBLEM_TEXTS[code](problem, phrases);
+}
 
 /** Formats a problem and its next step. The text refers only to buttons that the request offers for its migration. */
 export function formatProblem(problem: Problem, view: RequestView): ProblemText {
   const { status } = view;
-  const wording: ProblemWording = PROBLEM_TEXTS[problem.code];
   const phrases = createPhrases(problem, view);
-  const [description, steps, warning] = wording.describe(problem, phrases);
+  const [description, steps, warning] = explain(problem, phrases);
   const retried = problem.retriedAt && `A retry at ${formatTime(problem.retriedAt, view)} did not help.`;
   // The problem may be older than the outage.
   const outageStep =
@@ -268,15 +212,6 @@ export function formatRetryDeadline(problem: Problem, view: RequestView): string
 function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
   if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
   return `This migration gets its buttons once you have dealt with ${formatClusters(listActiveClusters(status))}.`;
-}
-
-/** Formats the sentence of an all-clear that says what has changed. The code was stored, so it may be unknown. */
-export function formatProblemEnd(
-  { code, ocp }: { readonly code: string; readonly ocp?: string | undefined },
-  names: string,
-): string {
-  const wordings: Partial<Record<string, ProblemWording>> = PROBLEM_TEXTS;
-  return wordings[code]?.allClear?.({ ocp, names }) ?? `The problem with ${names} is resolved.`;
 }
 
 /** Creates the parts that the wordings share. One that refers to a button is `false` if the migration does not have it. */

@@ -1,5 +1,3 @@
-import { expect, it } from 'vitest';
-import { findProblemRule, PROBLEMS } from '../../../../src/domain/status/problem-rules.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
@@ -46,8 +44,3 @@ testRule(
     'moving-out, fail-task, choose roll-back, fail-task | 10:04, 10:04, -, -',
   ],
 );
-
-it('treats only failed checks and OCP outages as cleared by a passed preflight', () => {
-  const codes = Object.keys(PROBLEMS).filter((code) => findProblemRule(code)?.isClearedByPreflight);
-  expect(codes.sort()).toEqual(['ocp-inconclusive', 'ocp-unreachable', 'preflight-failed']);
-});
