@@ -20,7 +20,7 @@ export default defineConfig({
     // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
     maxWorkers: 3,
     // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
-    coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
+    coverage: { provider: 'v8', include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
     projects: [
       { test: { ...SHARED, name: 'everyday', include: ['test/**/*.test.ts'], exclude: [LONG] } },
       { test: { ...SHARED, name: 'long', include: [LONG] } },

@@ -10,6 +10,18 @@ const SBOM_FILE = 'moveout.cdx.json';
 const REQUIRE_SHIM =
   "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
 
+function createSbomPlugin() {
+  return cyclonedxEsbuildPlugin({
+    outputFile: SBOM_FILE,
+    gatherLicenseTexts: true,
+    outputReproducible: true,
+    // Every other level prints a progress line before each start.
+    logLevel: 'silent',
+    // Validation would slow down every start, so a test does it.
+    validate: false,
+  });
+}
+
 rmSync('dist', { recursive: true, force: true });
 await build({
   entryPoints: ['src/main.ts'],
@@ -25,30 +37,21 @@ await build({
   format: 'esm',
   target: 'node20',
   banner: { js: REQUIRE_SHIM },
-  plugins: [
-    cyclonedxEsbuildPlugin({
-      outputFile: SBOM_FILE,
-      gatherLicenseTexts: true,
-      outputReproducible: true,
-      // Every other level prints a progress line before each start.
-      logLevel: 'silent',
-      // Validation would slow down every start, so a test does it.
-      validate: false,
-    }),
-  ],
+  plugins: [createSbomPlugin()],
 });
-// The page imports no packages, so it adds nothing to the SBOM. A test checks that.
 await build({
-  entryPoints: [`${SIMULATOR_UI_DIRECTORY}/page.ts`],
+  entryPoints: [`${SIMULATOR_UI_DIRECTORY}/page.tsx`],
   outdir: 'dist/page',
   bundle: true,
   format: 'esm',
   target: 'es2022',
+  plugins: [createSbomPlugin()],
 });
 cpSync(SIMULATOR_UI_DIRECTORY, 'dist/page', {
   recursive: true,
-  filter: (path) => path === SIMULATOR_UI_DIRECTORY || !/\.(ts|json)$/.test(path),
+  filter: (path) => path === SIMULATOR_UI_DIRECTORY || !/\.(tsx?|json)$/.test(path),
 });
 cpSync('manifest.yml', 'dist/manifest.yml');
 writeFileSync('dist/package.json', '{ "type": "module" }\n');
-completeLicenseFiles(`dist/${SBOM_FILE}`);
+completeLicenseFiles(`dist/${SBOM_FILE}`, `dist/page/${SBOM_FILE}`);
+rmSync(`dist/page/${SBOM_FILE}`);

@@ -19,10 +19,11 @@ const FONTS = [
   },
 ];
 
-/** Adds the fonts to the SBOM, and writes the license texts of all its components to `dist/licenses.txt`. */
-export function completeLicenseFiles(sbomPath) {
+/** Adds the page's packages and fonts to the SBOM, and writes all license texts to `dist/licenses.txt`. */
+export function completeLicenseFiles(sbomPath, pageSbomPath) {
   const sbom = JSON.parse(readFileSync(sbomPath, 'utf8'));
-  sbom.components.push(...FONTS.map(toComponent));
+  const pageSbom = JSON.parse(readFileSync(pageSbomPath, 'utf8'));
+  sbom.components.push(...pageSbom.components, ...FONTS.map(toComponent));
   writeFileSync(sbomPath, `${JSON.stringify(sbom, undefined, 2)}\n`);
   // A set, because some packages are installed in several folders.
   const sections = new Set([sbom.metadata.component, ...sbom.components].map(formatLicense));

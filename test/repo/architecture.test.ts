@@ -59,6 +59,11 @@ const LAYERS: readonly Layer[] = [
   { name: 'simulators/ocp-panel.ts', imports: [] },
   { name: 'simulators/slack', imports: ['simulators/ocp-panel.ts'] },
   {
+    name: 'simulators/slack/ui',
+    imports: ['simulators/slack/shared', 'simulators/ocp-panel.ts'],
+    packages: ['preact', 'preact/hooks'],
+  },
+  {
     name: 'simulators/ocp',
     imports: [...ADAPTER, 'ocp', 'observability', 'config', 'simulators/ocp-panel.ts'],
   },
@@ -69,7 +74,7 @@ const COMPOSITION = ['app', 'cli', 'config', 'tools', 'main.ts'];
 
 function listSourceFiles(directory: string): string[] {
   return readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts'))
+    .filter((name) => /\.tsx?$/.test(name))
     .map((name) => join(directory, name));
 }
 

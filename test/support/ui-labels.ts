@@ -8,7 +8,7 @@ import { GALLERY } from '../gallery/index.ts';
 import { toPayload } from '../gallery/sample.ts';
 import { findMatches } from './markdown.ts';
 
-/** The demo page is drawn in a browser, so its labels are read from the string literals in this directory. */
+/** The demo page is drawn in a browser, so its labels are read from the strings and JSX in this directory. */
 const DEMO_PAGE_DIR = 'src/simulators/slack/ui';
 /** Matches an expression in a template literal, which may contain another template literal. */
 const INTERPOLATION = /\$\{(?:[^{}]|\{[^{}]*\})*\}/g;
@@ -34,12 +34,14 @@ function listControlLabels(value: Json | undefined): string[] {
 
 function listDemoLabels(): string[] {
   return readdirSync(DEMO_PAGE_DIR)
-    .filter((name) => name.endsWith('.ts'))
+    .filter((name) => /\.tsx?$/.test(name))
     .map((name) =>
       readFileSync(join(DEMO_PAGE_DIR, name), 'utf8').replaceAll(/\/\*[\s\S]*?\*\/|^ *\/\/.*/gm, ''),
     )
     .flatMap((source) => [
       ...findMatches(/'([^'\n]*)'/g, source),
+      ...findMatches(/="([^"]*)"/g, source),
+      ...findMatches(/>([^<>{]+)[<{]/g, source),
       ...findMatches(/`([^`\n]*)`/g, source.replaceAll(INTERPOLATION, '')),
     ]);
 }

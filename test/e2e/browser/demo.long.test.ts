@@ -86,7 +86,10 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
     .evaluateHandle((status) => {
       const texts: unknown[] = [];
       const { MutationObserver } = status.ownerDocument.defaultView;
-      new MutationObserver(() => texts.push(status.textContent)).observe(status, { childList: true });
+      new MutationObserver(() => texts.push(status.textContent)).observe(status, {
+        characterData: true,
+        subtree: true,
+      });
       return texts;
     });
   await press(page.getByRole('button', { name: /^Approve/ }));
@@ -203,7 +206,7 @@ test('rehearses a host failure in practice mode', async ({ browser }) => {
   const hostButton = page.getByRole('button', { name: /^Bring crm-a\d Online/ });
   await hostButton.click();
   await hostButton.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: 'Retry' }).click();
+  await page.getByRole('button', { name: 'Retry' }).first().click();
   await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
 });
 

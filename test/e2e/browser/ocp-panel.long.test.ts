@@ -137,6 +137,7 @@ test('mounts an unreachable backup storage, after which Retry Backups succeeds',
   await waitForCardAction(app.ada, 'retry-backups', card);
   const page = await openDemoPage(browser, app.slack.url, 'desktop');
   const mountButton = page.getByRole('button', { name: 'Mount Backup Storage' });
+  await locatePanel(page).getByText('Backup storage unreachable', { exact: true }).waitFor();
   await mountButton.click();
   await mountButton.waitFor({ state: 'detached' });
   await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name: 'Retry Backups' }).click();

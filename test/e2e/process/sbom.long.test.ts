@@ -45,7 +45,7 @@ describe('the packages in the build', () => {
   let packageDirs: readonly string[];
   beforeAll(async () => {
     const { metafile } = await build({
-      entryPoints: ['src/main.ts', 'src/simulators/slack/ui/page.ts'],
+      entryPoints: ['src/main.ts', 'src/simulators/slack/ui/page.tsx'],
       bundle: true,
       platform: 'node',
       format: 'esm',

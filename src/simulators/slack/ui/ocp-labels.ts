@@ -22,6 +22,8 @@ export function describeClusterState(cluster: PanelCluster, isManaged: boolean):
   if (task?.state === 'rolling-back') return { text: 'Rolling back', tone: 'moving' };
   if (status === 'TAKINGOVER' && actions.some(({ kind }) => kind === 'delete-record'))
     return { text: 'Takeover aborted', tone: 'gone' };
+  if (actions.some(({ kind }) => kind === 'mount-storage'))
+    return { text: 'Backup storage unreachable', tone: 'warning' };
   if (status === 'RUNNING' && isTakenOver) return { text: 'Running', tone: 'arrived' };
   const text = status.charAt(0) + status.slice(1).toLowerCase().replaceAll('_', ' ');
   return STATUS_LABELS[status] ?? { text, tone: 'warning' };

@@ -1,3 +1,5 @@
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
 import type { OcpPanelSnapshot } from '../../ocp-panel.ts';
 import type {
   MessageSnapshot,
@@ -38,6 +40,14 @@ export interface PageState {
   readonly messages: ReadonlyMap<string, readonly MessageSnapshot[]>;
   /** Undefined until the simulated OCPs have started. */
   readonly panel: OcpPanelSnapshot | undefined;
+}
+
+export const PageContext = createContext<PageState | undefined>(undefined);
+
+export function usePage(): PageState {
+  const state = useContext(PageContext);
+  if (!state) throw new Error('The component is outside of PageContext.');
+  return state;
 }
 
 export async function fetchPageState(route: PageRoute): Promise<PageState> {

@@ -1,8 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { isObject } from '../shared/json.ts';
 import type { Json, WorkspaceSnapshot } from '../shared/protocol.ts';
-import { isDateFormat, renderDate } from './dates.ts';
-import { createElement } from './dom.ts';
-import { formatChannelTitle, getUserName, parseRoute, toHref } from './state.ts';
+import { isDateFormat, LiveDate } from './dates.tsx';
+import { formatChannelTitle, getUserName, parseRoute, toHref, usePage } from './state.ts';
 
 /** Matches inline code, `<...>` tokens, and text between formatting marks at word boundaries. */
 const INLINE = /`([^`\n]+)`|<([^<>\n]+)>|(?<![\p{L}\p{N}*_~])([*_~])(\S|\S[^\n]*?\S)\3(?![\p{L}\p{N}*_~])/gu;
@@ -22,24 +22,31 @@ export function toPlainText(text: Json | undefined): string {
 }
 
 /** Renders a `plain_text` or `mrkdwn` object. */
-export function renderText(text: Json | undefined, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
-  if (!isObject(text) || text.type !== 'mrkdwn') return [toPlainText(text)];
-  return renderMrkdwn(String(text.text), workspace);
+export function SlackText({ text }: { text: Json | undefined }) {
+  return isObject(text) && text.type === 'mrkdwn' ? <Mrkdwn source={String(text.text)} /> : toPlainText(text);
 }
 
 /** Renders mrkdwn, including block quotes and code blocks. */
-export function renderMrkdwn(source: string, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
+export function Mrkdwn({ source }: { source: string }) {
+  const { workspace } = usePage();
   // The pattern has one capture group, so every odd part is a code block.
-  return source.split(CODE_BLOCK).flatMap((part, index): readonly (Node | string)[] => {
-    if (index % 2 === 1) return [createElement('pre', {}, unescapeEntities(part))];
-    return part
-      .split(/((?:^(?:>|&gt;).*\n?)+)/m)
-      .flatMap((lines): readonly (Node | string)[] =>
-        QUOTE.test(lines)
-          ? [createElement('blockquote', {}, ...renderInline(stripQuoteMarks(lines), workspace))]
-          : renderInline(lines, workspace),
-      );
-  });
+  return source
+    .split(CODE_BLOCK)
+    .map((part, index) =>
+      index % 2 === 1 ? (
+        <pre>{unescapeEntities(part)}</pre>
+      ) : (
+        part
+          .split(/((?:^(?:>|&gt;).*\n?)+)/m)
+          .map((lines) =>
+            QUOTE.test(lines) ? (
+              <blockquote>{renderInline(stripQuoteMarks(lines), workspace)}</blockquote>
+            ) : (
+              renderInline(lines, workspace)
+            ),
+          )
+      ),
+    );
 }
 
 function stripQuoteMarks(lines: string): string {
@@ -50,22 +57,23 @@ function stripQuoteMarks(lines: string): string {
     .join('\n');
 }
 
-function renderInline(source: string, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
-  const nodes: (Node | string)[] = [];
+function renderInline(source: string, workspace: WorkspaceSnapshot): ComponentChildren {
+  const nodes: ComponentChildren[] = [];
   let offset = 0;
   for (const match of source.matchAll(INLINE)) {
     const [whole, code, token, mark = '', marked = ''] = match;
+    const Tag = TAGS_BY_MARK[mark] ?? 's';
     nodes.push(unescapeEntities(source.slice(offset, match.index)));
-    if (code !== undefined) nodes.push(createElement('code', {}, unescapeEntities(code)));
+    if (code !== undefined) nodes.push(<code>{unescapeEntities(code)}</code>);
     else if (token !== undefined) nodes.push(renderToken(token, workspace) ?? unescapeEntities(whole));
-    else nodes.push(createElement(TAGS_BY_MARK[mark] ?? 's', {}, ...renderInline(marked, workspace)));
+    else nodes.push(<Tag>{renderInline(marked, workspace)}</Tag>);
     offset = match.index + whole.length;
   }
   return [...nodes, unescapeEntities(source.slice(offset))];
 }
 
 /** Renders the content of a `<...>` token: a mention, a date or a link. */
-function renderToken(token: string, workspace: WorkspaceSnapshot): Node | string | undefined {
+function renderToken(token: string, workspace: WorkspaceSnapshot): ComponentChildren {
   const [head = '', label] = token.split(/\|(.*)/);
   const [, kind, id = ''] = /^(@|#|!subteam\^)(\w+)$/.exec(head) ?? [];
   if (kind === '@') return renderMention(`@${getUserName(workspace, id)}`, id === workspace.me.id);
@@ -79,37 +87,33 @@ function renderToken(token: string, workspace: WorkspaceSnapshot): Node | string
   }
   const [, epochSeconds, format = ''] = /^!date\^(\d+)\^([^^]+)/.exec(head) ?? [];
   if (epochSeconds !== undefined)
-    return isDateFormat(format) ? renderDate(Number(epochSeconds), format) : unescapeEntities(label ?? '');
+    return isDateFormat(format) ? (
+      <LiveDate epochSeconds={Number(epochSeconds)} format={format} />
+    ) : (
+      unescapeEntities(label ?? '')
+    );
   const url = unescapeEntities(head);
   return renderLink(url, label === undefined ? [url] : renderInline(label, workspace), workspace);
 }
 
-function renderMention(label: string, isMe = false): HTMLElement {
-  return createElement('span', { class: isMe ? 'mention me' : 'mention' }, label);
+function renderMention(label: string, isMe = false): ComponentChildren {
+  return <span class={isMe ? 'mention me' : 'mention'}>{label}</span>;
 }
 
 /**
  * Renders an HTTP(S) or mailto link, and no other scheme. Links into this workspace keep the current user.
  */
-function renderLink(
-  url: string,
-  label: readonly (Node | string)[],
-  { me }: WorkspaceSnapshot,
-): HTMLElement | undefined {
+function renderLink(url: string, label: ComponentChildren, { me }: WorkspaceSnapshot): ComponentChildren {
   const target = /^(?:https?|mailto):/.test(url) ? URL.parse(url) : null;
   if (!target) return undefined;
   // The page itself may be open under another address, such as localhost or a forwarded port.
   if (target.hostname === '127.0.0.1' && target.pathname.startsWith('/ocp-panel'))
-    return createElement('a', { attributes: { href: '#ocp-panel' } }, ...label);
+    return <a href="#ocp-panel">{label}</a>;
   if (target.origin === location.origin)
-    return createElement(
-      'a',
-      { attributes: { href: toHref({ ...parseRoute(target.search), as: me.id }) } },
-      ...label,
-    );
-  return createElement(
-    'a',
-    { attributes: { href: url, target: '_blank', rel: 'noopener noreferrer' } },
-    ...label,
+    return <a href={toHref({ ...parseRoute(target.search), as: me.id })}>{label}</a>;
+  return (
+    <a href={url} target="_blank" rel="noopener noreferrer">
+      {label}
+    </a>
   );
 }

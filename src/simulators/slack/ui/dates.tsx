@@ -1,5 +1,4 @@
-/** Renders Slack's date tokens, such as `{date_short_pretty}` and `{ago}`, in the browser's time zone. */
-import { createElement } from './dom.ts';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 const DAY_MS = 86_400_000;
 const TOKEN = /\{(\w+?)(_pretty)?\}/g;
@@ -25,19 +24,19 @@ export function isDateFormat(format: string): boolean {
   return [...format.matchAll(TOKEN)].every(([, name = '']) => Object.hasOwn(FORMATTERS, name));
 }
 
-/** Renders a time that {@link refreshDates} keeps current. */
-export function renderDate(epochSeconds: number, format: string): HTMLElement {
+/** Shows Slack's date tokens, such as `{ago}`, in the browser's time zone, and keeps them current. */
+export function LiveDate({ epochSeconds, format }: { epochSeconds: number; format: string }) {
+  const [, setNow] = useState(0);
+  useLayoutEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 10_000);
+    return () => clearInterval(timer);
+  }, []);
   const date = new Date(epochSeconds * 1_000);
-  const attributes = { datetime: date.toISOString(), title: date.toLocaleString(), 'data-format': format };
-  return createElement('time', { attributes }, formatDate(date, format));
-}
-
-/** Updates the page's relative times, which change without an edit. */
-export function refreshDates(): void {
-  for (const time of document.querySelectorAll('time')) {
-    const label = formatDate(new Date(time.dateTime), time.dataset.format ?? '');
-    if (time.textContent !== label) time.textContent = label;
-  }
+  return (
+    <time dateTime={date.toISOString()} title={date.toLocaleString()}>
+      {formatDate(date, format)}
+    </time>
+  );
 }
 
 function formatDate(date: Date, format: string): string {
