@@ -286,6 +286,13 @@ export const SITUATIONS = {
       { on: 'stalled', do: 'wait', seconds: 200 },
     ],
   },
+  'recommends an action although an earlier migration ended right after a takeover in the console': {
+    setup: { requests: [{ migrations: ['billing', 'loyalty'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
   'recreates the backup strategies after a rollback': {
     setup: { requests: [{ migrations: ['billing'] }] },
     steps: [REJECT_TAKEOVER, { on: 'stalled', after: 5, do: 'click', button: 'roll-back' }],

@@ -61,7 +61,10 @@ export function deriveRequestStatus(
   );
   const recovery = deriveRecoveryStatus(request, observations);
   const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
-  const isUnconfirmed = observations.migrations?.some((observation) => observation.isUnconfirmed) === true;
+  // The last observation of an ended migration is never updated.
+  const isUnconfirmed = migrations.some(
+    ({ outcome }, index) => outcome === undefined && observations.migrations?.[index]?.isUnconfirmed,
+  );
   return {
     id,
     phase,
