@@ -23,7 +23,7 @@ import {
   InterceptedWebClient,
   type SlackConnectionConfig,
 } from '../slack/client/web-client.ts';
-import type { SlackContext } from '../slack/context.ts';
+import type { ListenerContext } from '../slack/context.ts';
 import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts';
 import { registerListeners } from '../slack/listeners/routes.ts';
 import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
@@ -123,17 +123,15 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
   const slackSetup = { client: clients.interactive, appClient, channel };
-  const context: SlackContext = {
+  const context: ListenerContext = {
     engine: createEngine(engine),
     users: engine.users,
     cursors: engine.requestStore,
     clock: engine.clock,
-    monotonicClock: engine.monotonicClock,
     errors: engine.internalErrors,
     admins: engine.admins,
     schedulePolicy: engine.schedulePolicy,
     consoles: getConsoles(options),
-    intervals: engine.timeouts,
     clients,
     log,
     channel,
@@ -150,7 +148,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     passwordAttempts: createPasswordAttemptLimiter(),
     fetchCardLink: createCardLinkFetcher(engine, clients),
   };
-  const publish = createPublisher(context, queue);
+  const publish = createPublisher(context, queue, engine);
   registerListeners(app, context);
 
   return {
@@ -188,7 +186,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   };
 }
 
-function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): SlackContext['consoles'] {
+function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): ListenerContext['consoles'] {
   if (config.ocps.length > 0 || ocpPanelUrl === undefined) return config.consoles;
   return Object.fromEntries(engine.ocps.map(({ name }) => [name, toConsoleUrl(ocpPanelUrl)]));
 }
@@ -196,7 +194,7 @@ function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): SlackCon
 function createCardLinkFetcher(
   engine: EngineContext,
   { interactive }: SlackClients,
-): SlackContext['fetchCardLink'] {
+): ListenerContext['fetchCardLink'] {
   // The cache key includes the card's own channel, because MOVEOUT_CHANNEL may have changed.
   const fetchPermalink = cacheByKey(Number.POSITIVE_INFINITY, async (key) => {
     const [channel = '', message_ts = ''] = key.split(' ');

@@ -2,7 +2,7 @@ import { checkPermission, isLookupFailure } from '../../domain/actions/permissio
 import { fetchActor } from '../../ports/slack.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { fetchUserName } from '../client/user-directory.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { formatCount } from '../text/lists.ts';
 import type { FormModel } from './model.ts';
 
@@ -14,7 +14,10 @@ export const APPROVERS_UNKNOWN_MESSAGE =
  *
  * Slack's user select cannot be filtered, so this can only be checked on submission.
  */
-export async function validateApprovers(slack: SlackContext, form: FormModel): Promise<string | undefined> {
+export async function validateApprovers(
+  slack: ListenerContext,
+  form: FormModel,
+): Promise<string | undefined> {
   const { users, clients } = slack;
   const { userId, values, requiredApprovals } = form;
   const { approvers = [] } = values;

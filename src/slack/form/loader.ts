@@ -14,7 +14,7 @@ import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
-import { createRequestView, createViewContext, type SlackContext } from '../context.ts';
+import { createRequestView, createViewContext, type ListenerContext } from '../context.ts';
 import { loadListedRequests } from '../listeners/request-list.ts';
 import { reportAccessDenial } from '../listeners/view-access.ts';
 import { updateModal } from '../modals/lifecycle.ts';
@@ -47,7 +47,7 @@ import { renderForm, renderLoadingView, renderNoticeModal, renderStandbyButtons 
 const PICKER_QUESTION = 'Which clusters do you want to move out?';
 
 /** Opens a loading view at once, because Slack's trigger ID expires after three seconds, and then fills it. */
-export async function openForm(slack: SlackContext, triggerId: string, draft: FormDraft): Promise<void> {
+export async function openForm(slack: ListenerContext, triggerId: string, draft: FormDraft): Promise<void> {
   const { view } = await slack.clients.interactive.views.open({
     trigger_id: triggerId,
     view: renderLoadingView(),
@@ -61,7 +61,7 @@ export async function openForm(slack: SlackContext, triggerId: string, draft: Fo
  * @param preloaded Clusters from an earlier load, which are then not fetched again.
  */
 export async function populateForm(
-  slack: SlackContext,
+  slack: ListenerContext,
   viewId: string,
   draft: FormDraft,
   preloaded?: LoadedClusters,
@@ -80,7 +80,7 @@ export async function populateForm(
 }
 
 async function loadForm(
-  slack: SlackContext,
+  slack: ListenerContext,
   { userId, values, ...draft }: FormDraft,
   preloaded?: LoadedClusters,
 ): Promise<RenderedModal> {
@@ -115,7 +115,11 @@ async function loadForm(
 }
 
 /** Responds to "Select all" with a picker that holds the OCP's eligible clusters. */
-async function loadFilledPicker(slack: SlackContext, ocp: string, draft: FormDraft): Promise<RenderedModal> {
+async function loadFilledPicker(
+  slack: ListenerContext,
+  ocp: string,
+  draft: FormDraft,
+): Promise<RenderedModal> {
   const preselection = await slack.engine.fetchPreselection(ocp);
   if (preselection.batch.length + preselection.omitted.length === 0)
     return renderNoticeModal(`OCP ${ocp} has no clusters left.`, []);
@@ -124,7 +128,7 @@ async function loadFilledPicker(slack: SlackContext, ocp: string, draft: FormDra
 
 /** Resolves one or more names to clusters. If a name matches several or none, returns a picker or a notice instead. */
 async function resolveClusterName(
-  slack: SlackContext,
+  slack: ListenerContext,
   query: string,
 ): Promise<ClusterSelection | RenderedModal> {
   const listings = await slack.engine.fetchListings();
@@ -164,7 +168,7 @@ function selectNamedClusters(
 
 /** Explains a name that matches no cluster. Similar clusters are offered together with those already `found`. */
 async function renderUnmatchedName(
-  slack: SlackContext,
+  slack: ListenerContext,
   query: string,
   listings: readonly OcpListing[],
   found: readonly ClusterSummary[] = [],
@@ -188,7 +192,7 @@ async function renderUnmatchedName(
  * there is one, and otherwise with the reason. `suggestions` are clusters with similar names.
  */
 export async function explainUnmatchedName(
-  slack: SlackContext,
+  slack: ListenerContext,
   query: string,
   listings: readonly OcpListing[],
 ) {
@@ -210,7 +214,7 @@ export async function explainUnmatchedName(
 
 /** Describes a request, or what it did with the named cluster, in mrkdwn with a link to its card. */
 export async function explainExistingRequest(
-  slack: SlackContext,
+  slack: ListenerContext,
   request: MigrationRequest,
   query?: string,
 ): Promise<string> {
@@ -226,7 +230,7 @@ function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
 
 /** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move, and the picker if there are too many. */
 async function loadClusters(
-  slack: SlackContext,
+  slack: ListenerContext,
   selection: ClusterSelection,
 ): Promise<LoadedClusters | RenderedModal> {
   const requests = await slack.engine.loadActiveRequests();

@@ -6,7 +6,7 @@ import {
   type PasswordRejection,
 } from '../../domain/request/takeover-prompts.ts';
 import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import { formatPlainFailure } from '../text/failures.ts';
@@ -23,7 +23,7 @@ const LOCKOUT_MESSAGE = `You have entered ${MAX_WRONG_PASSWORDS} incorrect passw
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkCredentials(
-  { engine, log, passwordAttempts }: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
+  { engine, log, passwordAttempts }: Pick<ListenerContext, 'engine' | 'log' | 'passwordAttempts'>,
   userId: string,
   check: SecretCheck,
 ): Promise<SecretCheckResult | ModalResponse> {

@@ -9,7 +9,7 @@ import {
 } from '../../domain/request/takeover-prompts.ts';
 import type { RequestSubmission, SecretCheckResult } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
@@ -38,7 +38,7 @@ import { renderForm, renderNoticeModal } from './view.ts';
  * Resolves to `undefined` on success. Otherwise it resolves to field errors, or to a new view that explains
  * which clusters were excluded and why.
  */
-export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
+export async function submitForm(slack: ListenerContext, viewId: string, form: FormModel, state: ViewState) {
   // This comes before any call, so that a typo is reported at its field however slow Slack and OCP are.
   const errors = validateFields(state, form);
   if (Object.keys(errors).length > 0) return rejectInputs(errors);
@@ -69,7 +69,7 @@ export async function submitForm(slack: SlackContext, viewId: string, form: Form
 }
 
 async function submitOrReportConflict(
-  slack: SlackContext,
+  slack: ListenerContext,
   submission: RequestSubmission,
 ): Promise<ModalResponse | undefined> {
   const result = await slack.engine.submitRequest(submission);

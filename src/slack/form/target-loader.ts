@@ -1,7 +1,7 @@
 /** Loads what the chosen target OCP needs for the takeover. */
 
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { formatPlainFailure } from '../text/failures.ts';
 import {
   excludeMigrations,
@@ -17,7 +17,7 @@ import {
  * Sets `targetError` instead if the OCP is unreachable or can take none of them.
  */
 export async function loadTargetRequirements(
-  slack: SlackContext,
+  slack: ListenerContext,
   form: FormModel,
   target: string,
 ): Promise<FormModel> {

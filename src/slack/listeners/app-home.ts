@@ -4,7 +4,7 @@ import type { AnyMiddlewareArgs, Middleware } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
 import { hasApproved, type MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { encodeSelection } from '../form/model.ts';
 import { OPEN_FORM_ACTION_ID } from '../form/view.ts';
 import { buildButton } from '../text/blocks.ts';
@@ -15,12 +15,12 @@ import { checkViewAccess } from './view-access.ts';
 const MAX_OPEN_REQUESTS = 30;
 const MAX_RECENT_REQUESTS = 5;
 
-export async function publishHome(slack: SlackContext, userId: string): Promise<void> {
+export async function publishHome(slack: ListenerContext, userId: string): Promise<void> {
   await slack.clients.interactive.views.publish({ user_id: userId, view: await loadHome(slack, userId) });
 }
 
 /** Creates middleware that refreshes the Home tab after a user clicks in it, or submits a modal that it opened. */
-export function createHomeRefresher(slack: SlackContext): Middleware<AnyMiddlewareArgs> {
+export function createHomeRefresher(slack: ListenerContext): Middleware<AnyMiddlewareArgs> {
   // A submission does not say where its modal was opened, so this tracks who has not acted elsewhere since a click here.
   const usersInHome = new Set<string>();
   return async ({ body, context: { userId = '' }, next }) => {
@@ -37,7 +37,7 @@ export function createHomeRefresher(slack: SlackContext): Middleware<AnyMiddlewa
   };
 }
 
-async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> {
+async function loadHome(slack: ListenerContext, userId: string): Promise<HomeView> {
   const { engine } = slack;
   const button = buildButton(NEW_REQUEST_LABEL, `${OPEN_FORM_ACTION_ID}.home`, encodeSelection(''), {
     style: 'primary',

@@ -7,7 +7,7 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
-import { createRequestView, type SlackContext } from '../context.ts';
+import { createRequestView, type ListenerContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
 import { type CardAction, type CardButtonValue, parseButtonValue, toCardActionId } from '../ids.ts';
@@ -40,7 +40,7 @@ const INFO_MODAL_TITLES = {
 
 /** Handles a button or menu item of a card or an alert. */
 export async function handleCardClick(
-  slack: SlackContext,
+  slack: ListenerContext,
   { body, action }: SlackActionMiddlewareArgs<CardClick>,
 ): Promise<void> {
   const value = parseButtonValue(action.type === 'overflow' ? action.selected_option.value : action.value);
@@ -57,7 +57,7 @@ export async function handleCardClick(
 }
 
 export async function handleConfirmationSubmission(
-  slack: SlackContext,
+  slack: ListenerContext,
   args: ViewSubmissionArgs,
 ): Promise<void> {
   const session = slack.modalSessions.get(args.view.id);
@@ -66,7 +66,7 @@ export async function handleConfirmationSubmission(
 }
 
 async function runCardAction(
-  slack: SlackContext,
+  slack: ListenerContext,
   click: CardClick,
   request: MigrationRequest,
   value: CardButtonValue,
@@ -111,7 +111,7 @@ async function runCardAction(
 
 /** Loads the modal behind a button that does not change the request, if the user may view it. */
 async function loadInfoModal(
-  slack: SlackContext,
+  slack: ListenerContext,
   request: MigrationRequest,
   { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
 ) {
@@ -131,7 +131,7 @@ async function loadInfoModal(
  * Replaces the clicked card with a link if a newer card exists, and returns whether it did.
  * A request can have two cards after a crash or a change of channel.
  */
-async function redirectStaleCard(slack: SlackContext, click: CardClick, id: string): Promise<boolean> {
+async function redirectStaleCard(slack: ListenerContext, click: CardClick, id: string): Promise<boolean> {
   const { message, channel } = click;
   const { card } = await slack.cursors.loadCursor(id);
   const ts = message?.ts;
@@ -150,7 +150,7 @@ async function redirectStaleCard(slack: SlackContext, click: CardClick, id: stri
 
 /** Points to the current state if the clicked alert is out of date, and returns whether it did. */
 async function redirectStaleAlert(
-  slack: SlackContext,
+  slack: ListenerContext,
   click: CardClick,
   request: MigrationRequest,
   { action, id, versionToken }: CardButtonValue,
@@ -176,7 +176,7 @@ function findParentTs({ message }: CardClick): string | undefined {
 }
 
 /** Replies wherever the clicked message appears. Slack does not say on which copy of a broadcast the user clicked. */
-async function replyPrivately({ clients }: SlackContext, click: CardClick, text: string): Promise<void> {
+async function replyPrivately({ clients }: ListenerContext, click: CardClick, text: string): Promise<void> {
   const recipient = { userId: click.user.id, channel: click.channel?.id };
   await sendPrivateMessage(clients, { ...recipient, threadTs: findParentTs(click) }, text);
   if (click.message?.subtype === 'thread_broadcast') await sendPrivateMessage(clients, recipient, text);

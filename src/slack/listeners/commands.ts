@@ -5,7 +5,7 @@ import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts
 import { createSkippedCheck, runChecks } from '../../lib/diagnostics.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { createRequestView } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { buildMessage, buildSection, type MessageContent } from '../text/blocks.ts';
@@ -26,7 +26,7 @@ import { authorizeViewer, checkViewAccess } from './view-access.ts';
 
 interface Subcommand {
   readonly name: SubcommandName;
-  handle(slack: SlackContext, argument: string, userId: string): Promise<MessageContent> | MessageContent;
+  handle(slack: ListenerContext, argument: string, userId: string): Promise<MessageContent> | MessageContent;
   /** Set if workspace members outside the channel may use the subcommand, too. */
   readonly isOpenToWorkspace?: true;
 }
@@ -44,7 +44,7 @@ const ACTION_WORDS = [...ACTION_KINDS, 'stop', 'abort', 'continue', 'rollback'];
 
 /** Handles the slash command. Text that is not a subcommand opens the request form. */
 export async function handleCommand(
-  slack: SlackContext,
+  slack: ListenerContext,
   { command, respond }: SlackCommandMiddlewareArgs,
 ): Promise<void> {
   const userId = command.user_id;
@@ -94,7 +94,7 @@ function warnIfIncomplete(handle: Subcommand['handle']): Subcommand['handle'] {
 }
 
 /** Handles `/moveout list`: lists each OCP's clusters that match the query. */
-async function handleListCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+async function handleListCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   const { engine } = slack;
   const listings = await engine.fetchListings();
   const clusterBlocks = renderClusterListings(listings, query);
@@ -104,7 +104,7 @@ async function handleListCommand(slack: SlackContext, query: string): Promise<Me
 }
 
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
-async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+async function handleHistoryCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   const request = await loadRequestById(slack, query);
   if (request !== undefined) return buildMessage('Summary', formatSummary(createRequestView(slack, request)));
   const ended = await slack.engine.loadEndedRequests(20, query === '' ? undefined : query);
@@ -114,7 +114,11 @@ async function handleHistoryCommand(slack: SlackContext, query: string): Promise
 }
 
 /** Handles `/moveout doctor`: runs the diagnostic checks that the user may see. */
-async function handleDoctorCommand(slack: SlackContext, _: string, userId: string): Promise<MessageContent> {
+async function handleDoctorCommand(
+  slack: ListenerContext,
+  _: string,
+  userId: string,
+): Promise<MessageContent> {
   const isMember = (await checkViewAccess(slack, userId)) === undefined;
   const checks = slack.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
   if (!isMember)

@@ -8,7 +8,7 @@ import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import type { ActionPreparation } from '../../ports/engine.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
-import { createRequestView, type SlackContext } from '../context.ts';
+import { createRequestView, type ListenerContext } from '../context.ts';
 import {
   parseTakeoverSecrets,
   renderTakeoverFields,
@@ -55,7 +55,7 @@ interface PendingConfirmation extends Pick<ActionPreparation, 'prompts' | 'clust
  * @throws {OcpError} If the action needs takeover inputs and that OCP is unreachable.
  */
 export async function prepareConfirmation(
-  slack: SlackContext,
+  slack: ListenerContext,
   request: MigrationRequest,
   { decision: click, ...pending }: PendingConfirmation,
 ) {
@@ -71,7 +71,7 @@ export async function prepareConfirmation(
 
 /** Builds the Close Follow-Ups modal for all clusters or the one with this key, or returns the denial message. */
 export async function prepareClosing(
-  slack: SlackContext,
+  slack: ListenerContext,
   { header, decision }: PendingConfirmation,
   clusterKey: string | undefined,
 ) {
@@ -126,7 +126,7 @@ function renderConfirmationModal(
   };
 }
 
-function renderPendingConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
+function renderPendingConfirmation(slack: ListenerContext, confirmation: PendingConfirmation): RenderedModal {
   const { decision, body = [], prompts } = confirmation;
   const blocks = [...body, ...renderTakeoverFields(prompts, true)];
   return renderConfirmationModal(confirmation, blocks, async (state) => {
@@ -151,7 +151,7 @@ function renderPendingConfirmation(slack: SlackContext, confirmation: PendingCon
 
 /** Verifies the entered passwords with the OCP. Resolves to `undefined` if none is known to be wrong. */
 async function verifyPasswords(
-  slack: SlackContext,
+  slack: ListenerContext,
   confirmation: PendingConfirmation,
   enteredSecrets: RequestSecrets,
 ): Promise<ModalResponse | undefined> {
@@ -177,7 +177,7 @@ async function verifyPasswords(
 
 /** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */
 export async function recordDecision(
-  slack: SlackContext,
+  slack: ListenerContext,
   decision: CardDecision,
   enteredSecrets?: RequestSecrets,
 ): Promise<ModalResponse | undefined> {
@@ -187,7 +187,7 @@ export async function recordDecision(
 }
 
 function reportDenial(
-  slack: SlackContext,
+  slack: ListenerContext,
   { kind, id, userId }: CardDecision,
   denial: Denial,
   request: MigrationRequest,

@@ -1,6 +1,6 @@
 /** Handles the request form: opening it, picking clusters, changing a field, and submitting. */
 import type { BlockAction, ButtonAction, SlackActionMiddlewareArgs } from '@slack/bolt';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { parseFilledPicker, parsePickedClusters } from '../form/cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from '../form/fields/fields.ts';
 import { SUBMIT_LABEL } from '../form/intro.ts';
@@ -20,7 +20,7 @@ import { SESSION_EXPIRED_MESSAGE } from '../text/errors.ts';
 const FORM_LOADING_MESSAGE = `The form is still updating for your last choice. Review it, then click ${SUBMIT_LABEL} again.`;
 
 /** Returns the modal's form, its draft while the form loads, or `undefined` if it has no form session. */
-function getFormSession({ modalSessions, clock }: SlackContext, viewId: string) {
+function getFormSession({ modalSessions, clock }: ListenerContext, viewId: string) {
   const session = modalSessions.get(viewId);
   // A form can be open for an hour, and its start time and estimate depend on the current time.
   if (session?.kind === 'form') return { ...session, now: clock.now() };
@@ -29,7 +29,7 @@ function getFormSession({ modalSessions, clock }: SlackContext, viewId: string) 
 
 /** Opens the form for a button's clusters. A button inside a modal reuses that modal. */
 export async function handleOpenFormClick(
-  slack: SlackContext,
+  slack: ListenerContext,
   { body, action }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
 ): Promise<void> {
   const { view } = body;
@@ -48,7 +48,7 @@ export async function handleOpenFormClick(
 }
 
 export async function handlePickerSubmission(
-  slack: SlackContext,
+  slack: ListenerContext,
   { ack, view }: ViewSubmissionArgs,
 ): Promise<void> {
   const session = getFormSession(slack, view.id);
@@ -65,7 +65,7 @@ export async function handlePickerSubmission(
 
 /** Renders the form again for a new choice. The user's input is preserved, because the fields keep their IDs. */
 export async function handleFieldChange(
-  slack: SlackContext,
+  slack: ListenerContext,
   { body: { view } }: SlackActionMiddlewareArgs<BlockAction>,
 ): Promise<void> {
   if (view === undefined) return;
@@ -81,7 +81,7 @@ export async function handleFieldChange(
 }
 
 export async function handleFormSubmission(
-  slack: SlackContext,
+  slack: ListenerContext,
   { ack, body, view }: ViewSubmissionArgs,
 ): Promise<void> {
   const rendered = getFormSession(slack, view.id);

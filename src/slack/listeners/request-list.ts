@@ -7,19 +7,19 @@ import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { reportError } from '../client/error-reporter.ts';
-import { createRequestView, type SlackContext } from '../context.ts';
+import { createRequestView, type ListenerContext } from '../context.ts';
 import { formatListLine, type ListedRequest } from '../views/commands/request-list.ts';
 
 /** Returns a request's view together with the link to its card. */
 export async function loadListedRequest(
-  slack: SlackContext,
+  slack: ListenerContext,
   request: MigrationRequest,
 ): Promise<ListedRequest> {
   return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 
 export function loadListedRequests(
-  slack: SlackContext,
+  slack: ListenerContext,
   requests: readonly MigrationRequest[],
 ): Promise<ListedRequest[]> {
   return Promise.all(requests.map((request) => loadListedRequest(slack, request)));
@@ -27,7 +27,7 @@ export function loadListedRequests(
 
 /** Formats a request on one line. With a `cluster` name or key, shows that cluster's outcome if it has one. */
 export async function formatRequestLine(
-  slack: SlackContext,
+  slack: ListenerContext,
   request: MigrationRequest,
   cluster = '',
 ): Promise<string> {
@@ -35,7 +35,7 @@ export async function formatRequestLine(
   return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
 }
 
-export async function loadRequestsWithFollowUps(slack: SlackContext): Promise<ListedRequest[]> {
+export async function loadRequestsWithFollowUps(slack: ListenerContext): Promise<ListedRequest[]> {
   const requests = await slack.engine.loadActiveRequests();
   return loadListedRequests(
     slack,
@@ -44,7 +44,7 @@ export async function loadRequestsWithFollowUps(slack: SlackContext): Promise<Li
 }
 
 /** Checks the open follow-ups again. If an OCP is slow, it resolves early, and the last results stand. */
-export async function recheckFollowUps(slack: SlackContext): Promise<void> {
+export async function recheckFollowUps(slack: ListenerContext): Promise<void> {
   const check = slack.engine
     .checkFollowUps()
     .catch((error: unknown) => reportError(slack, 'follow-up check', error));

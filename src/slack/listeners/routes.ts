@@ -3,7 +3,7 @@ import type { App, Context, ViewSubmitAction } from '@slack/bolt';
 import { formatActionError, reportError } from '../client/error-reporter.ts';
 import { isTokenError } from '../client/errors.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { PICKER_ID } from '../form/cluster-picker.ts';
 import { DYNAMIC_FIELD_IDS } from '../form/fields/fields.ts';
 import { FORM_CALLBACK_ID, OPEN_FORM_ACTION_ID } from '../form/view.ts';
@@ -19,8 +19,8 @@ import {
 } from './form.ts';
 
 /** Registers every listener. Only submissions are acknowledged by their handlers, because that ack carries the response. */
-export function registerListeners(app: App, slack: SlackContext): void {
-  function afterAck<Args>(handle: (slack: SlackContext, args: Args) => Promise<void>) {
+export function registerListeners(app: App, slack: ListenerContext): void {
+  function afterAck<Args>(handle: (slack: ListenerContext, args: Args) => Promise<void>) {
     return async (args: Args & { ack(): Promise<void> }) => {
       await args.ack();
       await handle(slack, args);
@@ -52,7 +52,7 @@ export function registerListeners(app: App, slack: SlackContext): void {
 }
 
 /** Logs an error that escapes a listener, and notifies the affected user by direct message. */
-async function handleError(slack: SlackContext, error: Error, userId: string | undefined): Promise<void> {
+async function handleError(slack: ListenerContext, error: Error, userId: string | undefined): Promise<void> {
   const thrown = 'original' in error ? error.original : error;
   reportError(slack, 'listener', thrown, { user: userId });
   if (userId === undefined || isTokenError(error)) return;

@@ -4,7 +4,7 @@ import { isUnfinished } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { createViewContext } from '../context.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { renderSelectAllButton } from '../form/view.ts';
@@ -29,7 +29,7 @@ import {
 } from './request-list.ts';
 
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
-export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+export async function handleStatusCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   await recheckFollowUps(slack);
   const openRequests = await slack.engine.loadOpenRequests();
   if (query === '') return loadOverview(slack, openRequests);
@@ -62,12 +62,15 @@ function listRequestsFor(name: string, requests: readonly MigrationRequest[]): M
 }
 
 /** Handles an action that was typed as a command, such as `/moveout pause`, by showing the buttons for it. */
-export async function handleActionCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+export async function handleActionCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   if (query !== '') return handleStatusCommand(slack, query);
   return renderRequestControls(await loadListedRequests(slack, await slack.engine.loadOpenRequests()));
 }
 
-async function loadOverview(slack: SlackContext, open: readonly MigrationRequest[]): Promise<MessageContent> {
+async function loadOverview(
+  slack: ListenerContext,
+  open: readonly MigrationRequest[],
+): Promise<MessageContent> {
   const { engine } = slack;
   const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
   const [lastFinished] = await loadListedRequests(slack, ended);
@@ -79,7 +82,7 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
 }
 
 /** Responds for a cluster that is in no open request, with its last request and its follow-ups. */
-async function loadClusterStatus(slack: SlackContext, query: string): Promise<MessageContent> {
+async function loadClusterStatus(slack: ListenerContext, query: string): Promise<MessageContent> {
   const { engine } = slack;
   const { text, blocks } = await explainNoMatch(slack, query, await engine.fetchListings());
   const requests = (await loadRequestsWithFollowUps(slack))
@@ -90,7 +93,7 @@ async function loadClusterStatus(slack: SlackContext, query: string): Promise<Me
 
 /** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */
 export async function loadRequestById(
-  { engine }: Pick<SlackContext, 'engine'>,
+  { engine }: Pick<ListenerContext, 'engine'>,
   query: string,
 ): Promise<MigrationRequest | undefined> {
   const id = query.toUpperCase();
@@ -99,7 +102,7 @@ export async function loadRequestById(
 
 /** Responds to a name that matched nothing, and suggests similar ones. */
 export async function explainNoMatch(
-  slack: SlackContext,
+  slack: ListenerContext,
   query: string,
   listings: readonly OcpListing[],
 ): Promise<MessageContent> {
@@ -108,7 +111,7 @@ export async function explainNoMatch(
 }
 
 /** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
-async function handleOcpStatusCommand(slack: SlackContext, ocp: string): Promise<MessageContent> {
+async function handleOcpStatusCommand(slack: ListenerContext, ocp: string): Promise<MessageContent> {
   const assessment = await slack.engine.assessOcp(ocp);
   const unsettledRequests = await loadListedRequests(slack, assessment.unsettledRequests);
   const report = { ...createViewContext(slack), ...assessment, unsettledRequests };

@@ -1,7 +1,7 @@
 /** Access checks for commands and buttons that only read. */
 
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { formatAccessDenied } from '../text/errors.ts';
 import { formatChannel } from '../text/mrkdwn.ts';
 
@@ -12,7 +12,7 @@ type ViewerRole = 'viewer' | 'member';
  *
  * Administrators and users with an active request always may.
  */
-export async function checkViewAccess(slack: SlackContext, userId: string) {
+export async function checkViewAccess(slack: ListenerContext, userId: string) {
   const denial = await findViewDenial(slack, userId, 'viewer');
   return denial && formatAccessDenied(denial, formatChannel(slack.channel));
 }
@@ -22,7 +22,7 @@ export async function checkViewAccess(slack: SlackContext, userId: string) {
  * members outside the channel.
  */
 export async function authorizeViewer(
-  slack: SlackContext,
+  slack: ListenerContext,
   userId: string,
   action: string,
   role: ViewerRole = 'viewer',
@@ -33,7 +33,7 @@ export async function authorizeViewer(
 
 /** Logs that a user lacks the role for an action, and returns the message for them. */
 export function reportAccessDenial(
-  { log, channel }: SlackContext,
+  { log, channel }: ListenerContext,
   user: string,
   action: string,
   reason: RoleDenial,
@@ -42,7 +42,7 @@ export function reportAccessDenial(
   return formatAccessDenied(reason, formatChannel(channel));
 }
 
-async function findViewDenial({ engine, users, admins }: SlackContext, userId: string, role: ViewerRole) {
+async function findViewDenial({ engine, users, admins }: ListenerContext, userId: string, role: ViewerRole) {
   if (admins.includes(userId)) return undefined;
   const denial = await users.checkRole(userId, role);
   // `doctor` must still work when the user lookup fails, because it diagnoses that failure.

@@ -6,7 +6,7 @@ import pTimeout from 'p-timeout';
 import { formatActionError, reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
-import type { SlackContext } from '../context.ts';
+import type { ListenerContext } from '../context.ts';
 import { buildModal, buildSections } from '../text/blocks.ts';
 import {
   formatRejectedInput,
@@ -39,7 +39,7 @@ function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly 
  * The modal opens first because Slack's trigger ID expires after three seconds.
  */
 export async function openModal(
-  slack: SlackContext,
+  slack: ListenerContext,
   triggerId: string,
   header: ModalHeader,
   loadContent: () => Promise<RenderedModal | readonly string[]>,
@@ -65,7 +65,7 @@ export async function openModal(
  * If Slack rejects the view, the modal shows an error, because it would otherwise seem to load forever.
  */
 export function updateModal(
-  slack: SlackContext,
+  slack: ListenerContext,
   viewId: string,
   { view, session }: RenderedModal,
 ): Promise<boolean> {
@@ -158,7 +158,7 @@ const PLACEHOLDER_POLL_MS = [100, 200, 400, 800, 1_600];
  * hash is an unconfirmed assumption. If it is wrong, the result appears three seconds later.
  */
 export async function ackWithPlaceholder(
-  slack: SlackContext,
+  slack: ListenerContext,
   { ack, view }: Pick<ViewSubmissionArgs, 'ack' | 'view'>,
   placeholder: ModalView,
 ): Promise<void> {
@@ -187,7 +187,7 @@ export async function ackWithPlaceholder(
  * If `onSubmit` is too slow, the modal says so below its inputs, and is updated when the result is available.
  */
 export async function handleModalSubmission(
-  slack: SlackContext,
+  slack: ListenerContext,
   { ack, body, view }: ViewSubmissionArgs,
   onSubmit: ConfirmationSession['onSubmit'],
 ): Promise<void> {

@@ -1,8 +1,10 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { Timeouts } from '../../domain/planner/timeouts.ts';
 import { hasEnded, isSettled, type MigrationRequest } from '../../domain/request/request.ts';
 import { OperationalError } from '../../ports/errors.ts';
+import type { Clock } from '../../ports/runtime.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
@@ -40,8 +42,9 @@ const isSameCursor = (a: Cursor, b: Cursor) =>
 export function createPublisher(
   slack: SlackContext,
   messageQueue: MessageQueue,
+  { monotonicClock, timeouts }: { readonly monotonicClock: Clock; readonly timeouts: Timeouts },
 ): (id: string) => Promise<Date | undefined> {
-  const { engine, admins, clock, monotonicClock, intervals } = slack;
+  const { engine, admins, clock } = slack;
   const queue = addContentFallback(messageQueue, (error) => reportError(slack, 'message', error));
   /** What each message was last sent as, and when on the monotonic clock, by request ID and then by `ts`. */
   const sent = new Map<string, Map<string, { readonly json: string; readonly at: number }>>();
@@ -94,7 +97,7 @@ export function createPublisher(
   }
 
   function getNextDelayMs(request: MigrationRequest, { alerts = {} }: Cursor): number | undefined {
-    const { cardRefreshMs, progressIntervalMs, stalledPollMs } = intervals;
+    const { cardRefreshMs, progressIntervalMs, stalledPollMs } = timeouts;
     const { pace, requestCount } = engine.getActivity(request);
     // All requests share Slack's limit.
     const intervalMs = progressIntervalMs * Math.max(1, requestCount);
@@ -191,7 +194,7 @@ export function createPublisher(
     // MOVEOUT_CHANNEL may have changed since the card was posted. An unchanged edit reveals a deleted card.
     const result =
       cursor.card?.channel === channel
-        ? await editMessage(request, { ...cursor.card, isUrgent }, render, intervals.cardRefreshMs)
+        ? await editMessage(request, { ...cursor.card, isUrgent }, render, timeouts.cardRefreshMs)
         : 'deleted';
     if (result === 'updated' || (result === 'locked' && !plan(cursor).some(isNews))) return cursor;
     const ts = await queue.post(channel, render, undefined, isUrgent);

@@ -1,13 +1,13 @@
-import { WebAPIPlatformError } from '@slack/web-api';
-import { it } from 'vitest';
+import { WebAPIPlatformError, WebClient } from '@slack/web-api';
+import { it, vi } from 'vitest';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
+import type { SlackContext } from '../../../../src/slack/context.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
 import type { Story } from '../../../gallery/story.ts';
 import { runStory, type StoryDriver } from '../../../stories/story.ts';
 import { ADMIN, createSnapshotView } from '../../../support/memory-thread.ts';
-import { createSlackContext } from '../../../support/slack-context.ts';
 import { playThread, startThreadStory } from '../../../support/thread-script.ts';
 
 /**
@@ -48,31 +48,48 @@ function startPublisher(story: Story, driver: StoryDriver) {
   const clock = { now: () => new Date(story.now) };
   const postMessage = ({ channel = '', text = '' }) =>
     receive(`tell ${channel}${/canceled.*☐/s.test(text) ? ' the result and the checklist' : ''}`);
-  const slack = createSlackContext(driver.getContext(), {
+  const client = new WebClient('xoxb-test');
+  vi.spyOn(client.users, 'info').mockRejectedValue(new Error('Slack is slow.'));
+  vi.spyOn(client.conversations, 'open').mockResolvedValue({ ok: true });
+  vi.spyOn(client.chat, 'postMessage').mockImplementation(async (args) => ({
+    ok: true,
+    ts: await postMessage(args),
+  }));
+  const { users, internalErrors: errors, schedulePolicy, timeouts } = driver.getContext();
+  const slack: SlackContext = {
+    users,
+    errors,
+    schedulePolicy,
+    consoles: {},
     engine,
     clock: { now: () => new Date(Date.parse(story.now) - (condition === 'clock set back' ? 300_000 : 0)) },
-    monotonicClock: clock,
     channel: 'C0ONCALL',
     admins: [ADMIN, 'S0ONCALL'],
     cursors: {
       loadCursor: async () => cursor,
-      saveCursor: async (_: string, next: Cursor) => (cursor = next),
+      saveCursor: async (_: string, next: Cursor) => {
+        cursor = next;
+      },
     },
-    clients: { interactive: { conversations: { open: async () => ({}) }, chat: { postMessage } } },
-  });
-  const publish = createPublisher(slack, {
-    post: async (_, render, threadTs, isUrgent) =>
-      receive(
-        `post ${threadTs && threadTs === cursor.card?.ts ? describeMessage(render()) : 'card'}`,
-        isUrgent,
-      ),
-    async edit({ ts, isUrgent }, render) {
-      const description = describeMessage(render());
-      await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, isUrgent);
-      return { ok: true };
+    clients: { interactive: client, background: client },
+  };
+  const publish = createPublisher(
+    slack,
+    {
+      post: async (_, render, threadTs, isUrgent) =>
+        receive(
+          `post ${threadTs && threadTs === cursor.card?.ts ? describeMessage(render()) : 'card'}`,
+          isUrgent,
+        ),
+      async edit({ ts, isUrgent }, render) {
+        const description = describeMessage(render());
+        await receive(`edit ${ts === cursor.card?.ts ? 'card' : description}`, isUrgent);
+        return { ok: true };
+      },
+      stop() {},
     },
-    stop() {},
-  });
+    { monotonicClock: clock, timeouts },
+  );
   return async (nextCondition: string) => {
     condition = nextCondition;
     const outcome = await publish(story.request.id).then(
