@@ -80,11 +80,7 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
  * Retries reconnects that Slack refuses, because the resulting rejection would otherwise end the process.
  * Errors of the first connection, and errors during shutdown, are still thrown.
  */
-export function retryReconnectForever(
-  client: SocketModeReceiver['client'],
-  log: Pick<Logger, 'warn'>,
-  pauseMs = 10_000,
-): void {
+function retryReconnectForever(client: SocketModeReceiver['client'], log: Pick<Logger, 'warn'>): void {
   const connect = client.start.bind(client);
   let shouldReconnect = false;
   client.on('connected', () => (shouldReconnect = true));
@@ -97,7 +93,7 @@ export function retryReconnectForever(
         if (!shouldReconnect) throw error;
         const reason = formatSetupAdvice(error, 'SLACK_APP_TOKEN') ?? formatError(error);
         log.warn('Slack refused a connection; retrying', { error: reason });
-        await sleep(pauseMs, undefined, { ref: false });
+        await sleep(10_000, undefined, { ref: false });
         // Connecting after a shutdown would take clicks away from the next leader.
         if (!shouldReconnect) return { ok: false };
       }

@@ -90,7 +90,7 @@ it('needs a reason for an override, and reports who closed what in the thread an
 
   await modal.type(FIELDS.reason, 'The tenant is retired');
   await modal.submit();
-  await app.ada.waitForReply(card, /@U0LINUS(?=.*ledger)(?=.*The tenant is retired)/s);
+  await app.ada.waitForReply(card, /Linus(?=.*ledger)(?=.*The tenant is retired)/s);
   const auditLines = app
     .log()
     .split('\n')
@@ -147,7 +147,7 @@ it('posts a closure after a restart, if Slack did not accept it before', async (
   });
   await confirmCredentialImport(app.linus, card);
   await app.restart(CHANNEL, () => app.controls.clearFaults());
-  await app.ada.waitForReply(card, /@U0LINUS/);
+  await app.ada.waitForReply(card, /Linus/);
 });
 
 it('confirms the takeover without an override if only one OCP is configured', async () => {

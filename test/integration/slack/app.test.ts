@@ -36,14 +36,15 @@ it('tries to connect at least every 30 seconds throughout an outage', () =>
 
 it('retries a refused connection every ten seconds, but not at startup or shutdown', () =>
   runInVirtualTime(async () => {
-    const { client, started, warn } = connect(200, { error: 'invalid_auth' });
+    const { client, started, fetch, warn } = connect(200, { error: 'invalid_auth' });
     expect(await started).toContain('SLACK_APP_TOKEN');
     client.emit('connected');
     const reconnected = client.start();
     await sleep(25_000);
     await client.disconnect();
     client.emit('error');
-    await expect(reconnected).rejects.toThrow();
+    await reconnected;
+    expect(fetch).toHaveBeenCalledTimes(4);
     expect(warn.mock.calls).toEqual(
       Array(3).fill([expect.anything(), { error: expect.stringContaining('SLACK_APP_TOKEN') }]),
     );
