@@ -2,11 +2,7 @@
 
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
 import { buildButton, buildSections } from '../../src/slack/text/blocks.ts';
-import {
-  formatAdviceLines,
-  formatChecklistLines,
-  formatDailyReminder,
-} from '../../src/slack/text/follow-ups.ts';
+import { formatAdviceLines, formatChecklistLines } from '../../src/slack/text/follow-ups.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/text/usage.ts';
 import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/commands/app-home.ts';
 import {
@@ -30,6 +26,7 @@ import {
   formatListLine,
   type ListedRequest,
 } from '../../src/slack/views/commands/request-list.ts';
+import { formatDailyReminder } from '../../src/slack/views/thread/daily-reminder.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
 import { ADA, PAYMENTS } from '../fixtures/requests.ts';

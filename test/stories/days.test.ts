@@ -45,7 +45,7 @@ it('waits for the takeovers of three OBProxies, and neither checks nor locks the
       await story.waitHours(2);
       await story.closeFollowUps('credential-import');
       expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
-      expect(story.getStatus().severity).toBe('warning');
+      expect(story.getStatus().severity).toBe('critical');
       expect(listLockKeys(story.getRequest())).toEqual([]);
     }
     const onCall = vi.fn();

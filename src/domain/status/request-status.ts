@@ -68,7 +68,7 @@ export function deriveRequestStatus(
   return {
     id,
     phase,
-    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt }),
+    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt, target: request.spec.target }),
     source: spec.source,
     target: spec.target,
     requestedAt,
@@ -217,11 +217,26 @@ export function findMainProblem({
   );
 }
 
+/** Without a target, it was approved that a cluster waits for its takeover. */
+export function getFollowUpSeverity({
+  followUps,
+  target,
+}: Pick<RequestStatus, 'followUps' | 'target'>): Severity {
+  const isUrgent = followUps.some(
+    ({ kind }) =>
+      kind === 'managed-twice' ||
+      kind === 'obproxy-takeover' ||
+      (kind === 'unmanaged' && target !== undefined),
+  );
+  if (isUrgent) return 'critical';
+  return followUps.every(isRoutine) ? 'none' : 'warning';
+}
+
 function deriveSeverity(
-  status: Pick<RequestStatus, 'phase' | 'clusters' | 'problems' | 'followUps' | 'endedAt'>,
+  status: Pick<RequestStatus, 'phase' | 'clusters' | 'problems' | 'followUps' | 'endedAt' | 'target'>,
 ): Severity {
   const { phase, problems, followUps, endedAt } = status;
-  if (followUps.some(({ kind }) => kind === 'managed-twice')) return 'critical';
+  if (getFollowUpSeverity(status) === 'critical') return 'critical';
   const mainProblem = findMainProblem(status);
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
   const hasWarning =

@@ -272,6 +272,14 @@ export function listUnsettledFollowUps({ followUps, source }: RequestStatus): re
   );
 }
 
+/** Lists the follow-ups that come before any chore. */
+export function listPressingFollowUps(status: RequestStatus): readonly FollowUp[] {
+  return [
+    ...listUnsettledFollowUps(status),
+    ...status.followUps.filter(({ kind }) => kind === 'obproxy-takeover'),
+  ];
+}
+
 export function listUnsettledClusters(status: RequestStatus): readonly ClusterStatus[] {
   return listAffectedClusters(status, listUnsettledFollowUps(status));
 }

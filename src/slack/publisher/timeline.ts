@@ -8,9 +8,9 @@ import { applyEvent, foldRequest, hasEnded } from '../../domain/request/request.
 import { getLastMorning } from '../../domain/schedule/calendar.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { formatBackupResult } from '../text/backups.ts';
-import { formatDailyReminder } from '../text/follow-ups.ts';
 import { formatMention } from '../text/mrkdwn.ts';
 import type { RequestView } from '../text/view-context.ts';
+import { formatDailyReminder } from '../views/thread/daily-reminder.ts';
 import type { Reply } from '../views/thread/reply.ts';
 import {
   formatFinalMessage,

@@ -23,6 +23,21 @@ export const FOLLOW_UP_TITLES: Readonly<Record<FollowUpKind, string>> = {
   'backup-pending': 'First backup running',
 };
 
+/** What a headline says about its worst follow-up. */
+export const FOLLOW_UP_STATES: Readonly<Record<FollowUpKind, string>> = {
+  'managed-twice': 'two OCPs are responsible',
+  unmanaged: 'monitoring and backups are off',
+  'location-unknown': 'monitoring and backups may be off',
+  'obproxy-takeover': 'an OBProxy needs a takeover',
+  'backups-off': 'backups are off',
+  'first-backup': 'a first backup is needed',
+  'backup-overdue': 'a first backup is overdue',
+  'backups-unknown': 'backups may be off',
+  'hand-off': 'a manual migration is open',
+  'credential-import': 'a credential import is needed',
+  'backup-pending': 'a first backup is running',
+};
+
 /** A line names this many tenants. It counts them if there are more. */
 const MAX_NAMED_TENANTS = 2;
 

@@ -1,40 +1,30 @@
-/** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
+/** The wording of follow-ups, and of the checklist after a migration. */
 
 import type { BackupObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
-import {
-  areBackupsOff,
-  type FollowUp,
-  includesFollowUp,
-  isRoutine,
-  needsReason,
-} from '../../domain/follow-up/follow-up.ts';
+import { type FollowUp, includesFollowUp } from '../../domain/follow-up/follow-up.ts';
 import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
-import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { getFollowUpSeverity } from '../../domain/status/request-status.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
 import {
   listAffectedClusters,
   listUnsettledClusters,
   listUnsettledFollowUps,
 } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
-import type { Reply } from '../views/thread/reply.ts';
-import { formatButtonReference } from './actions.ts';
-import { formatTimeAgo } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { formatAffected, formatBackupScope } from './follow-up-names.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
+import { formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
 import { compact, escapeText, formatCode, formatMention } from './mrkdwn.ts';
 import {
   DELETE_WARNING,
-  formatActNow,
-  formatCanWait,
   formatManualOwner,
-  formatSteps,
+  formatNextStep,
   listReleaseSteps,
   OLD_RECORD_WARNING,
 } from './next-step.ts';
@@ -45,7 +35,6 @@ type FollowUpGroup = readonly [FollowUp, ...FollowUp[]];
 
 /** What the catalog needs to know about a group. */
 interface GroupFacts {
-  readonly clusters: readonly ClusterStatus[];
   /** The clusters or tenants that it concerns, formatted. */
   readonly names: string;
   /** The managing OCPs, and a link if there is exactly one. */
@@ -55,42 +44,36 @@ interface GroupFacts {
 }
 
 const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
-  'managed-twice': ({ ocps, names, clusters, view }) =>
-    `${names} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps(ocps)}.\n${DELETE_WARNING}\n${formatSteps(listReleaseSteps(ocps, view))}`,
-  unmanaged({ names, clusters, view }) {
+  'managed-twice': ({ ocps, names, view }) =>
+    `Leave ${names} in only one of ${formatOcps(ocps)}. ${listReleaseSteps(ocps, view).join(' ')}\n${DELETE_WARNING}`,
+  unmanaged({ names, view }) {
     const { target, requester } = view.spec;
-    const management = clusters[0]?.management;
-    const since = clusters.length === 1 && management?.kind === 'unmanaged' && management.since;
-    const impact = since
-      ? `has had no monitoring or backups since ${formatTimeAgo(since, view)}`
-      : `${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups`;
     return [
-      `${names} ${impact}. Check in every OCP that no takeover is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry that task. Otherwise, open Clusters there and click Take over Cluster.`,
+      `Check in every OCP that no takeover of ${names} is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry it. Otherwise, click Take over Cluster there. Until then, monitoring and backups are off.`,
       DELETE_WARNING,
       `Ask ${formatMention(requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
     ].join('\n');
   },
   'location-unknown'({ names, view }) {
     const links = Object.keys(view.consoles ?? {}).map((ocp) => formatOcpLink(ocp, view));
-    return `Moveout cannot tell whether exactly one OCP manages ${names}. Check under Clusters in ${joinItems(links) || 'each OCP'}.`;
+    return `Check under Clusters in ${joinItems(links) || 'each OCP'} that exactly one OCP manages ${names}.`;
   },
   'obproxy-takeover': ({ view }) => formatProxyTakeover(view),
-  'backups-off': ({ names, ocp }) =>
-    `Backups are off for ${names}. Set them up in ${ocp} under Backup & Recovery.`,
+  'backups-off': ({ names, ocp }) => `Turn on backups for ${names} in ${ocp}, under Backup & Recovery.`,
   'first-backup': ({ names, ocp }) =>
-    `A first backup is needed for ${names} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+    `Click Back Up Now for ${names} in ${ocp}, under Backup & Recovery. Scheduled backups run only after that.`,
   'backup-overdue': ({ names, ocp }) =>
-    `The first backup of ${names} has been running for over a day. Check its progress in ${ocp} under Backup & Recovery.`,
+    `Check the first backup of ${names} in ${ocp}, under Backup & Recovery. It has been running for over a day.`,
   'backups-unknown': ({ names, ocp }) =>
-    `Moveout cannot tell whether backups are on for ${names}. Check them in ${ocp} under Backup & Recovery.`,
+    `Check that backups are on for ${names} in ${ocp}, under Backup & Recovery.`,
   'hand-off': ({ names, ocps, ocp, view }) =>
     ocps.join() === view.spec.source
       ? `In the Task Center of ${ocp}, finish or roll back any move-out of ${names}. One that finishes leaves the cluster without an OCP until its takeover.`
       : `Confirm that the manual migration of ${names} is finished.`,
-  'credential-import': ({ names, ocp }) =>
-    `Import the credentials of ${names} into ${ocp} under Credential Management.`,
+  'credential-import': ({ names, ocp, view }) =>
+    `Import the credentials${view.spec.migrations.flat().length > 1 ? ` of ${names}` : ''} in ${ocp}, under Credential Management.`,
   'backup-pending': ({ names, ocp }) =>
-    `Moveout is waiting for ${ocp} to finish the first backup of ${names}. This needs no action.`,
+    `Moveout is waiting for ${ocp} to finish the first backup of ${names}.`,
 };
 
 function formatProxyTakeover(view: RequestView): string {
@@ -110,7 +93,7 @@ export function groupFollowUps(followUps: readonly FollowUp[]): FollowUpGroup[] 
   return groupBy(followUps, ({ kind, ocps }) => [kind, ocps]);
 }
 
-/** Formats a group without a bullet: what is missing, and what to do about it. */
+/** Formats a group without a bullet: the action comes first. */
 export function formatFollowUpGroup(
   group: FollowUpGroup,
   view: RequestView,
@@ -118,7 +101,6 @@ export function formatFollowUpGroup(
 ): string {
   const [{ kind, ocps }] = group;
   return CATALOG[kind]({
-    clusters: listAffectedClusters(view.status, group),
     names: formatAffected(group, view.status, maxNames),
     ocps,
     ocp: formatOcpLink(ocps.length === 1 ? ocps[0] : undefined, view),
@@ -136,9 +118,9 @@ export function formatFollowUpItems(view: RequestView): string[] {
   return groupFollowUps(view.status.followUps).map((group) => formatFollowUpItem(group, view, group.length));
 }
 
-export function getFollowUpIcon(followUps: readonly FollowUp[]): string | undefined {
-  if (followUps.every(isRoutine)) return undefined;
-  return SEVERITY_ICONS[followUps[0]?.kind === 'managed-twice' ? 'critical' : 'warning'];
+export function getFollowUpIcon(status: RequestStatus, followUps = status.followUps): string | undefined {
+  const severity = getFollowUpSeverity({ ...status, followUps });
+  return severity === 'none' ? undefined : SEVERITY_ICONS[severity];
 }
 
 const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
@@ -164,9 +146,9 @@ function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
     const requester = formatMention(spec.requester);
     const files = clusters.flatMap(({ credentialFile }) => credentialFile ?? []);
     return compact([
-      spec.exportedInConsole && `${requester} exported them in OCP ${spec.source}'s console.`,
+      spec.exportedInConsole && `${requester} confirmed their export in OCP ${spec.source}'s console.`,
       files.length > 0 &&
-        `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
+        `${requester} received ${files.length > 1 ? 'the files' : formatNames(files)} by direct message, and has the encryption key.`,
     ]);
   }
   if (kind === 'backup-pending' || kind === 'backup-overdue') return [];
@@ -254,45 +236,23 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
   return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Ask OceanBase support how to clear it.\n${OLD_RECORD_WARNING}`;
 }
 
-/** Opens the next step for a request's follow-ups with who must act, and when. Routine work has no such opening. */
-export function formatFollowUpOpening(view: RequestView): string | undefined {
-  const { followUps } = view.status;
-  const unsettled = listUnsettledClusters(view.status);
-  const owner = formatManualOwner(unsettled, view);
-  if (owner !== undefined)
-    return `*Next step:* ${owner} *Ask them now.* If they do not answer within ${WAIT_LIMIT_MINUTES} minutes, it is your job.`;
-  if (unsettled.length > 0) return `*Next step:* ${formatActNow(view)}`;
-  if (followUps.every(isRoutine)) return undefined;
-  if (followUps[0]?.kind === 'obproxy-takeover')
-    return `*Next step:* Finish the OBProxy takeover, and confirm it with ${formatButtonReference('close-follow-ups', view.status)}.`;
-  const cost = followUps.some(areBackupsOff)
-    ? 'Until then, *these backups do not run*, so do not wait past the next morning.'
-    : 'Until then, these backups may be off.';
-  return `*Next step:* ${formatCanWait(view, cost)}`;
-}
-
 /** Formats the next step for some follow-ups, by default those of the clusters that are not safely in one OCP. Empty if there are none. */
-export function formatUnsettledLines(
+export function formatFollowUpSteps(
   view: RequestView,
   followUps = listUnsettledFollowUps(view.status),
+  severity = view.status.severity,
 ): string[] {
-  return compact([
-    formatFollowUpOpening({ ...view, status: { ...view.status, followUps } }),
-    ...groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, view)),
-  ]);
-}
-
-/** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */
-export function formatDailyReminder(view: RequestView, mentions: string): Reply {
-  const { followUps } = view.status;
-  const headline = `Reminder: ${formatCount(followUps.length, 'follow-up')} ${selectPlural(followUps.length, 'is', 'are')} still open.`;
-  const notification = compact([getFollowUpIcon(followUps), mentions, headline]).join(' ');
-  const text = compact([
-    notification,
-    listUnsettledFollowUps(view.status).length > 0 && formatFollowUpOpening(view),
-    ...formatFollowUpItems(view),
-    !followUps.every((followUp) => needsReason(followUp, view.spec)) &&
-      `Afterward, click ${formatButtonReference('close-follow-ups', view.status)} on the card or in \`/moveout status\`.`,
-  ]).join('\n');
-  return { text, notification, topic: { kind: 'daily-reminder' } };
+  const [first, ...others] = groupFollowUps(followUps);
+  if (first === undefined) return [];
+  if (first[0].kind === 'backup-pending')
+    return [first, ...others].map((group) => formatFollowUpItem(group, view));
+  const owner = formatManualOwner(listUnsettledClusters({ ...view.status, followUps }), view);
+  return [
+    formatNextStep(severity, [
+      owner &&
+        `Ask before you change anything: ${owner} Continue if there is no answer within ${WAIT_LIMIT_MINUTES} minutes.`,
+      formatFollowUpGroup(first, view),
+    ]),
+    ...others.map((group) => formatFollowUpItem(group, view)),
+  ];
 }

@@ -1,6 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import type { FollowUpKind } from '../../domain/follow-up/follow-up.ts';
+import { isRoutine } from '../../domain/follow-up/follow-up.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity, isEndangering } from '../../domain/status/request-status.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../domain/status/status.ts';
 import { formatSetback } from './cluster-notes.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
+import { FOLLOW_UP_STATES } from './follow-up-names.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
 import { formatCode, formatPlainName } from './mrkdwn.ts';
 import type { RequestView } from './view-context.ts';
@@ -24,17 +25,6 @@ import type { RequestView } from './view-context.ts';
 type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
 
 const MAX_HEADLINE_NAMES = 2;
-
-/** What a final headline says about its worst follow-up. It leaves out routine ones. */
-const FOLLOW_UP_RISKS: Partial<Record<FollowUpKind, string>> = {
-  unmanaged: 'monitoring and backups are off',
-  'location-unknown': 'monitoring and backups may be off',
-  'obproxy-takeover': 'an OBProxy needs a takeover',
-  'backups-off': 'backups are off',
-  'first-backup': 'a first backup is needed',
-  'backup-overdue': 'a first backup is overdue',
-  'backups-unknown': 'backups may be off',
-};
 
 /**
  * Formats a request's headline, without its icon.
@@ -146,14 +136,13 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   // Then the outcome already says that the takeover is open.
   const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
   const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
-  const risk = worst && FOLLOW_UP_RISKS[worst.kind];
-  if (risk === undefined) return outcome;
+  if (worst === undefined || isRoutine(worst)) return outcome;
   const affected = listAffectedClusters(
     status,
-    status.followUps.filter(({ kind }) => kind === worst?.kind),
+    status.followUps.filter(({ kind }) => kind === worst.kind),
   );
   const scope = status.clusters.length > 1 && affected.length > 0 ? ` for ${name(affected)}` : '';
-  return `${outcome} · ${risk}${scope}`;
+  return `${outcome} · ${FOLLOW_UP_STATES[worst.kind]}${scope}`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

@@ -17,16 +17,6 @@ export function formatNextStep(severity: Severity, steps: TextParts): string {
   return compact([severity === 'critical' ? '*Act now:*' : '*Next step:*', ...steps]).join(' ');
 }
 
-/** Opens a next step that cannot wait. */
-export function formatActNow({ spec }: RequestView): string {
-  return `${formatMention(spec.requester)} or whoever is on call must *act now*.`;
-}
-
-/** Opens a next step that can wait. `cost` is a sentence that says what waiting costs. */
-export function formatCanWait({ spec }: RequestView, cost: string): string {
-  return `This *can wait* for ${formatMention(spec.requester)}. ${cost}`;
-}
-
 /** Says who is finishing the migration of one of these clusters manually, and since when; `undefined` if no one is. */
 export function formatManualOwner(clusters: readonly ClusterStatus[], view: RequestView): string | undefined {
   const open = listClustersInPhase({ clusters }, 'handed-off').filter(

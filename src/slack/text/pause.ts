@@ -9,11 +9,11 @@ import {
 import { formatButtonReference } from './actions.ts';
 import { formatLastProblem, formatSetback } from './cluster-notes.ts';
 import { formatTimeAgo } from './dates.ts';
-import { formatUnsettledLines } from './follow-ups.ts';
+import { formatFollowUpSteps } from './follow-ups.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters, selectPlural } from './lists.ts';
 import { compact, formatMention } from './mrkdwn.ts';
-import { formatCanWait, formatSteps } from './next-step.ts';
+import { formatNextStep } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Announces the pause after the canary. */
@@ -26,15 +26,14 @@ export function formatPauseText(view: RequestView): string {
   const [main] = texts;
   if (main === undefined) return '';
   const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
-  const steps = formatSteps([...texts.map(({ check }) => check), main.decision]);
+  const steps = compact([...texts.map(({ check }) => check), main.decision]);
   const urgent = listUnsettledFollowUps(view.status);
-  const unsettled = formatUnsettledLines(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
-  const owner = formatCanWait(view, `The queued clusters stay in OCP ${view.status.source} until then.`);
-  const opening =
+  const unsettled = formatFollowUpSteps(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
+  const nextStep =
     unsettled.length > 0
-      ? [...unsettled, '*After that, for the queued clusters only:*']
-      : [`*Next step:* ${owner}`];
-  return compact([...causes, ...opening, steps]).join('\n');
+      ? `*After that, for the queued clusters:* ${steps.join(' ')}`
+      : formatNextStep(view.status.severity, steps);
+  return compact([...causes, ...unsettled, nextStep]).join('\n');
 }
 
 /** The wording of one reason for a pause, as whole sentences. */
@@ -55,13 +54,13 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   if (pause.reason === 'operator')
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
-      decision: `When the migration should continue, click ${resume}.`,
+      decision: `Click ${resume} when the migration should continue.`,
     };
   if (pause.reason === 'unapproved-result')
     return {
       summary: 'The request also paused after a result that was worse than approved.',
       check: 'Make sure that the queued clusters will not have the same problem.',
-      decision: `Click ${resume}.`,
+      decision: `Then click ${resume}.`,
     };
   if (pause.reason === 'downtime') {
     const downtime =
@@ -79,12 +78,12 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   if (pause.reason === 'canary') {
     const result = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
     return {
-      summary: 'The request also paused after the first cluster, so that you can check the result.',
+      summary: 'The request also paused after the first cluster.',
       check:
         status.target === undefined
           ? `Take ${names} over in the new OCP. Check that ${result}.`
           : `In ${formatOcpLink(status.target, view)}, check that ${result}.`,
-      decision: `Click ${resume}.`,
+      decision: `Then click ${resume}.`,
     };
   }
   const lastProblem = clusters[0] && formatLastProblem(clusters[0], view);
@@ -92,7 +91,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
     summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
     cause: lastProblem && `*Last problem:* ${lastProblem}`,
     check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
-    decision: `Click ${resume}, or choose ${cancel} from the ⋯ menu.`,
+    decision: `Then click ${resume}, or choose ${cancel} from the ⋯ menu.`,
   };
 }
 

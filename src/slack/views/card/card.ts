@@ -6,7 +6,7 @@ import { isRoutine } from '../../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../../domain/request/events.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
-import { findMainProblem } from '../../../domain/status/request-status.ts';
+import { findMainProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
@@ -16,6 +16,7 @@ import {
   listAffectedClusters,
   listClustersInPhase,
   listMigrationClusters,
+  listPressingFollowUps,
   listUnsettledClusters,
   listUnsettledFollowUps,
   type RequestStatus,
@@ -33,16 +34,12 @@ import {
   formatPerCluster,
 } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
-import {
-  formatFollowUpItem,
-  formatFollowUpOpening,
-  formatUnsettledLines,
-  groupFollowUps,
-} from '../../text/follow-ups.ts';
+import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../../text/lists.ts';
 import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import { formatManualOwner } from '../../text/next-step.ts';
 import { formatPauseText, formatUpcomingPause } from '../../text/pause.ts';
 import { formatProblem } from '../../text/problems.ts';
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../../text/progress-line.ts';
@@ -116,10 +113,21 @@ function describeRequest(view: RequestView): CardBody {
 function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
+  // A more urgent follow-up takes the next step. That of the problem is in its alert.
+  const isOutranked = status.severity !== getProblemSeverity(problem, status);
   return {
     fields: listFacts(describeProblemClusters(problem, status)),
-    lines: [`*Problem:* ${text.problem}`, text.nextStep],
-    notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
+    lines: [`*Problem:* ${text.problem}`, ...(isOutranked ? formatTopFollowUps(view) : [text.nextStep])],
+    notes: [
+      hasSeveralMigrations(status) && formatProgressLine(view),
+      ...(isOutranked
+        ? []
+        : [
+            formatManualOwner(listUnsettledClusters(status), view),
+            ...formatTasks(view, listUnsettledFollowUps(status)),
+          ]),
+      ...formatOpenNotes(view),
+    ],
   };
 }
 
@@ -184,14 +192,14 @@ function describeProgress(view: RequestView): CardBody {
   if (hasSeveralMigrations(status))
     return {
       lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`],
-      notes: formatOpenNotes(view),
+      notes: [...formatFollowUpSteps(view), ...formatOpenNotes(view)],
     };
   return {
     fields: listFacts(
       status.clusters,
       status.target === undefined ? NO_MONITORING : 'No OCP until the takeover finishes',
     ),
-    notes: formatOpenNotes(view),
+    notes: [...formatFollowUpSteps(view), ...formatOpenNotes(view)],
   };
 }
 
@@ -212,15 +220,12 @@ function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findMainProblem(status);
   const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
-  // The next step of a pause already has these.
-  const unsettled = status.phase === 'paused' && mainProblem === undefined ? [] : formatUnsettledLines(view);
   return [
     ...others.map((problem) => `${SEVERITY_ICONS.warning} ${formatOtherProblem(problem, view)}`),
-    ...unsettled,
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
-    ...(showsChores(status) ? formatTopFollowUps(view) : []),
+    ...(showsChores(status) ? formatTopFollowUps(view, formatTasks) : []),
   ];
 }
 
@@ -230,14 +235,18 @@ function formatOtherProblem(problem: Problem, view: RequestView): string {
   return `The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
 }
 
-function formatTopFollowUps(view: RequestView): TextParts {
-  const { followUps } = view.status;
-  const unsettled = listUnsettledFollowUps(view.status);
-  const urgent = [...unsettled, ...followUps.filter(({ kind }) => kind === 'obproxy-takeover')];
-  const groups = groupFollowUps(unsettled.length > 0 ? urgent : followUps).slice(0, MAX_FOLLOW_UPS);
-  const hiddenCount = followUps.length - groups.flat().length;
+function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): string[] {
+  return groupFollowUps(followUps).map((group) => formatFollowUpItem(group, view));
+}
+
+function formatTopFollowUps(view: RequestView, format: typeof formatTasks = formatFollowUpSteps): TextParts {
+  const { status } = view;
+  const candidates =
+    listUnsettledFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
+  const shown = groupFollowUps(candidates).slice(0, MAX_FOLLOW_UPS).flat();
+  const hiddenCount = status.followUps.length - shown.length;
   return [
-    ...groups.map((group) => formatFollowUpItem(group, view)),
+    ...format(view, shown),
     hiddenCount > 0 &&
       `${formatCount(hiddenCount, 'more follow-up')} ${selectPlural(hiddenCount, 'is', 'are')} in the thread.`,
   ];
@@ -266,7 +275,7 @@ function describeOpenWork(view: RequestView): CardBody {
   );
   return {
     fields: listFacts(unsettled.length > 0 ? unsettled : affected, NO_MONITORING),
-    lines: [formatFollowUpOpening(view), ...formatTopFollowUps(view)],
+    lines: formatTopFollowUps(view),
   };
 }
 

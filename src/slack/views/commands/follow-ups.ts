@@ -10,6 +10,7 @@ import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildButtonRow, buildSections, formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
 import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
+import { formatClusters } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import type { ListedRequest } from './request-list.ts';
@@ -35,12 +36,12 @@ export function renderFollowUps(requests: readonly ListedRequest[]): KnownBlock[
 
 function formatEntry(request: ListedRequest): string[] {
   const { status, cardLink } = request;
-  const [oldest] = listAffectedClusters(status, status.followUps)
-    .flatMap(({ checkedAt }) => checkedAt ?? [])
-    .sort();
+  const clusters = listAffectedClusters(status, status.followUps);
+  const [oldest] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
   const heading = compact([
-    getFollowUpIcon(status.followUps),
+    getFollowUpIcon(status),
     `*Follow-ups of ${formatLink(cardLink, status.id)}*`,
+    clusters.length === 1 && `· ${formatClusters(clusters)}`,
     oldest && `· Last checked ${formatTime(oldest, request)}`,
   ]);
   return compact([

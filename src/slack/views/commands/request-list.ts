@@ -48,7 +48,10 @@ export function formatListLine(request: ListedRequest, clusterKey?: string): str
 function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
   const outcome = describeOutcome(cluster, status);
   if (outcome === undefined) return undefined;
-  const icon = getFollowUpIcon(status.followUps.filter((followUp) => followUp.cluster === cluster.key));
+  const icon = getFollowUpIcon(
+    status,
+    status.followUps.filter((followUp) => followUp.cluster === cluster.key),
+  );
   return compact([
     `${icon ?? outcome.icon} ${outcome.text}`,
     isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,

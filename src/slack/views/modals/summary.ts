@@ -50,6 +50,7 @@ function formatCluster(cluster: ClusterStatus, view: RequestView): string {
       : `${result} on ${formatFullTime(endedAt, view)}`,
     formatUnmanagedTime(cluster, view),
     phase !== 'queued' && isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
+    cluster.credentialFile && formatCode(cluster.credentialFile),
     formatFailure(reason),
   ]).join(' · ');
 }

@@ -9,7 +9,7 @@ import { getProblemSeverity } from '../../../domain/status/request-status.ts';
 import type { ClusterStatus, RequestStatus } from '../../../domain/status/status.ts';
 import { listAffectedClusters, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatDecision } from '../../text/decisions.ts';
-import { formatFirstBackup, formatUnsettledLines } from '../../text/follow-ups.ts';
+import { formatFirstBackup, formatFollowUpSteps } from '../../text/follow-ups.ts';
 import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters } from '../../text/lists.ts';
@@ -115,12 +115,13 @@ export function formatResultHeadline(
 
 /** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
 export function formatResultAlert(results: Results, view: RequestView, mentions: string): Reply {
-  const prefix = `${SEVERITY_ICONS[isAboutLocation(results[0]) ? 'critical' : 'warning']} ${mentions}`;
+  const severity = isAboutLocation(results[0]) ? 'critical' : 'warning';
+  const prefix = `${SEVERITY_ICONS[severity]} ${mentions}`;
   return {
     text: compact([
       `${prefix} *${formatResultHeadline(results, view)}*`,
       results[0].kind === 'first-backup' && formatFirstBackup(results[0], view),
-      ...formatUnsettledLines(view, results),
+      ...formatFollowUpSteps(view, results, severity),
       view.status.pause !== undefined && 'No further cluster starts until someone resumes the request.',
     ]).join('\n'),
     notification: `${prefix} ${formatResultHeadline(results, view, formatPlainName)}`,

@@ -6,6 +6,7 @@ import {
   isWatchedCluster,
   listClustersInPhase,
   listMigrationClusters,
+  listPressingFollowUps,
   listUnsettledClusters,
 } from '../../../domain/status/status.ts';
 import { formatBackupResult } from '../../text/backups.ts';
@@ -13,7 +14,7 @@ import { formatAbortedMoveOut } from '../../text/cluster-notes.ts';
 import { formatElapsed, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
-import { formatAdviceLines, formatChecklistLines, formatUnsettledLines } from '../../text/follow-ups.ts';
+import { formatAdviceLines, formatChecklistLines, formatFollowUpSteps } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from '../../text/lists.ts';
@@ -141,7 +142,7 @@ export function formatFinalMessage(view: RequestView, userName?: string): Reply 
             `*${selectPlural(unsettled.length, 'Cluster', 'Clusters')}:* ${formatClusters(unsettled)}`,
           ...formatFactLines(unsettled),
         ]),
-    ...formatUnsettledLines(view),
+    ...formatFollowUpSteps(view, listPressingFollowUps(status)),
   ]);
 }
 

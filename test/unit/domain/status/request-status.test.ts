@@ -26,7 +26,7 @@ testRule(
     'batch, canary: migrate | paused, warning, resume',
     'batch, canary: downtime, settle | paused, none, 10:01',
     'batch: move-out, paused, ended rolled-back, check hz | paused, none, 10:03, resume',
-    'batch: move-out, ended handed-off, check none | paused, warning, 10:02',
+    'batch: move-out, ended handed-off, check none | paused, critical, 10:02',
     'batch: move-out, ended rolled-back, check hz, closed canceled | rolled-back, none',
     'batch: migrate, closed canceled | incomplete, warning',
     'ended not-migrated | incomplete, warning',

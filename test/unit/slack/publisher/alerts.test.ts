@@ -70,7 +70,7 @@ it.each<ScriptRow>([
     'announces the pause after a hand-off once no migration is in progress, but not to the user who clicked',
     `start, run, next, moved by hand => 🚨 @operators #channel
      hand off, unmanaged => nothing
-     previous, confirm, finish => ⚠️ <@U0ADA>`,
+     previous, confirm, finish => 🚨 <@U0ADA>`,
   ],
   [
     'gives no all-clear while an attempt is unanswered, or the migration has another problem',

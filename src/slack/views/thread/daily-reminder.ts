@@ -1,0 +1,32 @@
+import { needsReason } from '../../../domain/follow-up/follow-up.ts';
+import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
+import { listAffectedClusters } from '../../../domain/status/status.ts';
+import { formatButtonReference } from '../../text/actions.ts';
+import { FOLLOW_UP_STATES } from '../../text/follow-up-names.ts';
+import { formatFollowUpSteps, getFollowUpIcon } from '../../text/follow-ups.ts';
+import { formatHeadlineNames } from '../../text/headline.ts';
+import { compact, formatPlainName } from '../../text/mrkdwn.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import type { Reply } from './reply.ts';
+
+/** Formats the morning's report of a request's open follow-ups, addressed to the formatted `mentions`, which may be empty. */
+export function formatDailyReminder(view: RequestView, mentions: string): Reply {
+  const { followUps } = view.status;
+  const [worst] = followUps;
+  const clusters = listAffectedClusters(
+    view.status,
+    followUps.filter(({ kind }) => kind === worst?.kind),
+  );
+  const headline = compact([
+    worst && FOLLOW_UP_STATES[worst.kind],
+    formatHeadlineNames(clusters, formatPlainName),
+  ]).join(' for ');
+  const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
+  const text = compact([
+    notification,
+    ...formatFollowUpSteps(view, followUps, getFollowUpSeverity(view.status)),
+    !followUps.every((followUp) => needsReason(followUp, view.spec)) &&
+      `Afterward, click ${formatButtonReference('close-follow-ups', view.status)} on the card or in \`/moveout status\`.`,
+  ]).join('\n');
+  return { text, notification, topic: { kind: 'daily-reminder' } };
+}
