@@ -100,9 +100,10 @@ function listMissingBackups(
   });
 }
 
-/** Whether OCP, or someone in its console, has got further with one of the backups that the migration stalled on. */
+/** Whether one of the backups that the migration stalled on has changed, or someone has returned its cluster. */
 function hasMissingBackupChanged(context: PlannerContext, clusters: readonly ArrivedCluster[]): boolean {
   const { missingBackups = [] } = context.migration.history.stall ?? {};
+  if (clusters.some(({ listed }) => listed.ocp !== context.request.spec.target)) return true;
   return clusters.some((cluster) =>
     cluster.strategies.some((strategy) => {
       const missing = missingBackups.find(
