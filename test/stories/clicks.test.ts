@@ -205,3 +205,11 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
     ]);
     expect((await trial.openForm('loyalty')).hasField('phrase')).toBe(true);
   }));
+
+it('offers a button for the cluster that a mistyped name may mean', () =>
+  runTrial({}, async (trial) => {
+    const form = await trial.openForm('paymnets');
+    await form.click('form.open.0');
+    await trial.settle(form);
+    expect(form.hasField('phrase')).toBe(true);
+  }));

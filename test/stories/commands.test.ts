@@ -152,7 +152,7 @@ it('responds to status although the check of the follow-ups fails or hangs, or t
       .mockRejectedValueOnce(new TypeError())
       .mockReturnValue(new Promise(() => undefined));
     await slack.ask('status');
-    expect(await slack.ask('status hz')).toContain('Not today');
+    expect(await slack.ask('hz')).toContain('Not today');
     expect(check).toHaveBeenCalledTimes(2);
   }));
 

@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
-import { formatBackupForecast } from '../text/backups.ts';
+import { formatSchedules } from '../text/backups.ts';
 import { formatRejectedInput } from '../text/errors.ts';
 import { formatExpectedDuration, formatOcpConstant } from '../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../text/findings.ts';
@@ -25,7 +25,9 @@ export const CHECK_AGAIN_LABEL = 'Check Again';
 export function formatFormIntro(preview: RequestView, clusters: readonly Cluster[]): string[] {
   const { spec } = preview;
   const count = clusters.length;
-  const verdict = `✓ *${formatHeadlineNames(preview.status.clusters)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
+  // The form shows the off-peak warning at its Start field.
+  const warnings = formatWarnings({ ...preview, spec: { ...spec, hours: undefined } });
+  const verdict = `${warnings.length === 0 ? '✓ ' : ''}*${formatHeadlineNames(preview.status.clusters)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
   const areRunning = clusters.every(({ status }) => status === 'RUNNING');
   return compact([
     areRunning
@@ -34,9 +36,8 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
     ...formatSkippedClusters(spec),
     ...formatFacts(preview, clusters),
     spec.migrations.length > 1 && formatExpectedDuration(preview),
-    ...formatBackupForecast(spec),
-    // The form shows the off-peak warning at its Start field.
-    ...formatWarnings({ ...preview, spec: { ...spec, hours: undefined } }),
+    formatSchedules(spec),
+    ...warnings,
   ]);
 }
 

@@ -42,8 +42,15 @@ import {
 import { formatBlockedCluster, formatExistingRequest, formatLockedClusters } from './notices.ts';
 import { formatSelectionLimit } from './preselection.ts';
 import { loadTargetRequirements } from './target-loader.ts';
-import { renderForm, renderLoadingView, renderNoticeModal, renderStandbyButtons } from './view.ts';
+import {
+  renderForm,
+  renderLoadingView,
+  renderNoticeModal,
+  renderStandbyButtons,
+  renderSuggestionButtons,
+} from './view.ts';
 
+const MAX_SUGGESTION_BUTTONS = 5;
 const PICKER_QUESTION = 'Which clusters do you want to move out?';
 
 /** Opens a loading view at once, because Slack's trigger ID expires after three seconds, and then fills it. */
@@ -175,6 +182,11 @@ async function renderUnmatchedName(
 ): Promise<RenderedModal> {
   const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
   if (!isUnknown) return renderNoticeModal(text, []);
+  if (suggestions.length > 0 && suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0)
+    return renderNoticeModal(
+      `${text}\nDid you mean one of these clusters?`,
+      renderSuggestionButtons(suggestions),
+    );
   if (suggestions.length === 0)
     return renderNoticeModal(`${text}\n${formatTypoHint(listSimilarCommands(query))}`, []);
   return renderClusterPicker(

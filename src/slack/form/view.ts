@@ -80,6 +80,19 @@ export function renderStandbyButtons(
   return canGoTogether ? [groupButton, ...standbyButtons] : standbyButtons;
 }
 
+/** Renders a button for each similar cluster. */
+export function renderSuggestionButtons(suggestions: readonly ClusterIdentity[]): Button[] {
+  return suggestions.map((suggestion, index) => {
+    const { ocp } = suggestion;
+    const value = encodeSelection({ ocp, clusters: [getClusterKey(suggestion)] });
+    return buildButton(
+      `${getClusterKey(suggestion)} in OCP ${ocp}`,
+      `${OPEN_FORM_ACTION_ID}.${index}`,
+      value,
+    );
+  });
+}
+
 /** Reloads the modal's selection from its session, because 50 cluster keys do not fit in a button value. */
 export const CHECK_AGAIN_ACTION_ID = `${OPEN_FORM_ACTION_ID}.again`;
 

@@ -21,7 +21,13 @@ import {
 import { renderFollowUps } from '../views/commands/follow-ups.ts';
 import { formatSummary } from '../views/modals/summary.ts';
 import { formatRequestLine, loadRequestsWithFollowUps } from './request-list.ts';
-import { explainNoMatch, handleActionCommand, handleStatusCommand, loadRequestById } from './status.ts';
+import {
+  explainNoMatch,
+  findNamedOcp,
+  handleActionCommand,
+  handleStatusCommand,
+  loadRequestById,
+} from './status.ts';
 import { authorizeViewer, checkViewAccess } from './view-access.ts';
 
 interface Subcommand {
@@ -52,7 +58,8 @@ export async function handleCommand(
   const text = command.text.replaceAll(/[`*]/g, '');
   // The input is truncated to bound the search for similar names. The keys of a full request still fit.
   const words = text.trim().slice(0, 4_000).split(/\s+/);
-  const { subcommand, argument } = parseCommand(words);
+  const isOcpName = findNamedOcp(slack, words.join(' ')) !== undefined;
+  const { subcommand, argument } = parseCommand(isOcpName ? ['status', ...words] : words);
   if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
   const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
   const denial = await authorizeViewer(slack, userId, subcommand.name, role);

@@ -33,9 +33,7 @@ export async function handleStatusCommand(slack: ListenerContext, query: string)
   await recheckFollowUps(slack);
   const openRequests = await slack.engine.loadOpenRequests();
   if (query === '') return loadOverview(slack, openRequests);
-  const ocpName = query.toLowerCase().replace(/^ocp /, '');
-  // In practice mode, users may omit the prefix of the OCP's name.
-  const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
+  const ocp = findNamedOcp(slack, query);
   if (ocp !== undefined)
     return handleOcpStatusCommand(slack, ocp.name).catch((error: unknown) =>
       buildMessage(
@@ -48,6 +46,12 @@ export async function handleStatusCommand(slack: ListenerContext, query: string)
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
   return renderRequestStatus(await loadListedRequest(slack, request), query);
+}
+
+/** Finds the OCP that a user has named. In practice mode, they may omit the prefix of its name. */
+export function findNamedOcp({ engine }: ListenerContext, query: string) {
+  const typed = query.toLowerCase().replace(/^ocp /, '');
+  return engine.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
 }
 
 /** Prefers the requests that still have to migrate the named cluster to those that are done with it. */

@@ -6,11 +6,13 @@ import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts';
 import { compact } from './mrkdwn.ts';
 
-export const FIRST_BACKUP_LOAD =
-  'First backups are full backups and may overlap, which adds load to the databases and the backup storage.';
-
-/** Says how many schedules Moveout recreates, how many clusters need manual work, and who starts first backups, as mrkdwn lines. */
+/** Says what happens to the schedules, and who starts first backups, as mrkdwn lines. */
 export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
+  return compact([formatSchedules(spec, maxNames), formatFirstBackups(spec)]);
+}
+
+/** Says how many schedules Moveout recreates, and how many clusters need manual work. */
+export function formatSchedules(spec: RequestSpec, maxNames?: number): string {
   const clusters = spec.migrations.flat();
   const select = (forecast: ReturnType<typeof forecastBackups>) =>
     clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
@@ -27,10 +29,10 @@ export function formatBackupForecast(spec: RequestSpec, maxNames?: number): stri
     scheduleCount > 0 &&
       `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}${formatPaused(pausedCount)}.`,
     manual.length > 0 &&
-      `${formatClause(manual, 'needs', 'need')} someone to set up or start backups in ${formatTarget(spec)}${names}.`,
+      `${formatClause(manual, 'needs', 'need')} manual work in ${formatTarget(spec)}${names}.`,
     none.length > 0 && `${formatClause(none, 'has', 'have')} no backup strategy in OCP ${spec.source}.`,
   ]);
-  return compact([`*Backups:* ${sentences.join(' ')}`, formatFirstBackups(spec)]);
+  return `*Backups:* ${sentences.join(' ')}`;
 }
 
 function formatFirstBackups(spec: RequestSpec): string | undefined {
@@ -42,7 +44,7 @@ function formatFirstBackups(spec: RequestSpec): string | undefined {
   const need = `${formatTarget(spec)} ${isCertain ? 'needs' : 'may need'} a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
   const object = selectPlural(count, 'this backup', 'these backups');
   return spec.startsFirstBackups
-    ? `${need} Moveout starts ${object} right after the takeover. ${FIRST_BACKUP_LOAD}`
+    ? `${need} Moveout starts ${object} after the takeover. Full backups add load.`
     : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
 }
 

@@ -36,7 +36,7 @@ export function formatWarnings({ spec }: RequestView, maxNames?: number): string
     emptyTarget &&
       `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
     clusters.some(({ addsHosts }) => addsHosts) &&
-      `Moveout cannot test whether OCP ${spec.target} can add the hosts (SSH credential, \`ocp.site.url\`, clock check). To test that first, add a spare host there.`,
+      `Adding hosts to OCP ${spec.target} is untested (SSH credential, \`ocp.site.url\`, clock check). Adding a spare host tests it.`,
     ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
 }
@@ -88,7 +88,7 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
     case 'backups-unread':
       return `OCP ${warning.ocp} did not report the backup strategy for ${formatScopes(warning.scopes)}. Write the settings down now, because the move-out deletes them.`;
     case 'backups-not-reproducible':
-      return `Moveout cannot recreate the backup strategy for ${formatScopes(warning.scopes)}, because ${explainObstacle(warning.obstacle, warning.ocp)} After the move-out, these backups are off until you set them up in the new OCP.`;
+      return `Backups of ${formatScopes(warning.scopes)} stop until you set them up in the new OCP, because ${explainObstacle(warning.obstacle, warning.ocp)}`;
     case 'shared-storage':
       return `The cluster uses shared storage, and no OCP up to V4.5.1 can take over such a cluster. If it moves out, it may stay unmanaged, without monitoring or backups. Leave it in OCP ${warning.ocp} unless you know that the new OCP supports it.`;
     case 'service-name-conflict':
@@ -102,7 +102,7 @@ export function formatClusterWarning(warning: ClusterWarning, clusterSpecs?: rea
 function explainObstacle(obstacle: PermanentObstacle, source: string): string {
   switch (obstacle) {
     case 'separate-log-storage':
-      return `it archives logs in separate storage. Write the settings in OCP ${source} down now, before the move-out deletes them.`;
+      return `the strategy archives logs in separate storage. Write the settings in OCP ${source} down now, before the move-out deletes them.`;
     case 'storage-key-missing':
       return `OCP ${source} does not reveal the storage key. Have that key ready.`;
     case 'ocp-too-old':

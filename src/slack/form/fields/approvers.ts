@@ -14,8 +14,7 @@ export const APPROVERS_FIELD: FormField = {
       requiredApprovals > 1 && `${requiredApprovals} approvals are required.`,
       approverGroups.length > 0 && 'Leave this empty to notify the default approvers.',
     ]).join(' ');
-    const placeholder = { type: 'plain_text' as const, text: 'Who should approve?' };
-    const select = { type: 'multi_users_select' as const, action_id: APPROVERS_BLOCK_ID, placeholder };
+    const select = { type: 'multi_users_select' as const, action_id: APPROVERS_BLOCK_ID };
     const initialUsers = userIds.length === 0 ? {} : { initial_users: userIds };
     return [
       buildInput(

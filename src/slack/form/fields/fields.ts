@@ -5,7 +5,13 @@ import { validateConfirmationPhrase, validateEncryptionKey } from '../../../doma
 import { getSelectedValues, getTextValue, type ViewState } from '../../modals/view-state.ts';
 import { buildCheckbox, buildSection, buildTextInput } from '../../text/blocks.ts';
 import { formatInputError } from '../input-errors.ts';
-import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from '../model.ts';
+import {
+  type FormField,
+  type FormModel,
+  getFormTakeoverPrompts,
+  hasCanary,
+  needsFirstBackups,
+} from '../model.ts';
 import { APPROVERS_FIELD } from './approvers.ts';
 import { FIRST_BACKUPS_FIELD } from './first-backups.ts';
 import { HOSTS_BLOCK_ID, parseRetainedHosts, renderHostsField, validateHosts } from './hosts.ts';
@@ -27,14 +33,14 @@ const CANARY_BLOCK_ID = 'canary';
 /** The block ID of the confirmation phrase, which is the form's last field. */
 export const PHRASE_BLOCK_ID = 'phrase';
 
+function createHeading(text: string): FormField {
+  return { id: text, render: () => [{ type: 'header', text: { type: 'plain_text', text } }] };
+}
+
+/** The target comes before the three groups, because it decides which fields they have. */
 const FORM_FIELDS: readonly FormField[] = [
   TARGET_OCP_FIELD,
-  // Of the takeover's inputs, only the connection mode is a value of the form. The others are secrets.
-  {
-    id: CONNECTION_MODE_BLOCK_ID,
-    render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
-    parse: (state) => ({ connectionMode: parseConnectionMode(state) }),
-  },
+  createHeading('Move-out'),
   {
     id: HOSTS_BLOCK_ID,
     render: renderHostsField,
@@ -42,7 +48,6 @@ const FORM_FIELDS: readonly FormField[] = [
     validate: validateHosts,
   },
   OBPROXY_FIELD,
-  FIRST_BACKUPS_FIELD,
   {
     id: EXPORTED_BLOCK_ID,
     isVisible: ({ ocp }) => ocp.needsManualExport === true,
@@ -69,6 +74,19 @@ const FORM_FIELDS: readonly FormField[] = [
     validate: (state) => formatInputError(validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))),
   },
   {
+    ...createHeading('Takeover'),
+    isVisible: (form) =>
+      needsFirstBackups(form) || renderTakeoverFields(getFormTakeoverPrompts(form)).length > 0,
+  },
+  // Of the takeover's inputs, only the connection mode is a value of the form. The others are secrets.
+  {
+    id: CONNECTION_MODE_BLOCK_ID,
+    render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
+    parse: (state) => ({ connectionMode: parseConnectionMode(state) }),
+  },
+  FIRST_BACKUPS_FIELD,
+  createHeading('Approval'),
+  {
     id: REASON_BLOCK_ID,
     render: ({ values }) => [
       buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', max_length: 500, initialValue: values.reason }),
@@ -93,7 +111,7 @@ const FORM_FIELDS: readonly FormField[] = [
     id: CANARY_BLOCK_ID,
     isVisible: ({ migrations }) => migrations.length > 1,
     render: (form) => {
-      const text = 'Pause after the first cluster, so that someone can check it';
+      const text = 'Pause after the first cluster';
       return [
         buildCheckbox(
           { id: CANARY_BLOCK_ID, label: 'Pause for a check', optional: true },

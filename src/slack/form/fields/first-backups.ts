@@ -1,7 +1,8 @@
+import { countFirstBackups } from '../../../domain/follow-up/backup-forecast.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
-import { FIRST_BACKUP_LOAD } from '../../text/backups.ts';
 import { buildCheckbox } from '../../text/blocks.ts';
-import { type FormField, needsFirstBackups } from '../model.ts';
+import { formatCount } from '../../text/lists.ts';
+import { type FormField, needsFirstBackups, toRequestPreview } from '../model.ts';
 
 const BLOCK_ID = 'first-backups';
 
@@ -9,10 +10,12 @@ const BLOCK_ID = 'first-backups';
 export const FIRST_BACKUPS_FIELD: FormField = {
   id: BLOCK_ID,
   isVisible: needsFirstBackups,
-  render: ({ values: { target, startsFirstBackups = true } }) => {
-    const hint = `${FIRST_BACKUP_LOAD} If you uncheck this, each tenant's backups are off until someone starts its first backup in OCP ${target}.`;
+  render: (form) => {
+    const { target, startsFirstBackups = true } = form.values;
+    const count = countFirstBackups(toRequestPreview(form).spec);
+    const hint = `OCP ${target} runs a tenant's schedule only after one. This adds load.`;
     const field = { id: BLOCK_ID, label: 'First backups', hint, optional: true };
-    const text = 'Start the first backups right after each takeover';
+    const text = `Start a full backup of ${formatCount(count, 'tenant')}`;
     return [{ ...buildCheckbox(field, text, startsFirstBackups), dispatch_action: true }];
   },
   parse: (state) => ({ startsFirstBackups: getSelectedValues(state, BLOCK_ID).length > 0 }),

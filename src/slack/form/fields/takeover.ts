@@ -63,12 +63,12 @@ function renderPasswordField(
 
 function formatPasswordHint({ account, clusters, isRequired }: PasswordPrompt, ocp: string): string {
   const need = `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`;
-  const sharing = `If it differs for up to ${MAX_PASSWORD_INPUTS} clusters, you will be asked for theirs next.`;
+  const sharing = account === 'root@sys' && 'You will be asked again where it differs.';
   return compact([
     clusters.length === 1 ? need : sharing,
-    clusters.length > MAX_PASSWORD_INPUTS && 'For more, set MOVEOUT_PASSWORD_COMMAND.',
-    account === 'proxyro@sys' &&
-      'If you do not know it, read docs/runbook.md before you change it, because that can cut off OBProxies.',
+    clusters.length > MAX_PASSWORD_INPUTS &&
+      `For more than ${MAX_PASSWORD_INPUTS} passwords, set MOVEOUT_PASSWORD_COMMAND.`,
+    account === 'proxyro@sys' && 'Changing it can cut off OBProxies: see docs/runbook.md.',
   ]).join(' ');
 }
 
@@ -84,7 +84,7 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
   const field = {
     id: CONNECTION_MODE_BLOCK_ID,
     label: `How do applications connect to ${subject}?`,
-    hint: 'An OBProxy that has already moved out still counts, although OCP no longer lists it.',
+    hint: 'An OBProxy that has already moved out counts.',
   };
   return {
     ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),

@@ -223,7 +223,7 @@ export function renderDoctorReport(results: readonly CheckResult[]): MessageCont
     ...failed.flatMap((result) => formatResult(SEVERITY_ICONS.error, result)),
     ...warnings.flatMap((result) => formatResult(SEVERITY_ICONS.warning, result)),
     ...passed.flatMap((result) => formatResult('💡', result)),
-    ...skipped.flatMap((result) => formatResult('Skipped', result)),
+    ...(skipped.length === 0 ? [] : [`Not checked: ${skipped.map(({ name }) => name).join(', ')}`]),
     ...(passed.length === 0 ? [] : [`✓ Passed: ${passed.map(({ name }) => name).join(', ')}`]),
   ]);
 }

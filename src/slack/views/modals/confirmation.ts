@@ -154,7 +154,7 @@ function describeApproval(view: RequestView): TextParts {
     hostCount > 0 &&
       `*Hosts:* Moveout deletes ${formatCount(hostCount, 'host')} from OCP ${source}'s inventory. The servers keep running.`,
     spec.exportedInConsole
-      ? `*Passwords:* ${formatMention(spec.requester)} exported them in OCP's console, so Moveout sends no file.`
+      ? `*Passwords:* ${formatMention(spec.requester)} confirmed the export. Moveout cannot verify it.`
       : `*Passwords:* ${formatMention(spec.requester)} receives them in an encrypted file.`,
   ]);
   return [
