@@ -210,7 +210,7 @@ async function checkThread(ada: UserDriver, card: MessageSnapshot): Promise<stri
   const results = [
     // The request for approval, and the approval.
     ada.waitForReply(card, /^@U0GRACE/, LONG_WAIT),
-    ada.waitForReply(card, /^👍 @U0GRACE/, LONG_WAIT),
+    ada.waitForReply(card, /^👍 (Grace Hopper|@U0GRACE)/, LONG_WAIT),
     waitForClosingMessage(ada, card, LONG_WAIT),
   ].map((reply) =>
     reply.then(

@@ -141,7 +141,7 @@ export const SITUATIONS = {
   },
   'reports an approval although Slack goes down between the card and the reply': {
     setup: { requests: [{ migrations: ['payments'] }] },
-    steps: [{ on: 'approved', after: 0.1, do: 'slack', mode: 'down', seconds: 100 }],
+    steps: [{ on: 'approved', after: 0.18, do: 'slack', mode: 'down', seconds: 100 }],
   },
 
   // Guarantee 6: no cluster is abandoned.
