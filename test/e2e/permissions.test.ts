@@ -41,7 +41,7 @@ it('refers a non-member to the channel, and grants access after they join', asyn
     captureEphemeralReply(user, () => user.runCommand('/moveout doctor', channel), channel);
   const partialReport = await runDoctor(olga, 'C0GENERAL');
   expect(partialReport).not.toContain('OCP sh');
-  expect(partialReport).toMatch(/Not checked.*Everything outside Slack/);
+  expect(partialReport).toMatch(/Not checked.*Everything outside Slack.*#C0ONCALL/);
   const report = await runDoctor(ada, CHANNEL);
   for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(report).toContain(hint);
   await controls.join(CHANNEL, olga.id);

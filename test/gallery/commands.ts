@@ -2,6 +2,7 @@
 
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
 import { buildButton, buildSections } from '../../src/slack/text/blocks.ts';
+import { formatAccessDenied } from '../../src/slack/text/errors.ts';
 import { formatAdviceLines, formatChecklistLines } from '../../src/slack/text/follow-ups.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/text/usage.ts';
 import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/commands/app-home.ts';
@@ -15,6 +16,7 @@ import {
   renderRequestControls,
   renderRequestStatus,
   renderStatusOverview,
+  renderUnknownName,
 } from '../../src/slack/views/commands/commands.ts';
 import {
   type DecommissionReport,
@@ -157,7 +159,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
   },
   'damaged file': { ...EMPTY_OCP, verdict: 'no', hasSkippedRecords: true },
   'steps left': BUSY_OCP,
-  'no OBProxy left': { ...ONE_CLUSTER_LEFT, verdict: 'no' },
+  'steps left, and arbitration unknown': { ...ONE_CLUSTER_LEFT, verdict: 'no', isArbitrationUnknown: true },
   'unusual OBProxies': {
     ...EMPTY_OCP,
     verdict: 'no',
@@ -220,11 +222,10 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       openRequests: OPEN_REQUESTS,
       requestsWithFollowUps: [listed('follow-up-credential-import'), listed('follow-up-backups-off')],
     }),
-    'status: nothing open': renderStatusOverview({
-      openRequests: [],
-      requestsWithFollowUps: [],
-      lastFinished: listed('completed'),
-    }),
+    'status: nothing open': renderStatusOverview(
+      { openRequests: [], requestsWithFollowUps: [] },
+      listed('completed'),
+    ),
     'status (large)': renderStatusOverview({
       openRequests: LARGE_REQUESTS,
       requestsWithFollowUps: LARGE_FOLLOW_UPS,
@@ -269,7 +270,12 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       },
       { name: 'Slack channel', kind: 'failed', message: 'Run /invite @Moveout in that channel.' },
     ]),
+    'doctor: outside the channel': renderDoctorReport(
+      [{ name: 'Slack permissions', kind: 'passed' }],
+      formatAccessDenied('not-in-channel', '#on-call'),
+    ),
     help: renderHelp(),
+    'status ordrs': renderUnknownName('There is no cluster named `ordrs`.', [ORDERS_CLUSTER]),
     'mistyped command': formatTypoHint(
       ['stauts', 'Histroy payments', 'payments'].flatMap(listSimilarCommands),
     ),

@@ -34,8 +34,6 @@ it('opens the form, the picker or a notice, depending on the names', () =>
       'orders:1002': 'notice orders:1002 orders:1003 form.open.both form.open.0 form.open.again',
     }))
       expect.soft(outline(await openForm(names)), names).toBe(expected);
-    // A mistyped command is not split into names.
-    expect((await openForm('stauts payments')).text()).toContain('stauts payments');
   }));
 
 it('opens the form for 50 clusters, and the picker for 51', () => {

@@ -182,13 +182,15 @@ async function renderUnmatchedName(
 ): Promise<RenderedModal> {
   const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
   if (!isUnknown) return renderNoticeModal(text, []);
-  if (suggestions.length > 0 && suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0)
+  const commands = listSimilarCommands(query);
+  // In `stauts payments`, the cluster is the argument of a mistyped command, so it must not be suggested.
+  if (suggestions.length === 0 || (commands.length > 0 && query.includes(' ')))
+    return renderNoticeModal(`${text}\n${formatTypoHint(commands)}`, []);
+  if (suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0)
     return renderNoticeModal(
       `${text}\nDid you mean one of these clusters?`,
       renderSuggestionButtons(suggestions),
     );
-  if (suggestions.length === 0)
-    return renderNoticeModal(`${text}\n${formatTypoHint(listSimilarCommands(query))}`, []);
   return renderClusterPicker(
     [
       ...new Map(

@@ -1,8 +1,14 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
-import type { SlackCommandMiddlewareArgs } from '@slack/bolt';
+import type {
+  BlockAction,
+  ButtonAction,
+  RespondFn,
+  SlackActionMiddlewareArgs,
+  SlackCommandMiddlewareArgs,
+} from '@slack/bolt';
 import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
-import { createSkippedCheck, runChecks } from '../../lib/diagnostics.ts';
+import { runChecks } from '../../lib/diagnostics.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';
@@ -37,9 +43,11 @@ interface Subcommand {
   readonly isOpenToWorkspace?: true;
 }
 
+const STATUS: Subcommand = { name: 'status', handle: warnIfIncomplete(handleStatusCommand) };
+
 export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'list', handle: warnIfIncomplete(handleListCommand) },
-  { name: 'status', handle: warnIfIncomplete(handleStatusCommand) },
+  STATUS,
   { name: 'history', handle: warnIfIncomplete(handleHistoryCommand) },
   { name: 'doctor', handle: handleDoctorCommand, isOpenToWorkspace: true },
   { name: 'help', handle: renderHelp, isOpenToWorkspace: true },
@@ -61,6 +69,22 @@ export async function handleCommand(
   const isOcpName = findNamedOcp(slack, words.join(' ')) !== undefined;
   const { subcommand, argument } = parseCommand(isOcpName ? ['status', ...words] : words);
   if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
+  await runSubcommand(slack, subcommand, { argument, userId, respond });
+}
+
+/** Shows the status of a cluster that was suggested for a mistyped name. */
+export function handleSuggestionClick(
+  slack: ListenerContext,
+  { body, action, respond }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
+): Promise<void> {
+  return runSubcommand(slack, STATUS, { argument: action.value ?? '', userId: body.user.id, respond });
+}
+
+async function runSubcommand(
+  slack: ListenerContext,
+  subcommand: Subcommand,
+  { argument, userId, respond }: { argument: string; userId: string; respond: RespondFn },
+): Promise<void> {
   const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
   const denial = await authorizeViewer(slack, userId, subcommand.name, role);
   const response =
@@ -80,7 +104,7 @@ function parseCommand(words: readonly string[]): {
   const [first = '', ...rest] = words;
   const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
-  if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
+  if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return { subcommand: STATUS, argument: first };
   if (!ACTION_WORDS.includes(first.toLowerCase())) return { argument: words.join(' ') };
   return {
     subcommand: { name: 'status', handle: warnIfIncomplete(handleActionCommand) },
@@ -126,14 +150,7 @@ async function handleDoctorCommand(
   _: string,
   userId: string,
 ): Promise<MessageContent> {
-  const isMember = (await checkViewAccess(slack, userId)) === undefined;
-  const checks = slack.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
-  if (!isMember)
-    checks.push(
-      createSkippedCheck(
-        'Everything outside Slack',
-        'These checks run only for users who may view requests.',
-      ),
-    );
-  return renderDoctorReport(await runChecks(checks, (error) => reportError(slack, 'doctor', error)));
+  const denial = await checkViewAccess(slack, userId);
+  const checks = slack.diagnosticChecks.filter(({ isMembersOnly }) => denial === undefined || !isMembersOnly);
+  return renderDoctorReport(await runChecks(checks, (error) => reportError(slack, 'doctor', error)), denial);
 }

@@ -78,11 +78,9 @@ async function loadOverview(
   const { engine } = slack;
   const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
   const [lastFinished] = await loadListedRequests(slack, ended);
-  return renderStatusOverview({
-    openRequests: await loadListedRequests(slack, open),
-    requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
-    lastFinished,
-  });
+  const openRequests = await loadListedRequests(slack, open);
+  const requestsWithFollowUps = await loadRequestsWithFollowUps(slack);
+  return renderStatusOverview({ openRequests, requestsWithFollowUps }, lastFinished);
 }
 
 /** Responds for a cluster that is in no open request, with its last request and its follow-ups. */

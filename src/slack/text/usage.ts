@@ -4,11 +4,7 @@ import { formatCode } from './mrkdwn.ts';
 
 /** The subcommands, in the order in which `help` lists them. */
 export const SUBCOMMAND_HELP = {
-  status: {
-    usage: '[cluster, request ID or OCP]',
-    description:
-      'See open requests and follow-ups. With an OCP, see what is left before you can decommission it.',
-  },
+  status: { usage: '[cluster or request ID]', description: 'Show open requests and follow-ups.' },
   list: { usage: '[part of a name]', description: 'List the clusters in each OCP.' },
   history: {
     usage: '[cluster or request ID]',
@@ -20,20 +16,19 @@ export const SUBCOMMAND_HELP = {
 
 export type SubcommandName = keyof typeof SUBCOMMAND_HELP;
 
-/** Lists the commands that the first word of `input` may be a typo of. */
+/** Lists the commands that the first word of `input` may be a typo of, each with the rest of `input`. */
 export function listSimilarCommands(input: string): string[] {
-  const [word = ''] = input.toLowerCase().split(' ');
+  const [word = '', ...rest] = input.split(' ');
   return Object.keys(SUBCOMMAND_HELP)
-    .filter((name) => isLikelyTypo(word, name))
-    .map((name) => `/moveout ${name}`);
+    .filter((name) => isLikelyTypo(word.toLowerCase(), name))
+    .map((name) => ['/moveout', name, ...rest].join(' '));
 }
 
-const MAX_SUGGESTIONS = 3;
 const disjunction = new Intl.ListFormat('en-US', { type: 'disjunction' });
 
-/** Suggests a few cluster names or commands, if there are any, and points to `help`. */
-export function formatTypoHint(suggestions: readonly string[]): string {
-  const names = suggestions.slice(0, MAX_SUGGESTIONS).map((suggestion) => formatCode(suggestion));
+/** Suggests these commands, if there are any, and points to `help`. */
+export function formatTypoHint(commands: readonly string[]): string {
+  const names = commands.map((command) => formatCode(command));
   const pointer = 'Run `/moveout help` to see all commands.';
   return names.length === 0 ? pointer : `Did you mean ${disjunction.format(names)}? ${pointer}`;
 }

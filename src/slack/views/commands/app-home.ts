@@ -1,40 +1,34 @@
 /** The App Home tab. It has no Approve button, because approval happens only on the card. */
 import type { Button, HomeView } from '@slack/types';
 import { buildButtonRow, buildSection } from '../../text/blocks.ts';
-import { renderAttentionList, renderTitledList, SKIPPED_RECORDS_WARNING } from './commands.ts';
-import { renderFollowUps } from './follow-ups.ts';
-import { formatListEntry, formatListLine, type ListedRequest, splitByActivity } from './request-list.ts';
+import {
+  NOTHING_OPEN_MESSAGE,
+  type OpenWork,
+  renderOpenWork,
+  renderTitledList,
+  SKIPPED_RECORDS_WARNING,
+} from './commands.ts';
+import { formatListLine, type ListedRequest } from './request-list.ts';
 
 /** The label of the button that opens the form. */
 export const NEW_REQUEST_LABEL = 'Request a Migration';
 
 /** What one user sees in App Home. */
-export interface HomeContent {
-  /** The requests that this user can approve. */
-  readonly approvable: readonly ListedRequest[];
-  /** All other open requests. */
-  readonly openRequests: readonly ListedRequest[];
+export interface HomeContent extends OpenWork {
   /** The user's own finished requests, the newest first. */
   readonly recentRequests: readonly ListedRequest[];
-  readonly requestsWithFollowUps: readonly ListedRequest[];
   readonly hasSkippedRecords?: boolean;
 }
 
 /** Renders App Home, the most urgent content first. */
 export function renderHome(content: HomeContent, newRequestButton: Button): HomeView {
-  const { approvable, openRequests, recentRequests, requestsWithFollowUps } = content;
-  const { running, waiting } = splitByActivity(openRequests);
-  const toLine = (request: ListedRequest) => formatListLine(request);
+  const recentLines = content.recentRequests.map((request) => formatListLine(request));
   const blocks = [
     ...(content.hasSkippedRecords ? [buildSection(SKIPPED_RECORDS_WARNING)] : []),
-    ...renderAttentionList(openRequests),
-    ...renderFollowUps(requestsWithFollowUps),
-    ...renderTitledList('Awaiting your approval', approvable.map(toLine)),
-    ...renderTitledList('Running', running.map(formatListEntry)),
-    ...renderTitledList('Waiting', waiting.map(toLine)),
-    ...renderTitledList('Your recent requests', recentRequests.map(toLine)),
+    ...renderOpenWork(content),
+    ...renderTitledList('Your recent requests', recentLines),
   ];
-  if (blocks.length === 0) blocks.push(buildSection('Moveout found no open requests or follow-ups.'));
+  if (blocks.length === 0) blocks.push(buildSection(NOTHING_OPEN_MESSAGE));
   return { type: 'home', blocks: [...buildButtonRow([newRequestButton]), ...blocks] };
 }
 

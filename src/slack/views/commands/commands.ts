@@ -9,11 +9,14 @@ import {
   type OcpListing,
 } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
+import { findMainProblem } from '../../../domain/status/request-status.ts';
 import type { ClusterPhase } from '../../../domain/status/status.ts';
-import { type CheckResult, groupResults, summarizeChecks } from '../../../lib/diagnostics.ts';
+import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
 import { sortBy } from '../../../lib/sorting.ts';
 import { naturalCollator } from '../../../lib/text.ts';
 import {
+  buildButton,
+  buildButtonRow,
   buildMessage,
   buildSection,
   buildSections,
@@ -35,61 +38,75 @@ import {
   type ListedRequest,
   needsAttention,
   sortByUrgency,
-  splitByActivity,
 } from './request-list.ts';
 
 /** Precedes every list while stored files cannot be read. */
 export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run ${formatCode('moveout verify')} in a terminal and follow its advice.`;
 
 /** Renders a bold title and these entries, or nothing if there are none. */
-export function renderTitledList(title: string, entries: readonly string[], maxBlocks = 5): KnownBlock[] {
-  return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks });
+export function renderTitledList(title: string, entries: readonly string[]): KnownBlock[] {
+  return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks: 5 });
 }
 
 /** Renders the requests that need attention, the most urgent first. */
-export function renderAttentionList(requests: readonly ListedRequest[]): KnownBlock[] {
+function renderAttentionList(requests: readonly ListedRequest[]): KnownBlock[] {
   const entries = sortByUrgency(requests.filter(needsAttention)).map(formatListEntry);
+  if (entries.length === 0) return [];
   // A blank line separates the entries, because each has several lines.
-  return renderTitledList(
-    'Needs attention',
-    entries.map((entry, index) => (index === 0 ? entry : `\n${entry}`)),
-    10,
+  return buildSections(
+    [
+      "*Needs attention* · Click a request's ID to get to its buttons.",
+      ...entries.map((entry) => `\n${entry}`),
+    ],
+    { maxBlocks: 10 },
   );
 }
 
-/** What `/moveout status` shows. */
-export interface StatusOverview {
+/** What `/moveout status` and App Home show. */
+export interface OpenWork {
+  /** In App Home, the requests that the user can approve. They are not among `openRequests`. */
+  readonly approvable?: readonly ListedRequest[];
   readonly openRequests: readonly ListedRequest[];
   readonly requestsWithFollowUps: readonly ListedRequest[];
-  /** Shown only if nothing is open. */
-  readonly lastFinished?: ListedRequest | undefined;
 }
 
-/** Renders `/moveout status`: what needs attention, open follow-ups, then running and waiting requests. */
-export function renderStatusOverview(overview: StatusOverview): MessageContent {
-  const { openRequests, requestsWithFollowUps, lastFinished } = overview;
-  const followUpCount = requestsWithFollowUps.flatMap(({ status }) => status.followUps).length;
-  if (openRequests.length + followUpCount === 0)
-    return buildMessage(
-      'Moveout found no open requests or follow-ups.',
-      compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
-    );
-  const { running, waiting } = splitByActivity(openRequests);
-  return {
-    text: `${formatCount(openRequests.length, 'open request')} and ${formatCount(followUpCount, 'open follow-up')}`,
-    blocks: [
-      ...renderAttentionList(openRequests),
-      ...renderFollowUps(requestsWithFollowUps),
-      ...renderTitledList('Running', running.map(formatListEntry)),
-      ...renderTitledList('Waiting', waiting.map(formatListEntry)),
-    ],
-  };
+export const NOTHING_OPEN_MESSAGE = 'Moveout found no open requests or follow-ups.';
+
+/** Renders open requests and follow-ups, the most urgent first. Empty if there are none. */
+export function renderOpenWork({
+  approvable = [],
+  openRequests,
+  requestsWithFollowUps,
+}: OpenWork): KnownBlock[] {
+  const routine = openRequests.filter((request) => !needsAttention(request));
+  const running = routine.filter(({ status }) => status.phase === 'running');
+  const waiting = routine.filter(({ status }) => status.phase !== 'running');
+  return [
+    ...renderAttentionList(openRequests),
+    ...renderFollowUps(requestsWithFollowUps),
+    ...renderTitledList(
+      'Awaiting your approval',
+      approvable.map((request) => formatListLine(request)),
+    ),
+    ...renderTitledList('Running', running.map(formatListEntry)),
+    ...renderTitledList('Waiting', waiting.map(formatListEntry)),
+  ];
+}
+
+/** Renders `/moveout status`. `lastFinished` is shown only if nothing is open. */
+export function renderStatusOverview(work: OpenWork, lastFinished?: ListedRequest): MessageContent {
+  const blocks = renderOpenWork(work);
+  if (blocks.length > 0) return { text: 'Open requests and follow-ups', blocks };
+  return buildMessage(
+    NOTHING_OPEN_MESSAGE,
+    compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
+  );
 }
 
 /** Renders the response to a cluster name that several open requests match. */
 export function renderAmbiguousStatus(query: string, requests: readonly ListedRequest[]): MessageContent {
   return buildMessage(
-    `${requests.length} open requests include a cluster named ${formatCode(query)}. To see one, run \`/moveout status\` with its ID.`,
+    `Run \`/moveout status\` with one of these IDs. Each request includes a cluster named ${formatCode(query)}.`,
     sortByUrgency(requests).map((request) => formatListLine(request)),
   );
 }
@@ -121,8 +138,13 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     .filter((cluster) => matchesClusterName(query, cluster))
     .map(getClusterKey);
   const affected = status.problems.flatMap((problem) => describeProblemClusters(problem, status));
+  // The card already shows the clusters of the main problem.
+  const shownIndex = findMainProblem(status)?.migrationIndex;
   const lines = status.clusters
-    .filter(({ key }) => migrations.length > 1 && keys.includes(key))
+    .filter(
+      ({ key, migrationIndex }) =>
+        migrations.length > 1 && keys.includes(key) && migrationIndex !== shownIndex,
+    )
     .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
       `${formatClusters([cluster])} · *${CLUSTER_PHASE_LABELS[cluster.phase]}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
@@ -147,28 +169,34 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
       { ...renderCardButtons(request.status, true), block_id: `request.${index}` },
     ]);
   const others = sorted.slice(MAX_REQUESTS_WITH_BUTTONS).map((request) => formatListLine(request));
-  const text = "This command changed nothing. Use a request's buttons or its ⋯ menu, or open its card.";
+  const text = "This command changed nothing. Use a request's buttons or its ⋯ menu.";
   return {
     text,
     blocks: [buildSection(text), ...controls, ...renderTitledList('Other open requests', others)],
   };
 }
 
+/** The action ID prefix of buttons that show a cluster's status. Their value is its key. */
+export const SHOW_STATUS_ACTION_ID = 'status.show';
+const MAX_SUGGESTIONS = 5;
+
 /** Renders the response to a name that no OCP and no request knows. `explanation` says why, in mrkdwn. */
 export function renderUnknownName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
-  return buildMessage(explanation, [formatTypoHint(similar.map(getClusterKey))]);
+  if (similar.length === 0) return buildMessage(explanation, [formatTypoHint([])]);
+  const buttons = similar
+    .slice(0, MAX_SUGGESTIONS)
+    .map(getClusterKey)
+    .map((key, index) => buildButton(`Status of ${key}`, `${SHOW_STATUS_ACTION_ID}.${index}`, key));
+  return { text: explanation, blocks: [buildSection(explanation), ...buildButtonRow(buttons)] };
 }
 
 /** Renders `/moveout history` from one line per request. */
 export function renderHistory(lines: readonly string[]): MessageContent {
   if (lines.length === 0) return buildMessage('Moveout found no finished requests.');
-  return {
-    text: formatCount(lines.length, 'finished request'),
-    blocks: [
-      ...renderTitledList('Recently finished requests', lines, 20),
-      buildSection("For a request's summary, run `/moveout history` with its ID."),
-    ],
-  };
+  return buildMessage('*Recently finished requests*', [
+    ...lines,
+    "For a request's summary, run `/moveout history` with its ID.",
+  ]);
 }
 
 /** Renders each OCP's clusters that match `query`, problems first. Empty if there is nothing to show. */
@@ -212,19 +240,27 @@ export function renderClusterList(
   return { text: 'Clusters by OCP', blocks: [...followUps, ...clusters] };
 }
 
-/** Renders `/moveout doctor`: failed checks with their fixes, warnings, notes, skipped checks, then those that passed. */
-export function renderDoctorReport(results: readonly CheckResult[]): MessageContent {
+/**
+ * Renders `/moveout doctor`: failed checks with their fixes, warnings, what passed, and what was not checked.
+ *
+ * @param denial Why this user may not run the checks outside Slack, in mrkdwn.
+ */
+export function renderDoctorReport(results: readonly CheckResult[], denial?: string): MessageContent {
   const { failed, warnings, passed, skipped } = groupResults(results);
-  const formatResult = (prefix: string, { name, message }: CheckResult) =>
-    message === undefined ? [] : `${prefix} *${name}*: ${escapeText(message, 2_000)}`;
-  const iconWithoutFailures = warnings.length === 0 ? PHASE_ICONS.completed : SEVERITY_ICONS.warning;
-  const icon = failed.length === 0 ? iconWithoutFailures : SEVERITY_ICONS.error;
-  return buildMessage(`${icon} ${summarizeChecks(results)}`, [
-    ...failed.flatMap((result) => formatResult(SEVERITY_ICONS.error, result)),
-    ...warnings.flatMap((result) => formatResult(SEVERITY_ICONS.warning, result)),
-    ...passed.flatMap((result) => formatResult('💡', result)),
-    ...(skipped.length === 0 ? [] : [`Not checked: ${skipped.map(({ name }) => name).join(', ')}`]),
-    ...(passed.length === 0 ? [] : [`✓ Passed: ${passed.map(({ name }) => name).join(', ')}`]),
+  const formatResult = (icon: string, { name, message }: CheckResult) =>
+    `${icon} *${name}*${message === undefined ? '' : `: ${escapeText(message, 2_000)}`}`;
+  const [headline = `${PHASE_ICONS.completed} Moveout found no problems.`, ...problems] = [
+    ...failed.map((result) => formatResult(SEVERITY_ICONS.error, result)),
+    ...warnings.map((result) => formatResult(SEVERITY_ICONS.warning, result)),
+  ];
+  const unchecked = compact([
+    ...skipped.map(({ name }) => name),
+    denial && `Everything outside Slack. ${denial}`,
+  ]);
+  return buildMessage(headline, [
+    ...problems,
+    ...passed.map((result) => formatResult('✓', result)),
+    ...(unchecked.length === 0 ? [] : [`Not checked: ${unchecked.join(', ')}`]),
   ]);
 }
 
@@ -234,6 +270,7 @@ export function renderHelp(): MessageContent {
   );
   return buildMessage('Moveout migrates OceanBase clusters between OCPs, with approval.', [
     '`/moveout [cluster]`: Request a migration. Separate several clusters with spaces.',
+    '`/moveout [OCP]` or `/moveout status [OCP]`: Show what is left to do before that OCP can be shut down.',
     ...lines,
   ]);
 }

@@ -9,34 +9,31 @@ import { buildSection, buildSections, type MessageContent } from '../../text/blo
 import { formatStaleRecordAdvice } from '../../text/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatOcpLink } from '../../text/links.ts';
-import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
+import { formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
 import type { ViewContext } from '../../text/view-context.ts';
 import { renderFollowUps } from './follow-ups.ts';
 import { formatProxyStep } from './proxy-step.ts';
-import { formatListEntry, type ListedRequest, sortByUrgency } from './request-list.ts';
+import { formatListLine, type ListedRequest, sortByUrgency } from './request-list.ts';
 
 /** An assessment, with what is needed to render it. */
 export interface DecommissionReport extends Omit<DecommissionAssessment, 'unsettledRequests'>, ViewContext {
   readonly unsettledRequests: readonly ListedRequest[];
 }
 
-/** Renders the verdict, the remaining steps in order, and what Moveout cannot check. */
+/** Renders the verdict, and then the remaining steps in order or, if there are none, the final manual checks. */
 export function renderDecommissionReport(
   report: DecommissionReport,
   selectAllButton?: Button,
 ): MessageContent {
   const { icon, headline, detail } = describeVerdict(report);
-  const steps = report.verdict === 'no' ? renderSteps(report, selectAllButton) : [];
+  const steps = report.verdict === 'no' ? renderSteps(report, selectAllButton) : [renderFinalChecks(report)];
   return {
     text: `${icon} ${headline}`,
     blocks: [
       buildSection(`${icon} *${headline}*\n${detail}`),
       ...steps,
-      ...buildSections(
-        [...formatStaleRecords(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
-        { maxBlocks: 3 },
-      ),
+      ...buildSections(formatLeftovers(report), { maxBlocks: 3 }),
     ],
   };
 }
@@ -82,7 +79,7 @@ function describeVerdict({
 }
 
 const STRAY_ADVICE =
-  'In the consoles, make sure that each such cluster is in exactly one OCP, unless it was retired.';
+  'Check in the consoles that each such cluster is in exactly one OCP, unless it was retired.';
 
 /** Returns an empty string if there are none. */
 function formatStrayClusters(clusters: DecommissionReport['strayClusters']): string {
@@ -110,14 +107,10 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
     .map(getClusterKey)
     .filter((key) => !suspected.includes(key) && !proxied.includes(key));
   const proxyAdvice =
-    proxied.length > 0
-      ? ' Finish the OBProxy steps first. Until then, the button also selects their clusters.'
-      : '';
+    proxied.length > 0 ? ' Finish the OBProxy steps first, or the button also selects their clusters.' : '';
   if (keys.length > 0)
     blocks.push({
-      ...buildSection(
-        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}.${proxyAdvice}`,
-      ),
+      ...buildSection(`${++stepNumber}. Migrate ${formatNames(keys)}.${proxyAdvice}`),
       ...(selectAllButton && { accessory: selectAllButton }),
     });
   if (suspected.length > 0)
@@ -136,53 +129,49 @@ function formatPreparations({
   remaining,
   proxyGroups,
   hasSkippedRecords,
+  isArbitrationUnknown,
   unsettledRequests,
 }: DecommissionReport): string[] {
   const { hidden, arbitration } = remaining;
-  const entries = sortByUrgency(unsettledRequests.filter(({ status }) => status.endedAt === undefined)).map(
-    formatListEntry,
-  );
+  const link = formatOcpLink(ocp, { consoles });
+  const open = sortByUrgency(unsettledRequests.filter(({ status }) => status.endedAt === undefined));
   return compact([
     hasSkippedRecords &&
-      `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
-    entries.length > 0 &&
-      [`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n'),
+      'Ask whoever runs Moveout to restore the files that `moveout verify` reports, and to restart Moveout. They may hold an open request or a follow-up.',
+    open.length > 0 &&
+      ['Finish or cancel each open request.', ...open.map((request) => formatListLine(request))].join('\n'),
     hidden.length > 0 &&
-      `In ${formatOcpLink(ocp, { consoles })}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
+      `Check ${formatNames(hidden)} under Hosts in ${link}. Moveout's OCP user cannot see everything that runs on those hosts.`,
+    isArbitrationUnknown &&
+      `Check under Arbitration Service in ${link}, which Moveout could not read. Move any service there before the clusters that use it.`,
     ...arbitration.map(
       (address) =>
-        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${formatOcpLink(ocp, { consoles })}, open Arbitration Service.`,
+        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${link}, open Arbitration Service.`,
     ),
     ...proxyGroups.map((group) => formatProxyStep(ocp, group, { consoles })),
   ]);
 }
 
-function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {
-  return staleRecords.length > 0 ? [formatStaleRecordAdvice(ocp, staleRecords)] : [];
-}
-
-function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {
-  const unused = idleHosts.flatMap(({ name, of }) => (of === undefined ? name : []));
-  const leftBehind = idleHosts.flatMap(({ name, of }) =>
+/** Warns about the records and hosts that do not prevent the shutdown, but must not be deleted. */
+function formatLeftovers({ ocp, remaining: { staleRecords, idleHosts } }: DecommissionReport): string[] {
+  const hosts = idleHosts.flatMap(({ name, of }) =>
     of === undefined ? [] : `${formatCode(name)} (${formatCode(getClusterKey(of))})`,
   );
-  if (idleHosts.length === 0) return [];
   return compact([
-    '*Hosts that do not prevent the shutdown*',
-    unused.length > 0 && `• Without a cluster: ${formatNames(unused)}`,
-    leftBehind.length > 0 &&
-      `• Still used by migrated clusters, so do not delete them from the inventory: ${joinItems(leftBehind)}`,
+    staleRecords.length > 0 && formatStaleRecordAdvice(ocp, staleRecords),
+    hosts.length > 0 &&
+      `Do not delete these hosts from OCP ${ocp}, because migrated clusters still use them: ${joinItems(hosts)}. They do not prevent the shutdown.`,
   ]);
 }
 
-function formatFinalAdvice({ ocp, isArbitrationUnknown }: DecommissionReport): string[] {
-  return compact([
-    '*Check what Moveout cannot see*',
-    isArbitrationUnknown &&
-      `• Arbitration services. OCP ${ocp} did not report them, so open Arbitration Service in its console.`,
-    '• OBProxies that were moved out but not taken over. In their new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
-    `• Scripts and data pipelines that call OCP ${ocp}.`,
-    `• Encrypted tenants that reach an external key service through OCP ${ocp}.`,
-    `When everything is done, stop OCP ${ocp} for at least a day before you uninstall it.`,
+function renderFinalChecks({ ocp, isArbitrationUnknown }: DecommissionReport): KnownBlock {
+  const lines = compact([
+    '*First check what Moveout cannot see*',
+    isArbitrationUnknown && `• Move any service that OCP ${ocp} lists under Arbitration Service.`,
+    '• Take over any OBProxy that has moved out. In its new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
+    `• Update any script or data pipeline that calls OCP ${ocp}.`,
+    `• Make sure that no encrypted tenant reaches its key service through OCP ${ocp}.`,
+    `Then stop OCP ${ocp} for at least a day before you uninstall it.`,
   ]);
+  return buildSection(lines.join('\n'));
 }

@@ -9,8 +9,9 @@ import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildButtonRow, buildSections, formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
+import { FOLLOW_UP_STATES } from '../../text/follow-up-names.ts';
 import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
-import { formatClusters } from '../../text/lists.ts';
+import { formatHeadlineNames } from '../../text/headline.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import type { ListedRequest } from './request-list.ts';
@@ -34,15 +35,22 @@ export function renderFollowUps(requests: readonly ListedRequest[]): KnownBlock[
   ];
 }
 
+/** Formats a request's follow-ups under a heading that names the worst one. */
 function formatEntry(request: ListedRequest): string[] {
   const { status, cardLink } = request;
+  const [worst] = status.followUps;
+  if (worst === undefined) return [];
   const clusters = listAffectedClusters(status, status.followUps);
   const [oldest] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
+  const worstFollowUps = status.followUps.filter(({ kind }) => kind === worst.kind);
+  // The OBProxy takeover belongs to the whole request.
+  const subjects =
+    worst.cluster === undefined ? status.clusters : listAffectedClusters(status, worstFollowUps);
   const heading = compact([
     getFollowUpIcon(status),
-    `*Follow-ups of ${formatLink(cardLink, status.id)}*`,
-    clusters.length === 1 && `· ${formatClusters(clusters)}`,
+    `*Follow-up: ${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(subjects)}*`,
     oldest && `· Last checked ${formatTime(oldest, request)}`,
+    `· ${formatLink(cardLink, status.id)}`,
   ]);
   return compact([
     heading.join(' '),

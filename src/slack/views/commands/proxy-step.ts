@@ -3,7 +3,7 @@ import type { ProxyGroup } from '../../../domain/cluster/proxy-group.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/cluster/selection.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatOcpLink } from '../../text/links.ts';
-import { formatCount, formatNames, selectPlural } from '../../text/lists.ts';
+import { formatNames, selectPlural } from '../../text/lists.ts';
 import { compact, formatCode } from '../../text/mrkdwn.ts';
 import type { ViewContext } from '../../text/view-context.ts';
 
@@ -24,19 +24,16 @@ export function formatProxyStep(
   const commands = formatCommands(migrations);
   const commandNoun = selectPlural(commands.length, 'command', 'commands');
   const hasClusters = commands.length > 0;
-  const clusters = hasClusters
-    ? `, with ${formatCount(migrations.flat().length, 'cluster')} in ${formatCount(commands.length, 'request')}`
-    : '';
   return compact([
-    `Move ${noun} ${names}${clusters}. Choose a quiet hour, because this interrupts connections.`,
+    `Move ${noun} ${names} in a quiet hour, because this interrupts connections.`,
     proxies.some(({ areLinksUnknown }) => areLinksUnknown) &&
-      `${SEVERITY_ICONS.warning} OCP ${ocp} did not report the linked clusters. Look them up under OBProxy first, and migrate them in one request before the new OCP takes over the ${noun}.`,
+      `${SEVERITY_ICONS.warning} First look up the linked clusters under OBProxy, because OCP ${ocp} did not report them. Migrate them in one request before the new OCP takes over the ${noun}.`,
     omitted.length > 0 &&
       `${SEVERITY_ICONS.warning} This step does not migrate ${formatNames(omitted)}, which may store OCP ${ocp}'s own data. If OCP ${ocp} connects through the ${noun}, do this step after all other migrations.`,
     hasClusters &&
-      `• Save the ${commandNoun} below first. Moveout cannot list these clusters after the move-out of the ${noun}.`,
+      `• Save the ${commandNoun} below first. Moveout cannot list the linked clusters after the move-out of the ${noun}.`,
     ...commands,
-    `• In ${formatOcpLink(ocp, context)}, open OBProxy, and click More > Migrate Cluster for ${names}. Do not restart the ${noun} until the last item of this step is done.`,
+    `• In ${formatOcpLink(ocp, context)}, open OBProxy, and click More > Migrate Cluster for ${names}. *Do not restart an OBProxy before its takeover.*`,
     hasClusters && `• Run the saved ${commandNoun} right away, and wait until every cluster is migrated.`,
     `• In the new OCP, open or create an OBProxy cluster, and click Take over OBProxy for ${names}.`,
   ]).join('\n');

@@ -98,18 +98,16 @@ export function formatListEntry(request: ListedRequest): string {
 }
 
 function formatMainProblem(request: ListedRequest): string[] {
-  const { status, cardLink } = request;
+  const { status } = request;
   const mainProblem = findMainProblem(status);
   if (mainProblem === undefined) return [];
   const clusters = describeProblemClusters(mainProblem, status);
   const { problem, nextStep } = formatProblem(mainProblem, request);
-  const buttonNote =
-    status.actions.length === 0 ? '' : `\nThe buttons are on ${formatLink(cardLink, "the request's card")}.`;
   return [
     `*Database:* ${formatPerCluster(clusters, formatDatabase)}`,
     `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,
     `*Problem:* ${problem}`,
-    `${nextStep}${buttonNote}`,
+    nextStep,
   ];
 }
 
@@ -140,13 +138,4 @@ export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[
 /** Whether a request has a problem, or waits for an operator who did not pause it. */
 export function needsAttention({ status }: RequestView): boolean {
   return status.severity !== 'none' || status.attentionSince !== undefined;
-}
-
-/** Splits the requests that need no attention into those that are running and those that wait. */
-export function splitByActivity(requests: readonly ListedRequest[]) {
-  const routine = requests.filter((request) => !needsAttention(request));
-  return {
-    running: routine.filter(({ status }) => status.phase === 'running'),
-    waiting: routine.filter(({ status }) => status.phase !== 'running'),
-  };
 }
