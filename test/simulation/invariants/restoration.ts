@@ -160,7 +160,19 @@ function isReleased(subject: ShownSubject, world: World): boolean {
   // A console's task takes a while, so it may have begun shortly before the last check.
   const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;
   const isDone = !hasLeft || wasClosed({ kinds: ['credential-import'] }, subject, world);
-  return isDone && wasConsoleUsed([key], world, endedAt - MINUTE);
+  return isDone && (wasConsoleUsed([key], world, endedAt - MINUTE) || wasTakenByRemovedOcp(key, world));
+}
+
+/** Moveout knows nothing of an OCP outside the request that is not in its settings. */
+function wasTakenByRemovedOcp(key: string, { journal }: World): boolean {
+  const removal = journal
+    .list('step')
+    .find(({ action }) => action.do === 'remove-ocp' && action.ocp === 'bj');
+  return journal
+    .list('console')
+    .some(
+      ({ ocp, cluster, at }) => ocp === 'bj' && cluster === key && at >= (removal?.at ?? Infinity) - MINUTE,
+    );
 }
 
 /** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */

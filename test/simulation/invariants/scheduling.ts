@@ -66,7 +66,11 @@ export function pausesAfterCanaryOrSetback(entry: Entry<'event'>, subject: Subje
 /** After downtime, the data may be a restored backup or the clock may be wrong, so nothing starts until an operator resumes. */
 export function pausesAfterDowntime(entry: Entry<'event'>, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
-  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  // A migration with an unanswered move-out had started already, so no downtime until its Resend pauses it.
+  const allowedAt =
+    listEvents(subject, world, 'approved', 'resumed', 'recovery-chosen').findLast(
+      ({ event }) => event.type !== 'recovery-chosen' || event.action === 'resend',
+    )?.at ?? 0;
   return (
     !wasDown(world, allowedAt) && !hasLostHeartbeat(world, allowedAt) && !hasClockJumped(world, allowedAt)
   );
