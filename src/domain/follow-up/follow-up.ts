@@ -54,6 +54,11 @@ export function isAboutLocation({ kind }: FollowUpRef): boolean {
   return kind === 'managed-twice' || kind === 'unmanaged' || kind === 'location-unknown';
 }
 
+/** Whether a check could not tell what the cluster lacks. */
+export function isUnknown({ kind }: FollowUpRef): boolean {
+  return kind === 'location-unknown' || kind === 'backups-unknown';
+}
+
 /** Whether no backups will run until someone acts. */
 export function areBackupsOff({ kind }: FollowUpRef): boolean {
   return kind === 'backups-off' || kind === 'first-backup';

@@ -1,6 +1,6 @@
 /** Opens an alert, repeats it, and closes it, whatever its cause. */
 
-import { isAboutLocation } from '../../domain/follow-up/follow-up.ts';
+import { isAboutLocation, isUnknown } from '../../domain/follow-up/follow-up.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
@@ -77,21 +77,21 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
   );
   if (decision !== undefined) return close({ decision, status });
   if (key === PAUSE_KEY) return close('unconfirmed');
-  if (clusters.length > 0 && clusters.every(({ phase }) => phase === 'not-migrated'))
-    return close('not-migrated');
-  if (mayStillFail(clusters, status))
+  const recovered = clusters.filter(({ phase }) => phase !== 'not-migrated');
+  if (clusters.length > 0 && recovered.length === 0) return close('not-migrated');
+  if (mayStillFail(recovered, status))
     return { ...close('unconfirmed'), state: { ...state, goneAt: undefined } };
   if (status.endedAt === undefined && !hasElapsed(goneAt, ALL_CLEAR_DELAY_MS, now))
     return { ...close('unconfirmed'), state: { ...state, goneAt } };
-  return { ...close('resolved'), post: formatAllClear(view, clusters) };
+  return { ...close('resolved'), post: formatAllClear(view, recovered) };
 }
 
-/** Whether a cluster has run into another problem, or OCP has yet to answer the attempt that is under way. */
+/** Whether a cluster has another problem or cannot be checked, or OCP has yet to answer the attempt that is under way. */
 function mayStillFail(clusters: readonly ClusterStatus[], status: RequestStatus): boolean {
   return clusters.some(
     ({ key, migrationIndex }) =>
       status.problems.some((problem) => problem.migrationIndex === migrationIndex) ||
-      status.followUps.some(({ kind, cluster }) => cluster === key && kind === 'location-unknown') ||
+      status.followUps.some((followUp) => followUp.cluster === key && isUnknown(followUp)) ||
       status.unapprovedResults.some((result) => result.cluster === key && isAboutLocation(result)) ||
       (status.isAwaitingAcceptance && migrationIndex === status.activeMigrationIndex),
   );

@@ -1,5 +1,5 @@
 /** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { MemoryThread } from '../../../support/memory-thread.ts';
 import {
   describeReply,
@@ -85,6 +85,14 @@ it.each<ScriptRow>([
     `migrate, backups off => ⚠️ @operators @admin
      15 min => ⚠️ @operators @admin
      fixed => ⏸️ @operators
+     1 min => ✅ @operators`,
+  ],
+  [
+    'gives no all-clear for backups that have only become unknown',
+    `migrate, backups off => ⚠️ @operators @admin
+     backups unknown => ⚠️ @operators
+     2 min => nothing
+     fixed => nothing
      1 min => ✅ @operators`,
   ],
   [
@@ -202,4 +210,18 @@ it.each<ScriptRow>([
       .map(describeReply)
       .filter((marks) => /@operators|ADA|❌|✅/.test(marks));
   });
+});
+
+it('leaves a migration that Moveout gave up out of the all-clear for the other blocked ones', async () => {
+  const story = startThreadStory().approve();
+  const thread = new MemoryThread();
+  const sync = () => thread.sync(story).then(() => []);
+  await playThread(
+    `busy, next, busy => nothing
+     clear, previous, give up => nothing
+     1 min => nothing`,
+    story,
+    sync,
+  );
+  expect(thread.posts.at(-1)?.topic).toEqual({ kind: 'all-clear', migrations: [1] });
 });
