@@ -78,7 +78,7 @@ function foldFailure(
 ): Partial<MigrationHistory> {
   if (mayHaveLeftSource(migration)) return { stall, firstStallAt: firstStallAt ?? stall.at };
   if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
-  return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
+  return { stall: { ...stall, at: firstFailureAt } };
 }
 
 /** Replaces what an earlier, provisional result said about the hosts of these clusters. */

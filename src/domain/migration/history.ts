@@ -15,8 +15,6 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
   readonly seq: number;
   /** When it failed. For a repeated failure to start, when the first one happened. */
   readonly at: string;
-  /** The migration had already failed to start since the last operator decision. */
-  readonly isRepeat?: true;
   /** The operation that was open before the stall. */
   readonly operationBefore: OperationRecord;
   /** The migration as the stall left it. Descriptions use this, so that later events do not change them. */

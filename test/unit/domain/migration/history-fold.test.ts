@@ -72,7 +72,7 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
   [
     'dates repeated failures to start from the first',
     [BLOCKED, OUTAGE],
-    { firstFailureAt: minute(1), stall: { at: minute(1), isRepeat: true } },
+    { firstFailureAt: minute(1), stall: { at: minute(1) } },
   ],
   [
     'forgets a blocker once the checks pass',
