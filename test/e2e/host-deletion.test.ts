@@ -67,7 +67,7 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   const status = await app.getStatus(card);
   const override = status.decisions.find(({ action }) => action === 'take-over-anyway');
   if (override === undefined) throw new Error('The override was not recorded.');
-  const decision = stripMrkdwn(formatDecision(override, status));
+  const decision = stripMrkdwn(formatDecision(override, { status }));
   expect.soft(decision).toContain('@U0GRACE');
   const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
   expect.soft(thread).toContainEqual(expect.stringContaining(decision));

@@ -14,6 +14,11 @@ import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
 /** The administrator whom reminders mention. */
 export const ADMIN = 'U0ADMIN';
 
+const USER_NAMES = new Map([
+  ['U0ADA', 'Ada Lovelace'],
+  ['U0GRACE', 'Grace Hopper'],
+]);
+
 /** The events and observations of a request at one time. */
 export interface RequestSnapshot {
   readonly events: readonly RequestEvent[];
@@ -63,12 +68,14 @@ export class MemoryThread implements Thread {
   async sync(snapshot: RequestSnapshot): Promise<string[]> {
     const { events } = snapshot;
     const request = foldRequest('MO-3QF0T1', events);
-    const createView = (state: MigrationRequest) => createSnapshotView(state, snapshot);
+    const createView = (state: MigrationRequest) => ({
+      ...createSnapshotView(state, snapshot),
+      userNames: USER_NAMES,
+    });
     const previousCount = this.replies.length;
     const entries = planThread({ request, events }, this.#cursor, {
       createView,
       admins: [ADMIN],
-      userNames: new Map([['U0GRACE', 'Grace Hopper']]),
     });
     await syncThread(this, entries);
     return this.posts.slice(previousCount).map(({ text }) => text);

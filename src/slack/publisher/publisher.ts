@@ -59,7 +59,6 @@ export function createPublisher(
       problems.some(({ state }) => state === 'delayed');
     return () => isUrgent || engine.getActivity(request).hasStall;
   };
-  const createView = (request: MigrationRequest) => createRequestView(slack, request);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -71,7 +70,8 @@ export function createPublisher(
     if (stored === undefined) return undefined;
     const { request } = stored;
     const userNames = await fetchActorNames(stored, await loadCursor(id));
-    const plan: ThreadPlanner = (cursor) => planThread(stored, cursor, { createView, admins, userNames });
+    const createView = (state: MigrationRequest) => ({ ...createRequestView(slack, state), userNames });
+    const plan: ThreadPlanner = (cursor) => planThread(stored, cursor, { createView, admins });
     try {
       const thread = openThread(request, await syncCard(request, plan));
       await syncThread(thread, plan(thread.getCursor()));
@@ -188,7 +188,7 @@ export function createPublisher(
   async function syncCard(request: MigrationRequest, plan: ThreadPlanner): Promise<Cursor> {
     const cursor = await loadCursor(request.id);
     const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
-    const render = () => renderCard(createView(request), { notice });
+    const render = () => renderCard(createRequestView(slack, request), { notice });
     const isUrgent = createUrgencyCheck(request);
     const { channel } = slack;
     // MOVEOUT_CHANNEL may have changed since the card was posted. An unchanged edit reveals a deleted card.
@@ -215,7 +215,7 @@ export function createPublisher(
     const isFirstNotice = !before.isRedirected && !hasEnded(request);
     if (texts.length > 0 || isFirstNotice) {
       // The final message relies on the checklist, which cannot be posted either.
-      if (hasEnded(request)) texts.push(formatChecklist(createView(request)).text);
+      if (hasEnded(request)) texts.push(formatChecklist(createRequestView(slack, request)).text);
       await notifyByDirectMessage(slack, request, texts, channelError);
     }
     await openThread(request, before).save({ ...cursor, isRedirected: true });

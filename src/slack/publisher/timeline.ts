@@ -32,8 +32,6 @@ export interface TimelineContext {
   /** Returns the view of a request, which may be in an earlier state. */
   readonly createView: (request: MigrationRequest) => RequestView;
   readonly admins: readonly string[];
-  /** The names of the users whose decisions are to be posted, by ID. A mention would notify them of their own click. */
-  readonly userNames?: ReadonlyMap<string, string | undefined>;
 }
 
 /** Lists the replies to the events after `postedSeq`. Each describes the request as its event left it. */
@@ -61,11 +59,10 @@ export function listEventReplies(
 function formatEvent(
   event: RequestEvent,
   { before, after }: Record<'before' | 'after', MigrationRequest>,
-  { createView, userNames }: TimelineContext,
+  { createView }: TimelineContext,
 ): Reply | undefined {
-  const userName = userNames?.get(event.actor);
-  if (hasEnded(after) && !hasEnded(before)) return formatFinalMessage(createView(after), userName);
-  if (event.action !== undefined) return formatLatestDecision(createView(after), userName);
+  if (hasEnded(after) && !hasEnded(before)) return formatFinalMessage(createView(after));
+  if (event.action !== undefined) return formatLatestDecision(createView(after));
   if (event.type === 'requested' || event.type === 'reminded')
     return formatReviewRequest(createView(after), event.type === 'reminded');
   if (event.type === 'scheduled')

@@ -20,7 +20,7 @@ import { formatAffected, formatBackupScope } from './follow-up-names.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
-import { compact, escapeText, formatCode, formatMention } from './mrkdwn.ts';
+import { compact, escapeText, formatCode } from './mrkdwn.ts';
 import {
   DELETE_WARNING,
   formatManualOwner,
@@ -28,7 +28,7 @@ import {
   listReleaseSteps,
   OLD_RECORD_WARNING,
 } from './next-step.ts';
-import type { RequestView } from './view-context.ts';
+import { formatUser, type RequestView } from './view-context.ts';
 
 /** Follow-ups of one kind that share their next step, and therefore their line. */
 type FollowUpGroup = readonly [FollowUp, ...FollowUp[]];
@@ -51,7 +51,7 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     return [
       `Check in every OCP that no takeover of ${names} is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry it. Otherwise, click Take over Cluster there. Until then, monitoring and backups are off.`,
       DELETE_WARNING,
-      `Ask ${formatMention(requester)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
+      `Ask ${formatUser(requester, view)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
     ].join('\n');
   },
   'location-unknown'({ names, view }) {
@@ -143,7 +143,7 @@ function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
   const [{ kind }] = group;
   const clusters = listAffectedClusters(status, group);
   if (kind === 'credential-import') {
-    const requester = formatMention(spec.requester);
+    const requester = formatUser(spec.requester, view);
     const files = clusters.flatMap(({ credentialFile }) => credentialFile ?? []);
     return compact([
       spec.exportedInConsole && `${requester} confirmed their export in OCP ${spec.source}'s console.`,

@@ -1,6 +1,6 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { isRoutine } from '../../domain/follow-up/follow-up.ts';
+import { type FollowUp, isRoutine } from '../../domain/follow-up/follow-up.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity, isEndangering } from '../../domain/status/request-status.ts';
@@ -13,6 +13,7 @@ import {
   listMigrationClusters,
   listUnsettledClusters,
   listWaitingClusters,
+  type RequestStatus,
 } from '../../domain/status/status.ts';
 import { formatSetback } from './cluster-notes.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
@@ -122,7 +123,12 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
   const queued = name(listWaitingClusters(status));
   const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
   if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged, name)}`;
-  if (pause?.reason === 'unapproved-result') return 'Paused after a result that was worse than approved';
+  if (pause?.reason === 'unapproved-result') {
+    const [worst] = status.unapprovedResults;
+    return worst === undefined
+      ? 'Paused after a problem with a migrated cluster'
+      : `Paused: ${formatFollowUpState(worst, status, name)}`;
+  }
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
@@ -137,12 +143,17 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
   const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
   if (worst === undefined || isRoutine(worst)) return outcome;
+  return `${outcome} · ${formatFollowUpState(worst, status, name)}`;
+}
+
+/** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
+function formatFollowUpState(worst: FollowUp, status: RequestStatus, name: ClusterNamer): string {
   const affected = listAffectedClusters(
     status,
     status.followUps.filter(({ kind }) => kind === worst.kind),
   );
   const scope = status.clusters.length > 1 && affected.length > 0 ? ` for ${name(affected)}` : '';
-  return `${outcome} · ${FOLLOW_UP_STATES[worst.kind]}${scope}`;
+  return `${FOLLOW_UP_STATES[worst.kind]}${scope}`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

@@ -3,8 +3,8 @@ import { type ClusterStatus, listClustersInPhase, type Severity } from '../../do
 import { formatTimeAgo } from './dates.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters } from './lists.ts';
-import { compact, formatMention, type TextParts } from './mrkdwn.ts';
-import type { RequestView, ViewContext } from './view-context.ts';
+import { compact, type TextParts } from './mrkdwn.ts';
+import { formatUser, type RequestView, type ViewContext } from './view-context.ts';
 
 /** Accompanies any advice near OCP's Delete button, on a line of its own. */
 export const DELETE_WARNING = '*Never click Delete on the cluster: it destroys the data.*';
@@ -25,7 +25,7 @@ export function formatManualOwner(clusters: readonly ClusterStatus[], view: Requ
   const { handedOffBy, endedAt, migrationIndex } = open.at(-1) ?? {};
   if (handedOffBy === undefined || endedAt === undefined) return undefined;
   const names = formatClusters(open.filter((cluster) => cluster.migrationIndex === migrationIndex));
-  return `${formatMention(handedOffBy)} has been finishing the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
+  return `${formatUser(handedOffBy, view)} has been finishing the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
 }
 
 /** Formats steps as lines, which are numbered if there are several. */

@@ -30,9 +30,7 @@ export function formatPauseText(view: RequestView): string {
   const urgent = listUnsettledFollowUps(view.status);
   const unsettled = formatFollowUpSteps(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
   const nextStep =
-    unsettled.length > 0
-      ? `*After that, for the queued clusters:* ${steps.join(' ')}`
-      : formatNextStep(view.status.severity, steps);
+    unsettled.length > 0 ? `*After that:* ${steps.join(' ')}` : formatNextStep(view.status.severity, steps);
   return compact([...causes, ...unsettled, nextStep]).join('\n');
 }
 
@@ -58,7 +56,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
     };
   if (pause.reason === 'unapproved-result')
     return {
-      summary: 'The request also paused after a result that was worse than approved.',
+      summary: 'The request also paused after a problem with a migrated cluster.',
       check: 'Make sure that the queued clusters will not have the same problem.',
       decision: `Then click ${resume}.`,
     };

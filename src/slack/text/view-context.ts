@@ -1,5 +1,6 @@
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
+import { formatMention, formatPlainName } from './mrkdwn.ts';
 
 /** What a view needs to format times and links. */
 export interface ViewContext {
@@ -16,6 +17,14 @@ export interface ViewContext {
 export interface RequestView extends ViewContext {
   readonly spec: RequestSpec;
   readonly status: RequestStatus;
+  /** The names of the users whose clicks are being reported, by ID. A mention would notify them of their own click. */
+  readonly userNames?: ReadonlyMap<string, string | undefined>;
+}
+
+/** Names a user whose click is being reported, and mentions any other. */
+export function formatUser(id: string, { userNames }: Pick<RequestView, 'userNames'>): string {
+  const name = userNames?.get(id);
+  return name === undefined ? formatMention(id) : formatPlainName(name);
 }
 
 /** Returns a view that shows only the follow-ups of the clusters whose keys match. */

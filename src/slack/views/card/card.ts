@@ -142,8 +142,6 @@ function listFacts(clusters: readonly ClusterStatus[], unmanagedText?: string): 
   ];
 }
 
-const NO_MONITORING = 'No OCP: no monitoring or backups';
-
 function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
   const deleted = listHostNames(spec, 'hostsToDelete');
@@ -197,7 +195,7 @@ function describeProgress(view: RequestView): CardBody {
   return {
     fields: listFacts(
       status.clusters,
-      status.target === undefined ? NO_MONITORING : 'No OCP until the takeover finishes',
+      status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes',
     ),
     notes: [...formatFollowUpSteps(view), ...formatOpenNotes(view)],
   };
@@ -209,7 +207,7 @@ function describePause(view: RequestView): CardBody {
   const clusters =
     setback.length > 0 ? setback : listClustersInPhase(status, 'migrated', 'moved-out', 'queued');
   return {
-    fields: listFacts(clusters, NO_MONITORING),
+    fields: listFacts(clusters),
     lines: [formatPauseText(view)],
     notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
   };
@@ -244,11 +242,9 @@ function formatTopFollowUps(view: RequestView, format: typeof formatTasks = form
   const candidates =
     listUnsettledFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
   const shown = groupFollowUps(candidates).slice(0, MAX_FOLLOW_UPS).flat();
-  const hiddenCount = status.followUps.length - shown.length;
   return [
     ...format(view, shown),
-    hiddenCount > 0 &&
-      `${formatCount(hiddenCount, 'more follow-up')} ${selectPlural(hiddenCount, 'is', 'are')} in the thread.`,
+    shown.length < status.followUps.length && 'The thread lists all follow-ups.',
   ];
 }
 
@@ -257,7 +253,7 @@ function describeEnded(view: RequestView): CardBody {
   return {
     ...describeOpenWork(view),
     remarks: [
-      ...overrides.slice(-MAX_FOLLOW_UPS).map((decision) => formatDecision(decision, view.status)),
+      ...overrides.slice(-MAX_FOLLOW_UPS).map((decision) => formatDecision(decision, view)),
       ...formatClusterNotes(view),
       formatClosure(view),
       ...formatSkippedClusters(view.spec),
@@ -274,7 +270,7 @@ function describeOpenWork(view: RequestView): CardBody {
     status.followUps.filter((followUp) => !isRoutine(followUp)),
   );
   return {
-    fields: listFacts(unsettled.length > 0 ? unsettled : affected, NO_MONITORING),
+    fields: listFacts(unsettled.length > 0 ? unsettled : affected),
     lines: formatTopFollowUps(view),
   };
 }

@@ -19,7 +19,7 @@ export function formatSummary(view: RequestView): string[] {
   const { startedAt, endedAt, closed, clusters, phase } = status;
   const decisions = status.decisions
     .filter(({ action }) => action !== 'approve')
-    .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, status)}`);
+    .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, view)}`);
   const followUps = formatChecklistLines({ ...view, hasFullDates: true });
   return compact([
     ...formatRequestRecord(view),

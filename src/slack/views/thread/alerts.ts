@@ -58,8 +58,7 @@ export type AlertEnding =
 
 /** Formats an alert that is out of date: how it ended, and what it was about. */
 export function formatClosedAlert(summary: string, ending: AlertEnding): Reply {
-  const sentence =
-    typeof ending === 'string' ? ENDINGS[ending] : formatDecision(ending.decision, ending.status);
+  const sentence = typeof ending === 'string' ? ENDINGS[ending] : formatDecision(ending.decision, ending);
   return { text: `*Earlier alert.* ${sentence}\n> ${summary}` };
 }
 
@@ -86,7 +85,7 @@ function focusOnProblem(view: RequestView, problem: Problem): RequestView {
 /** Formats the all-clear of an alert about these clusters, or about the request if there are none. */
 export function formatAllClear(view: RequestView, clusters: readonly ClusterStatus[]): Reply {
   return {
-    text: `${PHASE_ICONS.completed} ${formatOperatorMentions(view)} Recovered: the problem with ${formatClusters(clusters) || view.status.id} is resolved.`,
+    text: `${PHASE_ICONS.completed} ${formatOperatorMentions(view)} The problem with ${formatClusters(clusters) || view.status.id} is resolved.`,
     topic: { kind: 'all-clear', migrations: clusters.map(({ migrationIndex }) => migrationIndex) },
   };
 }

@@ -10,7 +10,7 @@ import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatNames, formatOnHost } from '../../text/lists.ts';
-import { compact, escapeText, formatCode, formatMention } from '../../text/mrkdwn.ts';
+import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
@@ -74,13 +74,11 @@ function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): 
   if (step.state === 'pending') return `◦ ${pending}`;
   if (step.subtask === undefined) return `${activeIcon} ${doing}`;
   const { position, total, name, host } = step.subtask;
-
   return `${activeIcon} ${doing}: step ${position} of ${total}, ${escapeText(name, 100)}${formatOnHost(host)}`;
 }
 
-function describeStep({ kind, hosts = [] }: ProgressStep, { spec, status }: RequestView) {
+function describeStep({ kind, hosts = [] }: ProgressStep, { status }: RequestView) {
   const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
-  const requester = formatMention(spec.requester);
   switch (kind) {
     case 'preflight':
       return {
@@ -90,9 +88,9 @@ function describeStep({ kind, hosts = [] }: ProgressStep, { spec, status }: Requ
       };
     case 'credentials':
       return {
-        done: `Credential file sent to ${requester}`,
-        doing: `Sending the credential file to ${requester}`,
-        pending: `Send the credential file to ${requester}`,
+        done: 'Credential file sent to the requester',
+        doing: 'Sending the credential file to the requester',
+        pending: 'Send the credential file to the requester',
       };
     case 'move-out':
       return {

@@ -69,10 +69,11 @@ export function formatReviewRequest({ spec, status }: RequestView, isReminder: b
 }
 
 /** Formats the request's most recent decision; `undefined` if there is none. */
-export function formatLatestDecision({ status }: RequestView, userName?: string): Reply | undefined {
+export function formatLatestDecision(view: RequestView): Reply | undefined {
+  const { status } = view;
   const decision = status.decisions.at(-1);
   if (decision === undefined) return undefined;
-  const sentence = formatDecision(decision, status, userName);
+  const sentence = formatDecision(decision, view);
   if (decision.action !== 'approve') return { text: sentence };
   const missing = status.approval?.missing ?? 0;
   const needed = `${formatCount(missing, 'more approval')} ${selectPlural(missing, 'is', 'are')} needed.`;
@@ -122,7 +123,7 @@ export function formatPauseNotice(view: RequestView, mentions: string): Reply {
 }
 
 /** Formats the final message of a request. It leaves the chores to the checklist. */
-export function formatFinalMessage(view: RequestView, userName?: string): Reply {
+export function formatFinalMessage(view: RequestView): Reply {
   const { status } = view;
   const { startedAt, endedAt, clusters, progress } = status;
   const decision = status.decisions.findLast(({ at }) => at === endedAt);
@@ -130,7 +131,7 @@ export function formatFinalMessage(view: RequestView, userName?: string): Reply 
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
   const unsettled = listUnsettledClusters(status);
   return formatHeadlineReply(view, formatOperatorMentions(view, [], decision?.by), [
-    decision && formatDecision(decision, status, userName),
+    decision && formatDecision(decision, view),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     formatBackupResult(status),
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
