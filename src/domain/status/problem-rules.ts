@@ -35,10 +35,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'non-ocp-failure': { ...WAITING, fault: 'outage' },
   'hosts-not-deleted': WAITING,
   'hosts-unreadable': WAITING,
-  'backups-failed': {
-    recommended: ['retry-backups'],
-    likely: ['retry-backups', 'skip-backups'],
-  },
+  'backups-failed': { recommended: ['retry-backups'], likely: ['retry-backups'] },
   'managed-twice': NEEDS_JUDGMENT,
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
   'moved-externally': NEEDS_JUDGMENT,

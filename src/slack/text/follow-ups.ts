@@ -49,9 +49,9 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
   unmanaged({ names, view }) {
     const { target, requester } = view.spec;
     return [
-      `Check in every OCP that no takeover of ${names} is running or has succeeded. If one has failed in ${formatOcpLink(target, view)}, fix its cause and retry it. Otherwise, click Take over Cluster there. Until then, monitoring and backups are off.`,
+      `Look in every OCP for a takeover of ${names}. If there is none, click Take over Cluster in ${formatOcpLink(target, view)}. If one has failed there, fix its cause and retry it. Until then, monitoring and backups are off.`,
       DELETE_WARNING,
-      `Ask ${formatUser(requester, view)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and for the new OCP. Do not guess the OCP' : ''}.`,
+      `Ask ${formatUser(requester, view)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and ask which OCP is the new one. Do not guess' : ''}.`,
     ].join('\n');
   },
   'location-unknown'({ names, view }) {
@@ -68,7 +68,7 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     `Check that backups are on for ${names} in ${ocp}, under Backup & Recovery.`,
   'hand-off': ({ names, ocps, ocp, view }) =>
     ocps.join() === view.spec.source
-      ? `In the Task Center of ${ocp}, finish or roll back any move-out of ${names}. One that finishes leaves the cluster without an OCP until its takeover.`
+      ? `Look for a move-out of ${names} in the Task Center of ${ocp}. Unless it is rolled back, the cluster loses its monitoring and backups until someone takes it over.`
       : `Confirm that the manual migration of ${names} is finished.`,
   'credential-import': ({ names, ocp, view }) =>
     `Import the credentials${view.spec.migrations.flat().length > 1 ? ` of ${names}` : ''} in ${ocp}, under Credential Management.`,
@@ -81,7 +81,7 @@ function formatProxyTakeover(view: RequestView): string {
   const proxies = listKnownProxies(view.spec);
   const ocp = phase === 'completed' ? formatOcpLink(target, view) : 'one OCP';
   return compact([
-    `Take over each OBProxy of this request once all of its clusters are in ${ocp}. Open or create an OBProxy cluster there and click Take over OBProxy, which interrupts connections.`,
+    `For each OBProxy of this request, check that all clusters that it serves are in ${ocp}. Then open or create an OBProxy cluster there, and click Take over OBProxy. *That interrupts connections.*`,
     '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
     proxies.length > 0 &&
       `If OCP ${source} still lists ${formatNames(proxies)}, choose a quiet hour and follow the OBProxy steps in ${formatCode(`/moveout status ${source}`)}.`,
@@ -146,7 +146,7 @@ function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
     const requester = formatUser(spec.requester, view);
     const files = clusters.flatMap(({ credentialFile }) => credentialFile ?? []);
     return compact([
-      spec.exportedInConsole && `${requester} confirmed their export in OCP ${spec.source}'s console.`,
+      spec.exportedInConsole && `${requester} confirmed the export. Moveout cannot verify it.`,
       files.length > 0 &&
         `${requester} received ${files.length > 1 ? 'the files' : formatNames(files)} by direct message, and has the encryption key.`,
     ]);
@@ -250,7 +250,7 @@ export function formatFollowUpSteps(
   return [
     formatNextStep(severity, [
       owner &&
-        `Ask before you change anything: ${owner} Continue if there is no answer within ${WAIT_LIMIT_MINUTES} minutes.`,
+        `Ask before you change anything: ${owner} Continue only if you get no answer within ${WAIT_LIMIT_MINUTES} minutes.`,
       formatFollowUpGroup(first, view),
     ]),
     ...others.map((group) => formatFollowUpItem(group, view)),

@@ -66,7 +66,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
         ? 'for a long time'
         : `from ${formatTimeAgo(pause.downSince, view)} to ${formatTimeAgo(pause.since, view)}`;
     return {
-      cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
+      cause: `*Problem:* Moveout was down ${downtime}, or Moveout's own data was restored from a backup. It may have missed a cancellation.`,
       check: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}.`,
       decision: `If the request is still wanted, click ${resume}. Otherwise, click ${cancel}.`,
     };

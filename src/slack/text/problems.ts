@@ -74,8 +74,8 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'clock-skew': ({ ocp, task }, { detail, failedHosts, allHosts, ocpLink, taskLink, retry, alternative }) => [
     [`The clock check of ${task ? taskLink : ocpLink} failed.`, detail],
     [
-      `Check the time on ${failedHosts || allHosts}.`,
-      `If it is correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`,
+      `Make sure that the time on ${failedHosts || allHosts} is correct.`,
+      `Only if your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`,
       retry,
       alternative,
     ],
@@ -106,7 +106,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'outcome-unknown': ({ ocp, operation }, { button, ocpLink, limit }) => [
     [`OCP ${ocp} did not respond to the ${operation} request.`],
     [
-      `Look for the ${operation} in the Task Center of ${ocpLink}. If it appears, Moveout continues.`,
+      `Look for the ${operation} in the Task Center of ${ocpLink}. If it is there, wait for it.`,
       button('resend') && `If there is none by ${limit}, choose ${button('resend')} from the ⋯ menu.`,
     ],
   ],
@@ -147,11 +147,11 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     [
       `Check that the database accepts connections. Then look in the Task Center of ${ocpLink} for who made the change, and ask them.`,
     ],
-    '*Click no button until you know that the cluster runs and that no OCP manages it, under any name.*',
+    '*Do not click a button until you know that the cluster runs and that no OCP manages it, under any name.*',
   ],
   'console-task': ({ ocp }, { names, taskLink, ifStuck }) => [
     [`Moveout is waiting for a task on ${names} in OCP ${ocp}.`],
-    [`Open ${taskLink}, and let it finish.`, ifStuck],
+    [`Open ${taskLink}, and do not stop it.`, ifStuck],
   ],
   'slow-subtask': ({ subtask }, { taskLink, ifStuck }) => [
     [`${subtask ? `Step ${formatSubtaskName(subtask)}` : 'The task'} is taking longer than expected.`],
@@ -183,7 +183,7 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
   const outageStep =
     PROBLEMS[problem.code].recommended.length > 0 &&
     status.recovery?.ocpsInDoubt.some((ocp) => ocp === getProblemOcp(problem)) &&
-    `First check that ${phrases.ocpLink} is running, because it gives no clear answer.`;
+    `First check that ${phrases.ocpLink} is running, because it no longer gives a clear answer.`;
   const atRisk = isEndangering(problem, status) ? [] : listUnsettledClusters(status).filter(isAtRisk);
   const severity = getProblemSeverity(problem, status);
   const ownSteps =
@@ -261,7 +261,7 @@ function createPhrases(problem: Problem, view: RequestView) {
     ifStuck: `If its log shows no progress, contact OCP ${ocp}'s administrator.`,
     manualLimit:
       getProblemSeverity(problem, status) === 'critical' &&
-      `If neither OCP has the cluster by ${limit}, follow "Moveout is down" in \`docs/on-call.md\`.`,
+      `If no OCP manages the cluster at ${limit}, follow "Moveout is down" in \`docs/on-call.md\`.`,
   };
 }
 
@@ -341,7 +341,7 @@ function describeIdleMigration(
 function describeOtherOcp(_: Problem, { view, clusters, button }: Phrases): Explanation {
   // The description of an ended migration's problem must not depend on what has happened since.
   if (clusters.some(({ endedAt }) => endedAt !== undefined))
-    return [['Someone took a cluster over in an OCP that is not part of this request.'], []];
+    return [['Someone moved a cluster to an OCP that is not part of this request.'], []];
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
   const unmanaged = clusters.filter(isUnmanaged);
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
@@ -350,7 +350,7 @@ function describeOtherOcp(_: Problem, { view, clusters, button }: Phrases): Expl
   const ocp =
     management?.kind === 'elsewhere' && management.ocp ? formatOcpLink(management.ocp, view) : 'another OCP';
   return [
-    [`Someone took ${taken} over in ${ocp}, which is not part of this request.`],
+    [`Someone moved ${taken} to ${ocp}, which is not part of this request.`],
     [
       `Find out whether ${taken} should stay there.`,
       unmanaged.length > 0 &&
