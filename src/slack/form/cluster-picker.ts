@@ -103,7 +103,7 @@ export function renderFilledPicker(preselection: Preselection): RenderedModal {
   const firstField = {
     id: FIRST_BLOCK_ID,
     label: 'Migrate first',
-    hint: 'Choose the cluster that matters least. Otherwise, the smallest goes first. The others follow one at a time, smaller ones earlier.',
+    hint: 'Choose the cluster that matters least. The others move one at a time, from the smallest to the largest.',
     optional: true,
   };
   const blocks = [

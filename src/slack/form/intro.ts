@@ -4,7 +4,7 @@ import type { Cluster } from '../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import { formatSchedules } from '../text/backups.ts';
 import { formatRejectedInput } from '../text/errors.ts';
-import { formatExpectedDuration, formatOcpConstant } from '../text/facts.ts';
+import { formatExpectedDuration, formatImpact, formatOcpConstant } from '../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../text/findings.ts';
 import { formatHeadlineNames } from '../text/headline.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
@@ -24,20 +24,15 @@ export const CHECK_AGAIN_LABEL = 'Check Again';
  */
 export function formatFormIntro(preview: RequestView, clusters: readonly Cluster[]): string[] {
   const { spec } = preview;
-  const count = clusters.length;
-  // The form shows the off-peak warning at its Start field.
-  const warnings = formatWarnings({ ...preview, spec: { ...spec, hours: undefined } });
-  const verdict = `${warnings.length === 0 ? '✓ ' : ''}*${formatHeadlineNames(preview.status.clusters)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
-  const areRunning = clusters.every(({ status }) => status === 'RUNNING');
+  const subject = `${formatHeadlineNames(preview.status.clusters)} ${selectPlural(clusters.length, 'is', 'are')}`;
   return compact([
-    areRunning
-      ? `${verdict} ${selectPlural(count, 'The database keeps running.', 'The databases keep running.')}`
-      : verdict,
+    `*${subject} ready to move out of OCP ${spec.source}.* ${formatImpact(spec)}`,
     ...formatSkippedClusters(spec),
     ...formatFacts(preview, clusters),
     spec.migrations.length > 1 && formatExpectedDuration(preview),
     formatSchedules(spec),
-    ...warnings,
+    // The form shows the off-peak warning at its Start field.
+    ...formatWarnings({ ...preview, spec: { ...spec, hours: undefined } }),
   ]);
 }
 

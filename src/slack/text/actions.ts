@@ -47,8 +47,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
       detail ? `rejected the request: ${escapeText(detail, 500)}` : 'rejected the request.',
   },
   retry: {
-    label: formatRetryLabel,
-    namedLabel: (name, status) => `${formatRetryLabel(status)} of ${name}`,
+    label: (status) => `Retry ${formatRetriedStep(status)}`,
+    namedLabel: (name, status) => `Retry ${formatRetriedStep(status)} of ${name}`,
     report: reportRetry,
   },
   resend: {
@@ -188,14 +188,13 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
   return fitting ?? ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
 }
 
-function formatRetryLabel(status: RequestStatus): string {
+/** Names what Retry repeats, capitalized as on its button. */
+export function formatRetriedStep(status: RequestStatus): string {
   const { recovery, target } = status;
-  if (recovery?.isReturning) return 'Retry Rollback';
+  if (recovery?.isReturning) return 'Rollback';
   const kind = recovery?.operation?.kind;
-  if (kind !== undefined) return kind === 'move-out' ? 'Retry Move-Out' : 'Retry Takeover';
-  return target !== undefined && listActiveClusters(status).every(isUnmanaged)
-    ? 'Retry Takeover'
-    : 'Retry Migration';
+  if (kind !== undefined) return kind === 'move-out' ? 'Move-Out' : 'Takeover';
+  return target !== undefined && listActiveClusters(status).every(isUnmanaged) ? 'Takeover' : 'Migration';
 }
 
 function formatResendLabel({ recovery }: RequestStatus): string {

@@ -7,12 +7,12 @@ import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts
 import { compact } from './mrkdwn.ts';
 
 /** Says what happens to the schedules, and who starts first backups, as mrkdwn lines. */
-export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
-  return compact([formatSchedules(spec, maxNames), formatFirstBackups(spec)]);
+export function formatBackupForecast(spec: RequestSpec): string[] {
+  return compact([formatSchedules(spec), formatFirstBackups(spec)]);
 }
 
 /** Says how many schedules Moveout recreates, and how many clusters need manual work. */
-export function formatSchedules(spec: RequestSpec, maxNames?: number): string {
+export function formatSchedules(spec: RequestSpec): string {
   const clusters = spec.migrations.flat();
   const select = (forecast: ReturnType<typeof forecastBackups>) =>
     clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
@@ -24,7 +24,7 @@ export function formatSchedules(spec: RequestSpec, maxNames?: number): string {
   const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
     `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
   const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
-  const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
+  const names = clusters.length === 1 ? '' : `: ${formatNames(labels)}`;
   const sentences = compact([
     scheduleCount > 0 &&
       `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}${formatPaused(pausedCount)}.`,

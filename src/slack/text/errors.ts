@@ -38,9 +38,9 @@ export function formatDenial(
     case 'own-request':
       return 'You cannot approve or reject your own request. Someone else must review it.';
     case 'observation-unconfirmed':
-      return 'An OCP has just reported an unexpected change, which Moveout is confirming. Try again in a minute.';
+      return 'Moveout is still checking an unexpected change in an OCP. Try again in a minute.';
     case 'requester-deactivated':
-      return 'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.';
+      return 'The requester has left Slack, and no one else has the credentials. Reject this request and submit a new one.';
     case 'requester-unknown':
       return 'Slack did not confirm that the requester is still active. Try again in a minute.';
     case 'reason-missing':
@@ -63,7 +63,7 @@ function formatLateClick(
   { id, closed, endedAt, approvedBy, phase }: RequestStatus,
 ): string {
   if (kind === 'close-follow-ups')
-    return 'These follow-ups are no longer open. Run `/moveout status` to see what is.';
+    return 'These follow-ups are already closed. Run `/moveout status` to see any others.';
   if (endedAt !== undefined && closed !== undefined)
     return closed.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'
@@ -98,8 +98,7 @@ export const ACTION_FAILURES = {
 } as const;
 
 /** Shown when a user interacts with a modal whose session no longer exists. */
-export const SESSION_EXPIRED_MESSAGE =
-  'This dialog has expired, because it was open for an hour or Moveout restarted. Close it and open it again.';
+export const SESSION_EXPIRED_MESSAGE = 'This dialog has expired. Close it and open it again.';
 
 /** Shown in a modal whose content Slack has rejected. */
 export const VIEW_REJECTED_MESSAGE =

@@ -112,13 +112,7 @@ const FORM_FIELDS: readonly FormField[] = [
     isVisible: ({ migrations }) => migrations.length > 1,
     render: (form) => {
       const text = 'Pause after the first cluster';
-      return [
-        buildCheckbox(
-          { id: CANARY_BLOCK_ID, label: 'Pause for a check', optional: true },
-          text,
-          hasCanary(form),
-        ),
-      ];
+      return [buildCheckbox({ id: CANARY_BLOCK_ID, label: 'Pause', optional: true }, text, hasCanary(form))];
     },
     parse: (state) => ({ pauseAfterFirst: getSelectedValues(state, CANARY_BLOCK_ID).length > 0 }),
   },

@@ -11,9 +11,9 @@ export const FIRST_BACKUPS_FIELD: FormField = {
   id: BLOCK_ID,
   isVisible: needsFirstBackups,
   render: (form) => {
-    const { target, startsFirstBackups = true } = form.values;
+    const { startsFirstBackups = true } = form.values;
     const count = countFirstBackups(toRequestPreview(form).spec);
-    const hint = `OCP ${target} runs a tenant's schedule only after one. This adds load.`;
+    const hint = 'Schedules run only after this backup. It adds load.';
     const field = { id: BLOCK_ID, label: 'First backups', hint, optional: true };
     const text = `Start a full backup of ${formatCount(count, 'tenant')}`;
     return [{ ...buildCheckbox(field, text, startsFirstBackups), dispatch_action: true }];

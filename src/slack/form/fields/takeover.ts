@@ -63,7 +63,7 @@ function renderPasswordField(
 
 function formatPasswordHint({ account, clusters, isRequired }: PasswordPrompt, ocp: string): string {
   const need = `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`;
-  const sharing = account === 'root@sys' && 'You will be asked again where it differs.';
+  const sharing = account === 'root@sys' && 'If the passwords differ, Moveout asks for the others.';
   return compact([
     clusters.length === 1 ? need : sharing,
     clusters.length > MAX_PASSWORD_INPUTS &&
@@ -84,7 +84,7 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
   const field = {
     id: CONNECTION_MODE_BLOCK_ID,
     label: `How do applications connect to ${subject}?`,
-    hint: 'An OBProxy that has already moved out counts.',
+    hint: 'Include any OBProxy that has already moved out.',
   };
   return {
     ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),

@@ -1,4 +1,4 @@
-/** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
+/** The confirmation modals behind a card's buttons. Each says what its button does, and what that risks. */
 
 import type { KnownBlock } from '@slack/types';
 import { choosesDestination } from '../../../domain/migration/migration.ts';
@@ -11,11 +11,10 @@ import {
   isUnmanaged,
   listActiveClusters,
   listClustersInPhase,
-  listMigrationClusters,
   listWaitingClusters,
   type RequestStatus,
 } from '../../../domain/status/status.ts';
-import { formatButtonReference } from '../../text/actions.ts';
+import { formatButtonReference, formatRetriedStep } from '../../text/actions.ts';
 import { formatBackupForecast } from '../../text/backups.ts';
 import { buildCheckbox, buildSections, buildTextInput } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
@@ -24,11 +23,17 @@ import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
 import { formatChecklistLines, formatFollowUpGroup } from '../../text/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../../text/links.ts';
-import { formatClusters, formatCount, formatSubtaskName, joinItems, selectPlural } from '../../text/lists.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatOcps,
+  formatSubtaskName,
+  joinItems,
+  selectPlural,
+} from '../../text/lists.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
 import { DELETE_WARNING, formatSteps, listReleaseSteps } from '../../text/next-step.ts';
 import { CANARY_NOTICE } from '../../text/pause.ts';
-import { hasSeveralMigrations } from '../../text/progress-line.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
 /** The block ID of the input in which an approver explains a rejection. */
@@ -50,7 +55,7 @@ export function renderConfirmation(
 ): KnownBlock[] {
   const ocpsInDoubt = [...new Set([...unreachableOcps, ...listRivalOcps(kind, view.status)])];
   const paragraphs = compact([
-    ...ocpsInDoubt.map((ocp) => formatUnreachableWarning(ocp, view)),
+    ocpsInDoubt.length > 0 && formatUnreachableWarning(ocpsInDoubt, view),
     (kind === 'retry' || choosesDestination(kind)) &&
       findActiveStall(view.status)?.code === 'moved-externally' &&
       '⚠️ *Continue only if you know that no other OCP manages the cluster.* Moveout cannot see an OCP that is not in its settings.',
@@ -82,22 +87,21 @@ const DESCRIPTIONS: Readonly<
   reject: ({ status, spec }) => [
     `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
   ],
-  retry: (view) => [formatRetryEffect(view), formatQueueOutlook(view.status)],
+  retry: describeRetry,
   resend: describeResend,
   'take-over-anyway': describeTakeOverAnyway,
   'retry-blocked': ({ status }) => [
-    `Moveout repeats the preflight checks for ${formatClusters(listClustersInPhase(status, 'blocked'))}, and starts the migration if they pass. Other clusters are not affected.`,
+    `Moveout repeats the preflight checks for ${formatClusters(listClustersInPhase(status, 'blocked'))}, and starts the migration if they pass.`,
   ],
   'retry-backups': () => ['Moveout sets up the backups that are missing.'],
   'skip-backups': ({ status }) => [
-    `⚠️ *The missing backups of ${formatClusters(listActiveClusters(status))} stay off until someone sets them up in OCP ${status.target}.* They become follow-ups, and Moveout can no longer recreate them.`,
-    formatQueueOutlook(status),
+    `⚠️ *The missing backups of ${formatClusters(listActiveClusters(status))} stay off until someone sets them up in OCP ${status.target}.* Moveout can no longer recreate them after this.`,
   ],
   skip: describeSkip,
   'roll-back': describeRollBack,
   'roll-forward': describeRollForward,
   pause: ({ status }) => [
-    `The migration of ${formatClusters(listActiveClusters(status))} continues to its end.`,
+    `Moveout first finishes the migration of ${formatClusters(listActiveClusters(status))}.`,
     formatQueuePause(status),
   ],
   resume: describeResume,
@@ -106,13 +110,18 @@ const DESCRIPTIONS: Readonly<
   'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpGroup).join('\n')],
 };
 
-function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
-  const names = formatClusters(listActiveClusters(status));
-  const advice =
-    ocp === status.target && !status.recovery?.possibleManagers.includes(ocp)
-      ? 'Moveout has no takeover open there. Continue unless someone has started one in its console.'
-      : `Continue only if OCP ${ocp}'s administrator confirms that it does not, or will release the cluster there as soon as OCP ${ocp} is back.`;
-  return `⚠️ *OCP ${ocp} gives no clear answer*, so Moveout cannot check whether it manages ${names}. If it does, two OCPs will manage the same cluster. ${advice} Do not shut down OCP ${ocp}: it may manage other clusters.`;
+function formatUnreachableWarning(ocps: readonly string[], { status }: RequestView): string {
+  const idleTarget = ocps.find(
+    (ocp) => ocp === status.target && !status.recovery?.possibleManagers.includes(ocp),
+  );
+  const possibleManagers = ocps.filter((ocp) => ocp !== idleTarget);
+  return compact([
+    `⚠️ *Two OCPs could end up managing ${formatClusters(listActiveClusters(status))}*, because Moveout gets no clear answer from ${formatOcps(ocps)}.`,
+    possibleManagers.length > 0 &&
+      `Ask whoever runs ${formatOcps(possibleManagers)}. Continue only if they confirm that their OCP does not manage the cluster, or that they will release it as soon as their OCP is back.`,
+    idleTarget && `Do not continue if someone has started a takeover in OCP ${idleTarget}'s console.`,
+    'Do not shut down an OCP that gives no answer: it may manage other clusters.',
+  ]).join('\n');
 }
 
 function formatStaying(clusters: readonly ClusterStatus[], source: string): string {
@@ -123,15 +132,7 @@ function formatStaying(clusters: readonly ClusterStatus[], source: string): stri
 function formatQueuePause(status: RequestStatus): string | undefined {
   const waiting = listWaitingClusters(status);
   if (waiting.length === 0) return undefined;
-  return `${formatClusters(waiting)} will stay queued in OCP ${status.source} until someone resumes the request.`;
-}
-
-/** Says what happens to the queued clusters once the active migration has succeeded. */
-function formatQueueOutlook(status: RequestStatus): string | undefined {
-  if (status.pause !== undefined || status.isCanaryPending || status.recovery?.isReturning)
-    return formatQueuePause(status);
-  const queued = listClustersInPhase(status, 'queued');
-  return queued.length === 0 ? undefined : `The request then continues with ${formatClusters(queued)}.`;
+  return `${formatClusters(waiting)} will wait in OCP ${status.source} until someone resumes the request.`;
 }
 
 function describeApproval(view: RequestView): TextParts {
@@ -162,35 +163,24 @@ function describeApproval(view: RequestView): TextParts {
       ? `Move ${names} out of OCP ${source}.\n> ${escapeText(spec.reason, 600)}`
       : `Migrate ${names} from OCP ${source} to OCP ${target}.\n> ${escapeText(spec.reason, 600)}`,
     facts.join('\n'),
-    formatSequence(status),
+    status.isCanaryPending && CANARY_NOTICE,
     ...formatWarnings(view),
     ...formatSkippedClusters(spec),
   ];
 }
 
-function formatSequence(status: RequestStatus): string | undefined {
-  if (!hasSeveralMigrations(status)) return undefined;
-  return status.isCanaryPending ? CANARY_NOTICE : 'The clusters are migrated one after another.';
-}
-
 function describeResume(view: RequestView): TextParts {
   const { status, spec } = view;
   const queued = listClustersInPhase(status, 'queued');
-  const next = formatClusters(listMigrationClusters(status, queued[0]?.migrationIndex));
-  const later = queued.filter(({ migrationIndex }) => migrationIndex !== queued[0]?.migrationIndex);
   const blocked = listClustersInPhase(status, 'blocked');
+  const start =
+    status.startsAt === undefined ? 'starts now' : `is scheduled for ${formatTime(status.startsAt, view)}`;
   return [
     status.pause?.reason === 'downtime' &&
       `⚠️ Moveout may have missed a cancellation. Read the thread or ask ${formatMention(spec.requester)} before you resume.`,
-    queued.length > 0 &&
-      (status.startsAt === undefined
-        ? `The migration of ${next} starts now.`
-        : `The migration of ${next} is scheduled for ${formatTime(status.startsAt, view)}.`),
-    later.length > 0 &&
-      (status.isCanaryPending
-        ? 'The request then pauses again, so that you can check the result.'
-        : `The request then continues with ${formatClusters(later)}.`),
+    queued.length > 0 && `The request resumes with ${formatClusters(queued)}. The next migration ${start}.`,
     blocked.length > 0 && `${formatClusters(blocked)} will start once the preflight checks pass.`,
+    status.isCanaryPending && queued.length + blocked.length > 1 && CANARY_NOTICE,
     formatExpectedDuration(view),
   ];
 }
@@ -198,10 +188,9 @@ function describeResume(view: RequestView): TextParts {
 function describeCancellation({ status }: RequestView): TextParts {
   const active = listActiveClusters(status);
   return [
-    `${formatStaying(listWaitingClusters(status), status.source)} Migrating later requires a new request and a new approval.`,
+    `${formatStaying(listWaitingClusters(status), status.source)} To migrate later, you need a new request.`,
     active.length > 0 &&
       `This does not stop the migration of ${formatClusters(active)}, which has already started.`,
-    status.clusters.some(({ endedAt }) => endedAt !== undefined) && 'Finished migrations are not affected.',
   ];
 }
 
@@ -209,8 +198,8 @@ function describeResend(view: RequestView): TextParts {
   const { status } = view;
   const { ocp, kind } = status.recovery?.operation ?? {};
   return [
-    `*Resend only if the Task Center of ${formatOcpLink(ocp, view)} has no ${kind} task for ${formatClusters(listActiveClusters(status))}.* Moveout then sends the ${kind} request again. If the first one has arrived after all, OCP gets two.`,
-    formatQueueOutlook(status),
+    `Moveout asks ${formatOcpLink(ocp, view)} again for the ${kind} of ${formatClusters(listActiveClusters(status))}.`,
+    '⚠️ *Resend only if its Task Center has no such task.* If the first request did arrive, OCP receives it twice.',
   ];
 }
 
@@ -222,62 +211,52 @@ function describeTakeOverAnyway(view: RequestView): TextParts {
   const { status } = view;
   const hosts = status.recovery?.undeletedHosts ?? [];
   return [
-    `OCP ${status.target} will take over ${formatClusters(listActiveClusters(status))} although OCP ${status.source}'s inventory may still list ${formatActiveHosts(hosts, view)}. *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
-    formatQueueOutlook(status),
+    `OCP ${status.target} takes over ${formatClusters(listActiveClusters(status))}, although OCP ${status.source} may still list ${formatActiveHosts(hosts, view)}.`,
+    `⚠️ *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
   ];
 }
 
-function formatRetryEffect(view: RequestView): string {
+function describeRetry(view: RequestView): TextParts {
   const { status } = view;
-  const { source, target = source, recovery } = status;
-  const active = listActiveClusters(status);
-  const names = formatClusters(active);
-  const operation = recovery?.operation;
-  if (operation?.taskId !== undefined)
-    return `Moveout retries the ${recovery?.isReturning ? 'rollback' : operation.kind} of ${names}: ${formatTaskLink({ ...operation, id: operation.taskId }, view)}.`;
-  return active.some(isUnmanaged)
-    ? `OCP ${recovery?.isReturning ? source : target} tries again to take over ${names}.`
-    : `Moveout retries the migration of ${names}.`;
+  const effect = `Moveout retries the ${formatRetriedStep(status).toLowerCase()} of ${formatClusters(listActiveClusters(status))}`;
+  const operation = status.recovery?.operation;
+  if (operation?.taskId === undefined) return [`${effect}.`];
+  return [`${effect} (${formatTaskLink({ ...operation, id: operation.taskId }, view)}).`];
 }
 
 function describeSkip(view: RequestView): TextParts {
   const { status } = view;
   const { skippableSubtasks: subtasks = [], operation } = status.recovery ?? {};
   const hosts = [...new Set(subtasks.flatMap(({ host }) => host ?? []))];
-  const condition =
-    hosts.length === 0
-      ? '*Skip this step only if its host is permanently lost.*'
-      : `*Skip this step only if ${formatActiveHosts(hosts, view)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
+  const subject = hosts.length === 0 ? 'its host' : formatActiveHosts(hosts, view);
   return [
-    `${condition} Otherwise, fix the cause and click ${formatButtonReference('retry', status)}.`,
     `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActiveClusters(status))} continues.`,
-    formatQueueOutlook(status),
+    `⚠️ *Skip this step only if ${subject} ${hosts.length > 1 ? 'are' : 'is'} permanently lost.* Otherwise, fix the cause and click ${formatButtonReference('retry', status)}.`,
   ];
 }
 
 function describeRollBack(view: RequestView, unreachableOcps: readonly string[]): TextParts {
   const { status } = view;
-  const unsavedBackups = listActiveClusters(status).flatMap(({ label, strategies }) =>
+  const { source } = status;
+  const active = listActiveClusters(status);
+  const unsavedBackups = active.flatMap(({ label, strategies }) =>
     strategies.flatMap(({ scope, summary }) =>
       summary === undefined ? formatBackupScope(label, scope) : [],
     ),
   );
-  const { source, clusters } = status;
-  const active = listActiveClusters(status);
   const names = formatClusters(active);
   const operation = status.recovery?.operation;
   return [
+    active.some(isUnmanaged)
+      ? `OCP ${source} takes over ${names} again, without stopping the database. Monitoring resumes, and Moveout recreates the backup strategies or tells you which to set up.`
+      : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
     operation?.kind === 'takeover' &&
       operation.taskId !== undefined &&
       !unreachableOcps.includes(operation.ocp) &&
-      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over.`,
-    active.some(isUnmanaged)
-      ? `OCP ${source} takes over ${names} again, and monitoring resumes. That does not stop or restart the database. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
-      : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
+      `Moveout first rolls back ${formatTaskLink({ ...operation, id: operation.taskId }, view)}. If OCP does not allow that, Moveout aborts the task. An abort cannot be undone, and leaves an old record there with the status Taking Over.`,
     active.some(isUnmanaged) &&
       unsavedBackups.length > 0 &&
       `You must check the backups of ${joinItems(unsavedBackups)} manually, because Moveout could not read their settings.`,
-    clusters.length > active.length && 'No other cluster is rolled back.',
     formatQueuePause(status),
   ];
 }
@@ -285,17 +264,15 @@ function describeRollBack(view: RequestView, unreachableOcps: readonly string[])
 function describeRollForward({ status }: RequestView): TextParts {
   const { source, target, recovery } = status;
   const names = formatClusters(listActiveClusters(status));
-  const queueOutlook = formatQueueOutlook({ ...status, recovery: undefined });
   if (target === undefined)
     return [
-      `Moveout moves ${names} out of OCP ${source}, as approved. *There is then no monitoring and there are no backups until someone performs the takeover.*`,
-      queueOutlook,
+      `Moveout moves ${names} out of OCP ${source}, as approved.`,
+      '⚠️ *Monitoring and backups stop until someone performs the takeover.*',
     ];
   return [
     `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
     recovery?.operation?.ocp === source &&
-      `If OCP ${source} is unreachable, Moveout does not wait for it to delete the hosts from its inventory. Two OCPs may then have agents on these hosts.`,
-    queueOutlook,
+      `⚠️ *Two OCPs may then have agents on the hosts.* If OCP ${source} is unreachable, Moveout does not wait for it to delete them from its inventory.`,
   ];
 }
 
@@ -320,7 +297,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
       operation?.taskId !== undefined &&
       `Make sure that ${formatTaskLink({ ...operation, id: operation.taskId }, view)} finishes.`,
     inSource.length > 0 &&
-      `If ${formatOcpLink(source, view)} still lists ${formatClusters(inSource)}, use Migrate Cluster there.`,
+      `If ${formatOcpLink(source, view)} still lists ${formatClusters(inSource)}, click Migrate Cluster there.`,
     awaitingTakeover.length > 0 &&
       `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take over Cluster.`,
     backupStep,
@@ -337,10 +314,10 @@ function describeHandOff(view: RequestView): TextParts {
   const awaitingTakeover = active.filter((cluster) => !isTakenOver(cluster));
   const steps = listHandOffSteps(view, awaitingTakeover);
   return [
-    `Moveout stops migrating ${names}, and you finish in the OCP consoles:\n${formatSteps(steps)}`,
+    `Moveout stops migrating ${names}. You must finish in the OCP consoles:\n${formatSteps(steps)}`,
     DELETE_WARNING,
     awaitingTakeover.length > 0 &&
-      `*Between the move-out and the takeover, there is no monitoring and there are no backups for ${formatClusters(awaitingTakeover)}.*`,
+      `⚠️ *Monitoring and backups of ${formatClusters(awaitingTakeover)} are off between the move-out and the takeover.*`,
     formatQueuePause(status),
   ];
 }

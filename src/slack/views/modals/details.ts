@@ -3,7 +3,6 @@
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../../../domain/cluster/cluster-spec.ts';
 import type { RequestSpec } from '../../../domain/request/events.ts';
-import { formatBackupForecast } from '../../text/backups.ts';
 import { formatFullTime } from '../../text/dates.ts';
 import { formatConnectionMode, formatOcpConstant } from '../../text/facts.ts';
 import { formatScopes, formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
@@ -17,11 +16,11 @@ export function formatDetails(view: RequestView): string[] {
   return compact([
     ...formatRequestRecord(view),
     spec.pauseAfterFirst && 'The request pauses after the first cluster.',
-    spec.exportedInConsole && "The requester exported the credentials in OCP's console.",
+    spec.exportedInConsole &&
+      `*Passwords:* ${formatMention(spec.requester)} confirmed the export. Moveout cannot verify it.`,
     spec.keepClusterInfo &&
       `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
     formatConnectionMode(spec),
-    ...formatBackupForecast(spec, Number.POSITIVE_INFINITY),
     ...formatWarnings(view, Number.POSITIVE_INFINITY),
     ...formatSkippedClusters(spec, Number.POSITIVE_INFINITY),
     `Deleting a host only removes it from OCP ${spec.source}'s inventory. The server keeps running.`,

@@ -23,7 +23,7 @@ export const CLUSTERS_BLOCK_ID = 'clusters';
 export const OVERRIDE_REASON_REQUIRED = 'Enter a reason, because OCP does not show that this is fixed.';
 /** The user needs a reply, because neither a command's response nor the form's notice is updated. */
 export const FOLLOW_UPS_CLOSED = '✓ The selected follow-ups are closed.';
-export const NOTHING_SELECTED = 'Check a follow-up that one of the selected clusters has.';
+export const NOTHING_SELECTED = 'Select a follow-up that applies to a selected cluster.';
 
 /** What a user confirms or accepts by closing each kind. Slack allows 75 characters, including the prefix. */
 const STATEMENTS: Readonly<Record<FollowUpKind, string>> = {
@@ -56,7 +56,7 @@ export function renderClosingInputs({ status, spec }: RequestView): KnownBlock[]
       {
         id: KINDS_BLOCK_ID,
         label: 'Follow-ups to close',
-        hint: 'This only ends their reminders, for good. It takes nothing over, and turns no backups on. What Moveout sees fixed in OCP closes by itself.',
+        hint: 'Closing only stops the reminders, and cannot be undone. It does not take over a cluster or turn on backups.',
       },
       buildCheckboxes(KINDS_BLOCK_ID, options, () => false),
     ),
