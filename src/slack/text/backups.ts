@@ -41,11 +41,10 @@ function formatFirstBackups(spec: RequestSpec): string | undefined {
   const isCertain = spec.migrations
     .flat()
     .every(({ backups }) => backups.firstBackups.every((scope) => backups.recreated.includes(scope)));
-  const need = `${formatTarget(spec)} ${isCertain ? 'needs' : 'may need'} a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
-  const object = selectPlural(count, 'this backup', 'these backups');
+  const backup = `a full backup of ${isCertain ? '' : 'up to '}${formatCount(count, 'tenant')}`;
   return spec.startsFirstBackups
-    ? `${need} Moveout starts ${object} after the takeover. Full backups add load.`
-    : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
+    ? `Moveout starts ${backup} after the takeover. This adds load.`
+    : `*Someone must start ${backup} in ${formatTarget(spec)}.* Schedules run only after that.`;
 }
 
 function formatPaused(count: number): string {
