@@ -7,12 +7,12 @@ import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts
 import { compact } from './mrkdwn.ts';
 
 /** Says what happens to the schedules, and who starts first backups, as mrkdwn lines. */
-export function formatBackupForecast(spec: RequestSpec, maxNames?: number): string[] {
-  return compact([formatSchedules(spec, maxNames), formatFirstBackups(spec)]);
+export function formatBackupForecast(spec: RequestSpec): string[] {
+  return compact([formatSchedules(spec), formatFirstBackups(spec)]);
 }
 
 /** Says how many schedules Moveout recreates, and how many clusters need manual work. */
-export function formatSchedules(spec: RequestSpec, maxNames?: number): string {
+export function formatSchedules(spec: RequestSpec): string {
   const clusters = spec.migrations.flat();
   const select = (forecast: ReturnType<typeof forecastBackups>) =>
     clusters.filter((cluster) => forecastBackups(cluster, spec) === forecast);
@@ -24,7 +24,7 @@ export function formatSchedules(spec: RequestSpec, maxNames?: number): string {
   const formatClause = ({ length }: typeof clusters, singular: string, plural: string) =>
     `${clusters.length === 1 ? 'The cluster' : formatCount(length, 'cluster')} ${selectPlural(length, singular, plural)}`;
   const labels = manual.map((cluster) => getClusterLabel(spec, cluster));
-  const names = clusters.length === 1 ? '' : `: ${formatNames(labels, maxNames)}`;
+  const names = clusters.length === 1 ? '' : `: ${formatNames(labels)}`;
   const sentences = compact([
     scheduleCount > 0 &&
       `Moveout will try to recreate ${formatCount(scheduleCount, 'schedule')}${formatPaused(pausedCount)}.`,
@@ -41,11 +41,10 @@ function formatFirstBackups(spec: RequestSpec): string | undefined {
   const isCertain = spec.migrations
     .flat()
     .every(({ backups }) => backups.firstBackups.every((scope) => backups.recreated.includes(scope)));
-  const need = `${formatTarget(spec)} ${isCertain ? 'needs' : 'may need'} a first backup of ${formatCount(count, 'tenant')} before it runs ${selectPlural(count, "that tenant's schedule", 'their schedules')}.`;
-  const object = selectPlural(count, 'this backup', 'these backups');
+  const backup = `a full backup of ${isCertain ? '' : 'up to '}${formatCount(count, 'tenant')}`;
   return spec.startsFirstBackups
-    ? `${need} Moveout starts ${object} after the takeover. Full backups add load.`
-    : `${need} *Moveout will not start ${object}*, so someone must do that in the console.`;
+    ? `Moveout starts ${backup} after the takeover. This adds load.`
+    : `*Someone must start ${backup} in ${formatTarget(spec)}.* Schedules run only after that.`;
 }
 
 function formatPaused(count: number): string {
