@@ -30,7 +30,10 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   await dialog.getByRole('radio').first().check();
   await getInput(FIELDS.key).fill(ENCRYPTION_KEY);
   await getInput(FIELDS.reason).fill('It moves to the new OCP');
-  await dialog.getByText(form.getFieldText(FIELDS.approvers).split('\n')[1] ?? '').click();
+  await dialog
+    .getByRole('group', { name: getLabel(FIELDS.approvers) })
+    .locator('summary')
+    .click();
   await dialog.getByLabel('Grace Hopper').check();
   await getInput(FIELDS.phrase).fill('move out');
   await submitButton.click();
