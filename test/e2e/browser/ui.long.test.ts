@@ -146,3 +146,37 @@ test('shows a broadcast reply, its edits and its buttons in both the channel and
   await page.locator('aside').getByText('Already answered').waitFor();
   await editAndClick('aside');
 });
+
+test('shows a whole menu at the top of a thread, and returns the focus when it closes', async ({ page }) => {
+  const options = many(5, (index) => ({ text: plain(`Option ${index}`), value: `${index}` }));
+  const blocks = [actions({ type: 'overflow', action_id: 'menu', options })];
+  const { ts } = await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
+  await page.goto(`${harness.slack.url}?thread=${ts}`);
+  const opener = page.locator('aside').getByLabel('More actions');
+  const firstOption = page.locator('aside').getByRole('button', { name: 'Option 0' });
+  await opener.press('Enter');
+  await firstOption.click({ timeout: 10_000 });
+  expect(await opener.and(page.locator(':focus')).count()).toBe(1);
+  await opener.press('Enter');
+  await page.keyboard.press('Escape');
+  expect(await firstOption.isVisible()).toBe(false);
+});
+
+test('keeps the scroll position while later messages arrive, grow and shrink', async ({ page }) => {
+  const channel = 'C0ONCALL';
+  const toLines = (label: string, count: number) => many(count, () => label).join('\n');
+  await harness.call('chat.postMessage', { channel, text: toLines('Before', 20) });
+  await harness.call('chat.postMessage', { channel, text: 'Being read' });
+  const { ts } = await harness.call('chat.postMessage', { channel, text: toLines('After', 80) });
+  await page.getByText('After').waitFor();
+  const message = page.getByText('Being read');
+  await message.evaluate((node) => node.scrollIntoView({ block: 'center' }));
+  const measureTop = async () => (await message.boundingBox())?.y ?? Number.NaN;
+  const top = await measureTop();
+  for (const [label, count] of Object.entries({ Grown: 200, Shrunk: 40 })) {
+    await harness.call('chat.update', { channel, ts, text: toLines(label, count) });
+    await harness.call('chat.postMessage', { channel, text: `New after ${count}` });
+    await page.getByText(`New after ${count}`).waitFor();
+    expect(Math.abs((await measureTop()) - top), label).toBeLessThan(2);
+  }
+});

@@ -1,11 +1,13 @@
-import { useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { SimulatedChannel } from '../shared/protocol.ts';
 import { MessageList } from './message.tsx';
 import { Notice, useAction } from './notice.tsx';
 import { formatChannelTitle, isInChannel, isReply, toHref, usePage } from './state.ts';
 import { useWelcome, Welcome } from './welcome.tsx';
 
-/** The open channel. Its scroller uses `column-reverse`, so the browser keeps the newest message in view. */
+const ROUNDING_ERROR_PX = 2;
+
 export function ChannelPane() {
   const { channel, messages } = usePage();
   const welcome = useWelcome();
@@ -20,13 +22,11 @@ export function ChannelPane() {
           {channel.shared && ' · shared with another organization'}
         </p>
       </header>
-      <div class="scroller">
-        <div>
-          {welcome && <Welcome {...welcome} />}
-          {!welcome && topLevel.length === 0 && <p class="empty">No messages yet.</p>}
-          <MessageList label="Messages" messages={topLevel} />
-        </div>
-      </div>
+      <Scroller>
+        {welcome && <Welcome {...welcome} />}
+        {!welcome && topLevel.length === 0 && <p class="empty">No messages yet.</p>}
+        <MessageList label="Messages" messages={topLevel} />
+      </Scroller>
       <Composer label={`Message ${title}`} />
     </main>
   );
@@ -46,20 +46,41 @@ export function ThreadPane({ thread }: { thread: string }) {
           Close
         </a>
       </header>
-      <div class="scroller">
-        <div>
-          <MessageList
-            label="First message"
-            messages={inThread.filter((message) => !isReply(message))}
-            isInThread
-          />
-          <hr />
-          <MessageList label="Replies" messages={inThread.filter(isReply)} isInThread />
-        </div>
-      </div>
+      <Scroller>
+        <MessageList
+          label="First message"
+          messages={inThread.filter((message) => !isReply(message))}
+          isInThread
+        />
+        <hr />
+        <MessageList label="Replies" messages={inThread.filter(isReply)} isInThread />
+      </Scroller>
       <Composer label="Reply in this thread" thread={thread} />
     </aside>
   );
+}
+
+/** Uses `column-reverse`, so the browser keeps the newest message in view until the user scrolls up. */
+function Scroller({ children }: { children: ComponentChildren }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const previousOffset = ref.current ? measureOffsetFromTop(ref.current) : 0;
+  useLayoutEffect(() => {
+    // When a later message shrinks a lot, the browser loses the reader's place and jumps to the top.
+    const scroller = ref.current;
+    if (!scroller) return;
+    const offset = measureOffsetFromTop(scroller);
+    if (offset < ROUNDING_ERROR_PX) scroller.scrollTop += previousOffset - offset;
+  });
+  return (
+    <div ref={ref} class="scroller">
+      <div>{children}</div>
+    </div>
+  );
+}
+
+/** With `column-reverse`, `scrollTop` is zero at the bottom and negative above it. */
+function measureOffsetFromTop({ scrollHeight, clientHeight, scrollTop }: HTMLElement): number {
+  return scrollHeight - clientHeight + scrollTop;
 }
 
 function Composer({ label, thread }: { label: string; thread?: string }) {

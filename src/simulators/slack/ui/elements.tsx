@@ -1,5 +1,5 @@
 import type { FunctionComponent } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import { filterObjects, isObject } from '../shared/json.ts';
 import type { JsonObject } from '../shared/protocol.ts';
 import { buildStateValues, listOptions } from '../shared/state-values.ts';
@@ -112,28 +112,25 @@ function Button({ definition: { style, text }, attributes, onAction }: ControlPr
 }
 
 function Overflow({ definition, attributes, onAction }: ControlProps) {
-  const menu = useRef<HTMLDetailsElement>(null);
-  const summary = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const close = ({ target }: Event) => {
-      if (menu.current && target !== summary.current) menu.current.open = false;
-    };
-    document.addEventListener('click', close);
-    return () => document.removeEventListener('click', close);
-  }, []);
+  const menuId = useId();
   return (
-    <details ref={menu} class="overflow">
-      <summary ref={summary} class="button" aria-label="More actions" {...attributes}>
+    <>
+      <button type="button" class="button" aria-label="More actions" popovertarget={menuId} {...attributes}>
         ⋯
-      </summary>
-      <div class="menu">
+      </button>
+      <div id={menuId} class="menu" popover="auto">
         {filterObjects(definition.options).map((option) => (
-          <button key={option.value} type="button" onClick={() => onAction({ selected_option: option })}>
+          <button
+            key={option.value}
+            type="button"
+            popovertarget={menuId}
+            onClick={() => onAction({ selected_option: option })}
+          >
             {toPlainText(option.text)}
           </button>
         ))}
       </div>
-    </details>
+    </>
   );
 }
 

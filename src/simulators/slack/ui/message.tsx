@@ -52,7 +52,7 @@ function Message({ message, isInThread }: MessageProps) {
       <Avatar name={name} isBot={isBot} />
       <div class="message-body">
         <strong>{name}</strong>
-        {isBot && <small class="tag">App</small>}
+        {isBot && <small>App</small>}
         <small>
           <LiveDate epochSeconds={Number(ts)} format="{time}" />
         </small>
