@@ -10,6 +10,11 @@ interface WelcomeFacts {
   readonly approver: UserSnapshot;
 }
 
+interface FormAdviceProps extends WelcomeFacts {
+  readonly asksForKey: boolean;
+  readonly asksForConnection: boolean;
+}
+
 const EXAMPLE_KEY = 'Demo-Key-2026';
 const LAST_FIELDS = 'Give any reason, and type "move out" in the last field.';
 
@@ -49,7 +54,12 @@ export function Welcome({ panel, approver }: WelcomeFacts) {
         <li>
           <strong>Fill in the form</strong>
           <p>
-            <FormAdvice panel={panel} approver={approver} asksForKey={panel.mode === 'example'} />
+            <FormAdvice
+              panel={panel}
+              approver={approver}
+              asksForKey={panel.mode === 'example'}
+              asksForConnection
+            />
           </p>
         </li>
         <li>
@@ -71,15 +81,16 @@ export function FormTip({ blocks }: { blocks: readonly JsonObject[] }) {
   const textFields = blocks.filter(({ element }) => isObject(element) && element.type === 'plain_text_input');
   if (!welcome || textFields.length === 0) return null;
   const asksForKey = textFields.some(({ label }) => /encryption key/i.test(toPlainText(label)));
+  const asksForConnection = blocks.some(({ label }) => /do applications connect/i.test(toPlainText(label)));
   return (
     <p class="form-tip">
       <strong>Tip: </strong>
-      <FormAdvice {...welcome} asksForKey={asksForKey} />
+      <FormAdvice {...welcome} asksForKey={asksForKey} asksForConnection={asksForConnection} />
     </p>
   );
 }
 
-function FormAdvice({ panel, approver, asksForKey }: WelcomeFacts & { asksForKey: boolean }) {
+function FormAdvice({ panel, approver, asksForKey, asksForConnection }: FormAdviceProps) {
   return (
     <>
       {panel.mode === 'practice' && 'Any password is accepted. '}
@@ -88,6 +99,7 @@ function FormAdvice({ panel, approver, asksForKey }: WelcomeFacts & { asksForKey
           Use <code>{EXAMPLE_KEY}</code> as the encryption key.{' '}
         </>
       )}
+      {panel.mode === 'example' && asksForConnection && 'Applications connect "Directly". '}
       Choose {approver.real_name} as the approver. {LAST_FIELDS}
     </>
   );
