@@ -24,7 +24,7 @@ const delay =
   (story) =>
     story.observe({ delay: { failure: {}, since: story.now, isStorage, isLasting: true } });
 
-function observeTask(story: Story, steps = [SUBTASK], isSlow = false) {
+function observeTask(story: Story, steps: (typeof SUBTASK)[], isSlow = false) {
   const subtasks = steps.map((step) => ({
     ...step,
     startTime: story.now,
@@ -64,9 +64,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   busy: block({ message: 'Busy.' }),
   upgrading: block({ message: 'Upgrading.' }),
   'wrong password': block({ kind: 'wrong-password' }),
-  'wrong SSH key': block({ kind: 'wrong-ssh-credential' }),
   'metadata cluster': block({ kind: 'metadata-cluster' }),
-  rejected: (story) => story.record({ type: 'operation-rejected', failure: {} }),
   'rolled back in OCP': (story) => story.record({ type: 'operation-rolled-back', location: 'none' }),
   'task fails': (story) => story.stall({ reason: 'task-failed' }),
   'no answer': (story) => story.stall({ reason: 'outcome-unknown' }),
@@ -82,9 +80,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   watch: (story) => story.observe({ watchedSince: story.now }),
   'brief outage': delay(false),
   'disk full': delay(true),
-  bug: (story) => story.observeRequest({ hasInternalError: true }),
   'slow subtask': (story) => observeTask(story, [SUBTASK], true),
-  'same subtask': observeTask,
   'next subtask': (story) => observeTask(story, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
   restart: (story) => (story.observations = {}),
 
