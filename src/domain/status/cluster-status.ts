@@ -15,7 +15,7 @@ import type { ClusterLocation, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';
 import { describeLastStall } from './problem.ts';
-import type { ClusterPhase, ClusterStatus, DatabaseStatus, Management } from './status.ts';
+import type { ClusterPhase, ClusterStatus, Management } from './status.ts';
 
 /** Everything that is known about one cluster of a request. */
 interface ClusterEvidence {
@@ -50,7 +50,7 @@ export function listClusterStatuses(
         label: getClusterLabel(request.spec, clusterSpec),
         migrationIndex,
         phase: deriveClusterPhase(migration, key),
-        database: deriveDatabaseStatus(evidence, clusterSpec, management),
+        databaseState: deriveDatabaseState(evidence, clusterSpec, management),
         management,
         startedAt: history.startedAt,
         moveOutSentAt: history.departed.includes(key) ? history.moveOutSentAt : undefined,
@@ -193,18 +193,16 @@ function confirmLocation(
   return listOcpsAt(spec, location).some((ocp) => inconclusiveOcps.includes(ocp)) ? 'unknown' : location;
 }
 
-function deriveDatabaseStatus(
+function deriveDatabaseState(
   { migration, key, observation }: ClusterEvidence,
   clusterSpec: ClusterSpec,
   management: Management,
-): DatabaseStatus {
+): string | undefined {
   const { history, stallReason, outcome } = migration;
-  const state = observation.databaseStates?.[key] ?? history.statuses[key] ?? clusterSpec.status;
   // If Moveout did not move the cluster out, someone may have deleted it.
   const wasRemoved = stallReason === 'moved-externally' || outcome === 'not-migrated';
-  if (management.kind === 'unmanaged' && history.movedOutAt === undefined && wasRemoved)
-    return { state: undefined };
-  return { state };
+  if (management.kind === 'unmanaged' && history.movedOutAt === undefined && wasRemoved) return undefined;
+  return observation.databaseStates?.[key] ?? history.statuses[key] ?? clusterSpec.status;
 }
 
 /** Moveout learns of a takeover in a console from a check, or from a user's confirmation. */

@@ -72,12 +72,6 @@ export type Management =
   | { readonly kind: 'unmanaged'; readonly since?: string | undefined }
   | { readonly kind: 'unknown' };
 
-/** The state of a database, such as `RUNNING`, as an OCP last reported it. */
-export interface DatabaseStatus {
-  /** `undefined` if someone removed the cluster in a console, so that the last report may be wrong. */
-  readonly state: string | undefined;
-}
-
 export interface ClusterStatus {
   /** `name:obClusterId` */
   readonly key: string;
@@ -85,7 +79,8 @@ export interface ClusterStatus {
   readonly label: string;
   readonly migrationIndex: number;
   readonly phase: ClusterPhase;
-  readonly database: DatabaseStatus;
+  /** As an OCP last reported it, such as `RUNNING`. `undefined` if someone removed the cluster in a console. */
+  readonly databaseState: string | undefined;
   readonly management: Management;
   readonly startedAt?: string | undefined;
   /** If it has left the source, the earliest time at which that can have happened. */

@@ -19,7 +19,7 @@ import {
   buildOption,
   buildSection,
   buildSections,
-  buildSelectOptions,
+  buildSelect,
 } from '../text/blocks.ts';
 import { formatOcpConstant } from '../text/facts.ts';
 import { selectPlural } from '../text/lists.ts';
@@ -109,11 +109,7 @@ export function renderFilledPicker(preselection: Preselection): RenderedModal {
   const blocks = [
     ...buildSections(formatPreselection(preselection), { maxBlocks: 5 }),
     renderClusterSelect(selectionField, options, batch.flat().map(getClusterKey)),
-    buildInput(firstField, {
-      type: 'static_select',
-      action_id: FIRST_BLOCK_ID,
-      ...buildSelectOptions(options),
-    }),
+    buildSelect(firstField, options),
   ];
   return renderPickerModal(blocks);
 }

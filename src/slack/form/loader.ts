@@ -190,11 +190,7 @@ async function renderUnmatchedName(
   if (suggestions.length === 0)
     return renderNoticeModal(`${text}\n${formatTypoHint(listSimilarCommands(query))}`, []);
   return renderClusterPicker(
-    [
-      ...new Map(
-        [...found, ...suggestions].map((cluster) => [`${cluster.ocp} ${cluster.id}`, cluster]),
-      ).values(),
-    ],
+    [...new Set([...found, ...suggestions])],
     `${text}\nDid you mean one of these clusters? ${formatTypoHint([])}`,
   );
 }

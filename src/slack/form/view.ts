@@ -62,14 +62,7 @@ export function renderStandbyButtons(
   selection: ClusterSelection,
   standbys: readonly ClusterIdentity[],
 ): Button[] {
-  const standbyButtons = standbys.slice(0, 3).map((standby, index) => {
-    const value = encodeSelection({ ocp: standby.ocp, clusters: [getClusterKey(standby)] });
-    return buildButton(
-      `Move Out Standby ${getClusterKey(standby)}`,
-      `${OPEN_FORM_ACTION_ID}.${index}`,
-      value,
-    );
-  });
+  const standbyButtons = renderClusterButtons(standbys.slice(0, 3), (key) => `Move Out Standby ${key}`);
   const canGoTogether = !selection.withStandbys && standbys.some(({ ocp }) => ocp === selection.ocp);
   const label = standbys.length === 1 ? 'Move Both Clusters' : 'Move Primary and Standbys';
   const groupButton = buildButton(
@@ -82,14 +75,17 @@ export function renderStandbyButtons(
 
 /** Renders a button for each similar cluster. */
 export function renderSuggestionButtons(suggestions: readonly ClusterIdentity[]): Button[] {
-  return suggestions.map((suggestion, index) => {
-    const { ocp } = suggestion;
-    const value = encodeSelection({ ocp, clusters: [getClusterKey(suggestion)] });
-    return buildButton(
-      `${getClusterKey(suggestion)} in OCP ${ocp}`,
-      `${OPEN_FORM_ACTION_ID}.${index}`,
-      value,
-    );
+  return renderClusterButtons(suggestions, (key, ocp) => `${key} in OCP ${ocp}`);
+}
+
+function renderClusterButtons(
+  clusters: readonly ClusterIdentity[],
+  formatLabel: (key: string, ocp: string) => string,
+): Button[] {
+  return clusters.map((cluster, index) => {
+    const key = getClusterKey(cluster);
+    const value = encodeSelection({ ocp: cluster.ocp, clusters: [key] });
+    return buildButton(formatLabel(key, cluster.ocp), `${OPEN_FORM_ACTION_ID}.${index}`, value);
   });
 }
 

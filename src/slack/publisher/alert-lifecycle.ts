@@ -48,7 +48,7 @@ export function planOpenAlert(
       hasElapsed(before.postedAt, before.isReminder ? HOUR_MS : FIRST_REMINDER_DELAY_MS, now));
   const timing = isDue ? { postedAt: now.toISOString(), isReminder: !isNew } : before;
   const content = alert.format(timing.isReminder ? admins : undefined);
-  const isBroadcast = alert.severity === 'critical' && before?.channelTs === undefined;
+  const isBroadcast = alert.isCritical === true && before?.channelTs === undefined;
   return {
     kind: 'alert',
     key,

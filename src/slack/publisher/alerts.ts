@@ -9,7 +9,6 @@ import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { isBriefOutage } from '../../domain/status/problem-rules.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
-import type { Severity } from '../../domain/status/status.ts';
 import {
   isManagedTwice,
   isUnmanaged,
@@ -38,7 +37,7 @@ export interface Alert {
   /** Opaque IDs. A new one mentions everyone again. */
   readonly causes: readonly string[];
   /** The first critical message of an alert also goes to the channel. */
-  readonly severity: Severity;
+  readonly isCritical?: boolean;
   /** The indexes of the migrations that it concerns. */
   readonly migrations: readonly number[];
   /** Whether the request waits for it, so that it gets reminders. */
@@ -100,7 +99,7 @@ function toProblemAlert(
   return {
     key: getProblemKey(problem),
     causes: isHarmed ? [...causes, 'harmed'] : causes,
-    severity: getProblemSeverity(problem, status),
+    isCritical: getProblemSeverity(problem, status) === 'critical',
     migrations: ofMigrations.map(({ migrationIndex }) => migrationIndex),
     needsReminders: problems.some((candidate) => candidate === mainProblem),
     summary: formatAlertSummary(view, problem),
@@ -118,7 +117,7 @@ function toResultAlert(
   return {
     key: isCritical ? 'location' : 'backups',
     causes: results.map(getResultKey),
-    severity: isCritical ? 'critical' : 'warning',
+    isCritical,
     migrations: listAffectedClusters(status, results).map(({ migrationIndex }) => migrationIndex),
     needsReminders: status.phase === 'paused' && status.pause?.reason === 'unapproved-result',
     summary: formatResultHeadline(results, view),
@@ -132,7 +131,6 @@ function toPauseAlert(view: RequestView): Alert {
   return {
     key: PAUSE_KEY,
     causes: pauses.map(({ since }) => since),
-    severity: 'none',
     migrations: [],
     needsReminders: attentionSince !== undefined,
     summary: formatAlertSummary(view),
@@ -153,7 +151,6 @@ export function createPublisherAlert(
   return {
     key: 'publisher',
     causes: [],
-    severity: 'error',
     migrations: [],
     needsReminders: true,
     summary: PUBLISH_FAILURE_SUMMARY,

@@ -1,6 +1,7 @@
 /** Lists the messages that a request's thread should have. It does no I/O. */
 
 import { isRoutine } from '../../domain/follow-up/follow-up.ts';
+import { listMigrationClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import type { RequestView } from '../text/view-context.ts';
@@ -10,7 +11,7 @@ import { formatChecklist } from '../views/thread/timeline.ts';
 import type { AlertUpdate } from './alert-lifecycle.ts';
 import { planClosingAlert, planOpenAlert } from './alert-lifecycle.ts';
 import { listAlerts } from './alerts.ts';
-import type { TimelineContext, TimelineEntry } from './timeline.ts';
+import type { TimelineEntry, ViewFactory } from './timeline.ts';
 import { listEventReplies, planDailyReminder } from './timeline.ts';
 /** A reply that stays where it was posted, and is edited. */
 export interface CurrentMessage {
@@ -28,16 +29,15 @@ const CLUSTERS_PER_MESSAGE = 20;
 export function planThread(
   stored: StoredRequest,
   cursor: Cursor,
-  context: TimelineContext,
+  { createView, admins }: { readonly createView: ViewFactory; readonly admins: readonly string[] },
 ): PlannedMessage[] {
   const { request } = stored;
-  const { admins } = context;
-  const view = context.createView(request);
+  const view = createView(request);
   const alerts = listAlerts(request, view, admins);
   const closing = Object.entries(cursor.alerts ?? {}).filter(
     ([key]) => !alerts.some((alert) => alert.key === key),
   );
-  const entries = listEventReplies(stored, cursor.postedSeq, context);
+  const entries = listEventReplies(stored, cursor.postedSeq, createView);
   return [
     ...closing.map(([key, state]) => planClosingAlert(key, state, view)),
     ...alerts.map((alert) =>
@@ -55,15 +55,14 @@ export function planThread(
 /** Each progress message covers a fixed range of clusters, and is posted when the first of them starts. */
 function planProgress(view: RequestView, cursor: Cursor): CurrentMessage[] {
   const { clusters, steps } = view.status;
-  const started = clusters.filter(
-    ({ endedAt, migrationIndex }) => endedAt !== undefined || steps[migrationIndex]?.length,
-  );
+  const hasStarted = (index: number) =>
+    steps[index]?.length || listMigrationClusters(view.status, index)[0]?.endedAt;
   const getRange = (index: number) =>
     Math.floor(clusters.findIndex(({ migrationIndex }) => migrationIndex === index) / CLUSTERS_PER_MESSAGE);
   const ranges = groupBy([...steps.keys()], getRange);
   return ranges.flatMap((indexes, range) => {
     const key = `progress ${range}`;
-    const shown = indexes.filter((index) => started.some(({ migrationIndex }) => migrationIndex === index));
+    const shown = indexes.filter(hasStarted);
     return shown.length > 0 || cursor.messages?.[key]
       ? { kind: 'current', key, reply: formatProgressMessage(view, shown) }
       : [];

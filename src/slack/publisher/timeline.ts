@@ -27,25 +27,21 @@ export interface TimelineEntry {
   readonly cursor: Partial<Pick<Cursor, 'postedSeq' | 'lastMorning'>>;
 }
 
-/** What planning needs besides the request. */
-export interface TimelineContext {
-  /** Returns the view of a request, which may be in an earlier state. */
-  readonly createView: (request: MigrationRequest) => RequestView;
-  readonly admins: readonly string[];
-}
+/** Returns the view of a request, which may be in an earlier state. */
+export type ViewFactory = (request: MigrationRequest) => RequestView;
 
 /** Lists the replies to the events after `postedSeq`. Each describes the request as its event left it. */
 export function listEventReplies(
   { request, events }: StoredRequest,
   postedSeq: number,
-  context: TimelineContext,
+  createView: ViewFactory,
 ): (TimelineEntry & { readonly isFinal: boolean })[] {
   let state: MigrationRequest | undefined;
   return events.slice(postedSeq).flatMap((event) => {
     const before = state ?? foldRequest(request.id, events.slice(0, Math.max(1, postedSeq)));
     state = event.type === 'requested' ? before : applyEvent(before, event);
     const { seq } = state;
-    const reply = formatEvent(event, { before, after: state }, context);
+    const reply = formatEvent(event, before, state, createView);
     if (reply === undefined) return [];
     return {
       kind: 'once',
@@ -58,8 +54,9 @@ export function listEventReplies(
 
 function formatEvent(
   event: RequestEvent,
-  { before, after }: Record<'before' | 'after', MigrationRequest>,
-  { createView }: TimelineContext,
+  before: MigrationRequest,
+  after: MigrationRequest,
+  createView: ViewFactory,
 ): Reply | undefined {
   if (hasEnded(after) && !hasEnded(before)) return formatFinalMessage(createView(after));
   if (event.action !== undefined) return formatLatestDecision(createView(after));

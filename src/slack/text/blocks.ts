@@ -40,7 +40,7 @@ export function buildButton(
   label: string,
   actionId: string,
   value: string,
-  appearance: Pick<Button, 'style' | 'confirm'> = {},
+  appearance: Pick<Button, 'style'> = {},
 ): Button {
   return {
     type: 'button',
@@ -67,7 +67,7 @@ export function buildOption(text: string, value: string, description?: string): 
  *
  * @param selected These form the first group, because Slack may reject initial options from several groups.
  */
-export function buildSelectOptions(options: PlainTextOption[], selected: PlainTextOption[] = []) {
+function buildSelectOptions(options: PlainTextOption[], selected: PlainTextOption[] = []) {
   const size = SLACK_LIMITS.selectOptions;
   if (options.length <= size) return { options };
   const toGroups = (members: PlainTextOption[]) =>
@@ -224,13 +224,13 @@ export function buildMessage(text: string, lines: readonly string[] = []): Messa
 export function buildSelect(
   field: InputOptions,
   options: PlainTextOption[],
-  selectedValue: string | number | undefined,
+  selectedValue?: string | number,
 ) {
   const initial = options.find(({ value }) => value === String(selectedValue));
   return buildInput(field, {
     type: 'static_select',
     action_id: field.actionId ?? field.id,
-    options,
+    ...buildSelectOptions(options),
     ...(initial && { initial_option: initial }),
   });
 }

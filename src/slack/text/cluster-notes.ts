@@ -1,12 +1,5 @@
-/** Lines about the clusters of a request that are not simply queued, in progress or migrated. */
-import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
-import {
-  type ClusterStatus,
-  findSetbackIndex,
-  listUnsettledClusters,
-  type RequestStatus,
-} from '../../domain/status/status.ts';
+import { type ClusterStatus, findSetbackIndex, listUnsettledClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
@@ -14,63 +7,43 @@ import { compact, escapeText, formatMention } from './mrkdwn.ts';
 import { formatProblem, formatRetryDeadline } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
-/** Clusters with an equal note share a line. */
-interface Note {
-  readonly kind: keyof typeof NOTE_OPENINGS;
-  /** The OCP or user that the opening names, formatted. */
-  readonly party?: string;
-  readonly detail?: string | undefined;
-}
-
-/** The start of each note, given the formatted names of its clusters and its party. */
-const NOTE_OPENINGS = {
-  blocked: (names) => `Blocked: ${names}.`,
-  'not-migrated': (names) => `Not migrated: ${names}.`,
-  'rolled-back': (names, ocp) => `Rolled back to ${ocp}: ${names}.`,
-  'last-problem': () => '*Last problem:*',
-  'handed-off': (names, user) => `${user} chose to finish the migration of ${names} manually.`,
-} satisfies Record<string, (names: string, party: string) => string>;
-
 const MAX_NOTES = 5;
 
-/** Formats one line per kind of note, and leaves out whatever the headline already says. */
+/** Formats one line for all clusters with an equal note, and leaves out whatever the headline already says. */
 export function formatClusterNotes(view: RequestView): string[] {
-  const entries = view.status.clusters.flatMap((cluster) => {
-    const note = describePhase(cluster, view);
-    return note ? { ...cluster, note } : [];
-  });
-  const groups = groupBy(entries, ({ note }) => note);
+  const getNote = (cluster: ClusterStatus) => formatNote(cluster, '', view);
+  const groups = groupBy(view.status.clusters.filter(getNote), getNote);
   const hiddenCount = groups.slice(MAX_NOTES).flat().length;
   return compact([
-    ...groups.slice(0, MAX_NOTES).map((clusters) => {
-      const { kind, party = '', detail } = clusters[0].note;
-      return compact([NOTE_OPENINGS[kind](formatClusters(clusters), party), detail]).join(' ');
-    }),
+    ...groups.slice(0, MAX_NOTES).map((group) => formatNote(group[0], formatClusters(group), view)),
     hiddenCount > 0 && `See the thread for ${formatCount(hiddenCount, 'more cluster')}.`,
   ]);
 }
 
-function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefined {
+/** Formats a cluster's note, which refers to it as `names`; `undefined` if it needs none. */
+function formatNote(cluster: ClusterStatus, names: string, view: RequestView): string | undefined {
   const { status } = view;
-  const { phase, migrationIndex } = cluster;
+  const { phase, migrationIndex, reason, handedOffBy = '' } = cluster;
   if (phase === 'blocked') {
     const problem = status.problems.find((candidate) => candidate.migrationIndex === migrationIndex);
-    return problem === undefined || problem === findMainProblem(status)
-      ? undefined
-      : describeBlocked(problem, view);
+    if (problem === undefined || problem === findMainProblem(status)) return undefined;
+    const sentences = [formatProblem(problem, view).problem, formatRetryDeadline(problem, view)];
+    return compact([`Blocked: ${names}.`, ...sentences]).join(' ');
   }
   if (status.phase === 'paused' && findSetbackIndex(status) === migrationIndex) return undefined;
-  if (phase === 'not-migrated') return describeNotMigrated(cluster, status);
+  if (phase === 'not-migrated') {
+    if (reason === undefined && status.clusters.every((other) => other.phase === phase)) return undefined;
+    return compact([`Not migrated: ${names}.`, formatFailure(reason)]).join(' ');
+  }
   if (phase === 'rolled-back') {
-    const detail = formatLastProblem(cluster, view);
-    // Then the headline already names the clusters.
-    if (status.phase === 'rolled-back')
-      return detail === undefined ? undefined : { kind: 'last-problem', detail };
-    return { kind: 'rolled-back', party: `OCP ${status.source}`, detail };
+    const lastProblem = formatLastProblem(cluster, view);
+    // The headline of a request that was rolled back already names the clusters.
+    if (status.phase === 'rolled-back') return lastProblem && `*Last problem:* ${lastProblem}`;
+    return compact([`Rolled back to OCP ${status.source}: ${names}.`, lastProblem]).join(' ');
   }
   // For an unsettled cluster, the next step already says who is finishing the migration.
   if (phase !== 'handed-off' || listUnsettledClusters(status).includes(cluster)) return undefined;
-  return { kind: phase, party: formatMention(cluster.handedOffBy ?? '') };
+  return `${formatMention(handedOffBy)} chose to finish the migration of ${names} manually.`;
 }
 
 /** Says that an aborted move-out has left a cluster stuck in its source; `undefined` if it has not. */
@@ -88,18 +61,6 @@ export function formatLastProblem(cluster: ClusterStatus, view: RequestView): st
 export function formatSetback(clusters: readonly ClusterStatus[]): string {
   if (clusters.some(({ phase }) => phase === 'handed-off')) return 'handed off';
   return clusters.some(({ phase }) => phase === 'not-migrated') ? 'aborted' : 'rolled back';
-}
-
-function describeBlocked(problem: Problem, view: RequestView): Note {
-  const sentences = [formatProblem(problem, view).problem, formatRetryDeadline(problem, view)];
-  return { kind: 'blocked', detail: compact(sentences).join(' ') };
-}
-
-function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): Note | undefined {
-  if (reason !== undefined) return { kind: 'not-migrated', detail: formatFailure(reason) };
-  return status.clusters.every(({ phase }) => phase === 'not-migrated')
-    ? undefined
-    : { kind: 'not-migrated' };
 }
 
 /** Says who closed a request, or why it expired; `undefined` if it was not closed. */

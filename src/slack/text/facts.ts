@@ -15,9 +15,9 @@ export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 
 }
 
 /** Formats the value of the Database field, such as `Last seen running`. */
-export function formatDatabase({ database: { state }, management }: ClusterStatus): string {
-  if (state === undefined) return 'Unknown';
-  const text = formatOcpConstant(state);
+export function formatDatabase({ databaseState, management }: ClusterStatus): string {
+  if (databaseState === undefined) return 'Unknown';
+  const text = formatOcpConstant(databaseState);
   return management.kind === 'managed' ? text : `Last seen ${text.toLowerCase()}`;
 }
 

@@ -21,13 +21,13 @@ const PLAIN_TEXT: Markup = {
 };
 
 /** Formats a failure as whole sentences in mrkdwn. Empty if nothing is known about it. */
-export function formatFailure(failure: Failure | undefined): string {
-  return describeFailure(failure ?? {}, MRKDWN);
+export function formatFailure(failure: Failure = {}): string {
+  return describeFailure(failure, MRKDWN);
 }
 
 /** Formats a failure as unescaped plain text, for a field error. */
-export function formatPlainFailure(failure: Failure | undefined): string {
-  return describeFailure(failure ?? {}, PLAIN_TEXT);
+export function formatPlainFailure(failure: Failure = {}): string {
+  return describeFailure(failure, PLAIN_TEXT);
 }
 
 /** Formats why the form's target cannot take over, as plain text. An objection in unknown words may be about the source. */

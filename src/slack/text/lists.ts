@@ -8,11 +8,10 @@ import { escapeText, formatCode } from './mrkdwn.ts';
 export const MAX_LIST_LENGTH = 8;
 
 const conjunction = new Intl.ListFormat('en-US', { type: 'conjunction' });
-const pluralRules = new Intl.PluralRules('en-US');
 
 /** Chooses between the singular and the plural wording. */
 export function selectPlural(count: number, singular: string, plural: string): string {
-  return pluralRules.select(count) === 'one' ? singular : plural;
+  return count === 1 ? singular : plural;
 }
 
 /** Formats a count with a regular noun, such as `1 host` or `3 hosts`. */

@@ -8,6 +8,7 @@ import {
   sortHosts,
 } from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
+import { groupBy } from '../../../lib/grouping.ts';
 import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import {
   buildCheckboxes,
@@ -36,15 +37,17 @@ const listDeletableHosts = (form: FormModel) =>
 
 /** Renders the hosts that will be deleted, followed by those that must be retained and why. */
 export function renderHostsField(form: FormModel): KnownBlock[] {
-  const retained = classifyHosts(form).flatMap(({ host, disposition }) =>
-    disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(host, disposition, form) }],
-  );
   // A host that two clusters share is listed once.
-  const isFirst = ({ host }: (typeof retained)[number]) =>
-    retained.find((other) => other.host.address === host.address)?.host === host;
-  const names = retained
-    .filter(isFirst)
-    .map(({ host, reason }) => `${formatCode(formatHostName(host, listFormHosts(form)))} (${reason})`);
+  const retained = groupBy(
+    classifyHosts(form).flatMap(({ host, disposition }) =>
+      disposition.kind === 'delete' ? [] : { host, disposition },
+    ),
+    ({ host }) => host.address,
+  );
+  const names = retained.map(
+    ([{ host, disposition }]) =>
+      `${formatCode(formatHostName(host, listFormHosts(form)))} (${formatRetention(host, disposition, form)})`,
+  );
   const retainedText = `Staying in OCP ${form.ocp.name}: ${joinItems(names)}`;
   return [
     ...renderDeletableHosts(form),

@@ -187,18 +187,12 @@ function formatMigrationOrder({ spec, status }: RequestView): string {
 
 function describeProgress(view: RequestView): CardBody {
   const { status } = view;
+  const notes = [...formatFollowUpSteps(view), ...formatOpenNotes(view)];
   if (hasSeveralMigrations(status))
-    return {
-      lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`],
-      notes: [...formatFollowUpSteps(view), ...formatOpenNotes(view)],
-    };
-  return {
-    fields: listFacts(
-      status.clusters,
-      status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes',
-    ),
-    notes: [...formatFollowUpSteps(view), ...formatOpenNotes(view)],
-  };
+    return { lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`], notes };
+  const unmanagedText =
+    status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes';
+  return { fields: listFacts(status.clusters, unmanagedText), notes };
 }
 
 function describePause(view: RequestView): CardBody {

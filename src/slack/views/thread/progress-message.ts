@@ -69,7 +69,7 @@ function describeOutcome(
 }
 
 function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): string {
-  const { done, doing, pending } = describeStep(step, view);
+  const [done, doing, pending] = describeStep(step, view);
   if (step.state === 'done') return `✓ ${done}`;
   if (step.state === 'pending') return `◦ ${pending}`;
   if (step.subtask === undefined) return `${activeIcon} ${doing}`;
@@ -79,48 +79,23 @@ function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): 
 
 function describeStep({ kind, hosts = [] }: ProgressStep, { status }: RequestView) {
   const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
-  switch (kind) {
-    case 'preflight':
-      return {
-        done: 'Preflight checks passed',
-        doing: 'Running preflight checks',
-        pending: 'Run preflight checks',
-      };
-    case 'credentials':
-      return {
-        done: 'Credential file sent to the requester',
-        doing: 'Sending the credential file to the requester',
-        pending: 'Send the credential file to the requester',
-      };
-    case 'move-out':
-      return {
-        done: `Gone from ${source}'s cluster list`,
-        doing: `Moving out of ${source}`,
-        pending: `Move out of ${source}`,
-      };
-    case 'host-deletion':
-      return {
-        done: `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
-        doing: `Deleting hosts from ${source}'s inventory (the servers keep running)`,
-        pending: `Delete hosts from ${source}'s inventory (the servers keep running)`,
-      };
-    case 'takeover':
-      return {
-        done: `Taken over by ${target}`,
-        doing: `Taking over in ${target}`,
-        pending: `Take over in ${target}`,
-      };
-    case 'backups':
-      return {
-        done: 'Backups set up',
-        doing: `Setting up backups in ${target}`,
-        pending: `Set up backups in ${target}`,
-      };
-    case 'rollback':
-      return {
-        done: `Managed by ${source} again`,
-        doing: `Rolling back to ${source}`,
-        pending: `Roll back to ${source}`,
-      };
-  }
+  const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
+  const texts: Record<ProgressStep['kind'], [done: string, doing: string, pending: string]> = {
+    preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],
+    credentials: [
+      'Credential file sent to the requester',
+      'Sending the credential file to the requester',
+      'Send the credential file to the requester',
+    ],
+    'move-out': [`Gone from ${source}'s cluster list`, `Moving out of ${source}`, `Move out of ${source}`],
+    'host-deletion': [
+      `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
+      `Deleting ${deletion}`,
+      `Delete ${deletion}`,
+    ],
+    takeover: [`Taken over by ${target}`, `Taking over in ${target}`, `Take over in ${target}`],
+    backups: ['Backups set up', `Setting up backups in ${target}`, `Set up backups in ${target}`],
+    rollback: [`Managed by ${source} again`, `Rolling back to ${source}`, `Roll back to ${source}`],
+  };
+  return texts[kind];
 }

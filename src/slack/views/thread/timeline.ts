@@ -99,7 +99,7 @@ export function formatScheduledStart(view: RequestView, migrationIndex: number, 
 export function formatRetainedHosts(
   { status }: RequestView,
   hosts: readonly string[],
-  unreadableOcps: readonly string[] = [],
+  unreadableOcps: readonly string[],
 ): Reply {
   const object = selectPlural(hosts.length, 'this host', 'these hosts');
   const reason =

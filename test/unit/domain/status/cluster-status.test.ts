@@ -9,10 +9,10 @@ import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 testRule(
   'derives the phase, the manager and the database from the latest evidence',
   (script) =>
-    playScript(script).status.clusters.map(({ phase, management, database }) => [
+    playScript(script).status.clusters.map(({ phase, management, databaseState }) => [
       phase,
       management,
-      database,
+      databaseState,
     ]),
   [
     'see missing | queued, unknown, RUNNING',
