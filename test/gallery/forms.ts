@@ -70,7 +70,7 @@ const selection = { ocp: 'hz', clusters: ['orders:1002'] };
 function renderExistingRequest(name: FixtureName) {
   const { view } = buildFixture(name);
   return renderNoticeModal(
-    formatExistingRequest(view, 'https://slack.test/card', view.status.clusters[0]?.key),
+    formatExistingRequest({ ...view, cardLink: 'https://slack.test/card' }, view.status.clusters[0]?.key),
     [],
   );
 }

@@ -14,8 +14,8 @@ import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
-import { createRequestView, createViewContext, type ListenerContext } from '../context.ts';
-import { loadListedRequests } from '../listeners/request-list.ts';
+import { createViewContext, type ListenerContext } from '../context.ts';
+import { loadListedRequest, loadListedRequests } from '../listeners/request-list.ts';
 import { reportAccessDenial } from '../listeners/view-access.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
@@ -226,8 +226,7 @@ export async function explainExistingRequest(
   request: MigrationRequest,
   query?: string,
 ): Promise<string> {
-  const cardLink = await slack.fetchCardLink(request.id);
-  return formatExistingRequest(createRequestView(slack, request), cardLink, query);
+  return formatExistingRequest(await loadListedRequest(slack, request), query);
 }
 
 function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {

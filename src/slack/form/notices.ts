@@ -8,7 +8,6 @@ import { formatChecklistLines } from '../text/follow-ups.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
 import { formatClusters } from '../text/lists.ts';
 import { formatCode } from '../text/mrkdwn.ts';
-import type { RequestView } from '../text/view-context.ts';
 import type { ListedRequest } from '../views/commands/request-list.ts';
 import { formatListLine } from '../views/commands/request-list.ts';
 
@@ -27,11 +26,11 @@ export function formatBlockedCluster(cluster: ClusterIdentity, blockers: readonl
  *
  * @param query A cluster's name or key. Without it, the text describes the whole request.
  */
-export function formatExistingRequest(view: RequestView, cardLink: string | undefined, query = ''): string {
+export function formatExistingRequest(view: ListedRequest, query = ''): string {
   const { spec, status } = view;
   const match = findClusterByName(spec, query);
   const cluster = match && status.clusters.find(({ key }) => key === getClusterKey(match));
-  const line = formatListLine({ ...view, cardLink, hasFullDates: true }, cluster?.key);
+  const line = formatListLine({ ...view, hasFullDates: true }, cluster?.key);
   if (cluster !== undefined && (cluster.endedAt ?? status.endedAt) !== undefined) return line;
   const subject = cluster === undefined ? 'One of these clusters' : formatCode(cluster.key);
   return `*${subject} is already part of another request.*\n${line}`;

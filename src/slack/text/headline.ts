@@ -18,59 +18,39 @@ import {
 import { formatSetback } from './cluster-notes.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
 import { FOLLOW_UP_STATES } from './follow-up-names.ts';
-import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
-import { formatCode, formatPlainName } from './mrkdwn.ts';
+import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
-
-/** {@link formatHeadlineNames} in the headline's style. */
-type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
 
 const MAX_HEADLINE_NAMES = 2;
 
-/**
- * Formats a request's headline, without its icon.
- *
- * @param style `plain` leaves out all markup, for notification text.
- */
-export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
-  const formatName = style === 'mrkdwn' ? formatCode : formatPlainName;
-  const name: ClusterNamer = (clusters) => formatHeadlineNames(clusters, formatName);
+/** Formats a request's headline in mrkdwn, without its icon. */
+export function formatHeadline(view: RequestView): string {
   const { status } = view;
   const problem = findMainProblem(status);
   // The facts below a headline concern the main problem, so the headline must not be about another cluster.
   const subjects =
     problem === undefined ? status.clusters : listMigrationClusters(status, problem.migrationIndex);
   const managedTwice = subjects.filter(isManagedTwice);
-  if (managedTwice.length > 0 && status.severity === 'critical')
-    return formatManagedTwice(managedTwice, name);
-  if (problem !== undefined)
-    return formatProblemHeadline(problem, view, name, style === 'mrkdwn' ? formatTimeAgo : formatTime);
-  return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
+  if (managedTwice.length > 0 && status.severity === 'critical') return formatManagedTwice(managedTwice);
+  if (problem !== undefined) return formatProblemHeadline(problem, view);
+  return status.endedAt === undefined ? formatOpenHeadline(view) : formatFinalHeadline(view);
 }
 
 /** Names a few clusters, or counts them if there are more. */
-export function formatHeadlineNames(
-  clusters: readonly ClusterStatus[],
-  formatName: (name: string) => string = formatCode,
-): string {
+export function formatHeadlineNames(clusters: readonly ClusterStatus[]): string {
   return clusters.length > MAX_HEADLINE_NAMES
     ? formatCount(clusters.length, 'cluster')
-    : joinItems(clusters.map(({ label }) => formatName(label)));
+    : formatClusters(clusters);
 }
 
-function formatManagedTwice(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
+function formatManagedTwice(clusters: readonly ClusterStatus[]): string {
   const ocps = new Set(
     clusters.flatMap(({ management }) => (management.kind === 'managed' ? management.ocps : [])),
   );
-  return `${name(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
+  return `${formatHeadlineNames(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
 }
 
-function formatProblemHeadline(
-  problem: Problem,
-  view: RequestView,
-  name: ClusterNamer,
-  formatSince: typeof formatTime,
-): string {
+function formatProblemHeadline(problem: Problem, view: RequestView): string {
   const { status } = view;
   const clusters = describeProblemClusters(problem, status);
   const unmanaged = clusters.filter(isUnmanaged);
@@ -78,91 +58,96 @@ function formatProblemHeadline(
   // Someone may have deleted it, or taken it over in an OCP that is not configured.
   const missing = listMigrationClusters(status, problem.migrationIndex).filter(isUnmanaged);
   if (problem.code === 'moved-externally' && missing.length > 0)
-    return `${name(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
+    return `${formatHeadlineNames(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   if (management?.kind === 'unmanaged') {
-    const since = management.since === undefined ? '' : ` since ${formatSince(management.since, view)}`;
-    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
+    const since = management.since === undefined ? '' : ` since ${formatTimeAgo(management.since, view)}`;
+    return `${formatHeadlineNames(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
   if (problem.code !== 'managed-twice' && isEndangering(problem, status))
-    return `${name(clusters)} may have no monitoring or backups`;
+    return `${formatHeadlineNames(clusters)} may have no monitoring or backups`;
   if (problem.code === 'host-offline')
-    return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${name(clusters)} went offline`;
-  if (problem.code === 'backups-failed') return `Moveout could not set up the backups of ${name(clusters)}`;
-  if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
+    return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${formatHeadlineNames(clusters)} went offline`;
+  if (problem.code === 'backups-failed')
+    return `Moveout could not set up the backups of ${formatHeadlineNames(clusters)}`;
+  if (problem.code === 'slow-subtask')
+    return `Migration of ${formatHeadlineNames(clusters)} is taking longer than expected`;
   if (problem.code === 'outcome-unknown')
-    return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
-  if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
+    return `It is unclear whether the ${problem.operation} of ${formatHeadlineNames(clusters)} has started`;
+  if (problem.state === 'blocked') return `Migration of ${formatHeadlineNames(clusters)} cannot start`;
   if (getProblemSeverity(problem, status) === 'critical')
-    return `${name(clusters)} may be left without monitoring or backups`;
-  return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
+    return `${formatHeadlineNames(clusters)} may be left without monitoring or backups`;
+  return `Migration of ${formatHeadlineNames(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 
-function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
+function formatOpenHeadline(view: RequestView): string {
   const { status } = view;
   const { phase, source, target, startsAt } = status;
-  const all = name(status.clusters);
+  const all = formatHeadlineNames(status.clusters);
   const verb = target === undefined ? 'move' : 'migrate';
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
   if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
-  if (phase === 'paused') return formatPauseHeadline(view, name);
+  if (phase === 'paused') return formatPauseHeadline(view);
   if (phase === 'scheduled' && startsAt !== undefined) {
-    const queued = name(listClustersInPhase(status, 'queued'));
+    const queued = formatHeadlineNames(listClustersInPhase(status, 'queued'));
     return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;
   }
   const returning = listClustersInPhase(status, 'rolling-back');
-  if (returning.length > 0) return `Returning ${name(returning)} to OCP ${source}`;
+  if (returning.length > 0) return `Returning ${formatHeadlineNames(returning)} to OCP ${source}`;
   // A count matches the progress bar, but a name must not suggest that a canceled migration is running.
   const remaining = status.clusters.filter((cluster) => cluster.phase !== 'not-migrated');
   const subject =
-    status.clusters.length > MAX_HEADLINE_NAMES || remaining.length === 0 ? all : name(remaining);
+    status.clusters.length > MAX_HEADLINE_NAMES || remaining.length === 0
+      ? all
+      : formatHeadlineNames(remaining);
   return `${target === undefined ? 'Moving' : 'Migrating'} ${subject} ${route}`;
 }
 
-function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
+function formatPauseHeadline({ status }: RequestView): string {
   const { pause } = status;
-  const queued = name(listWaitingClusters(status));
+  const queued = formatHeadlineNames(listWaitingClusters(status));
   const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
-  if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged, name)}`;
+  if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged)}`;
   if (pause?.reason === 'unapproved-result') {
     const [worst] = status.unapprovedResults;
     return worst === undefined
       ? 'Paused after a problem with a migrated cluster'
-      : `Paused: ${formatFollowUpState(worst, status, name)}`;
+      : `Paused: ${formatFollowUpState(worst, status)}`;
   }
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
   const clusters = listMigrationClusters(status, pause?.migrationIndex);
-  return `Paused after the migration of ${name(clusters)} was ${formatSetback(clusters)}`;
+  return `Paused after the migration of ${formatHeadlineNames(clusters)} was ${formatSetback(clusters)}`;
 }
 
-function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
-  const outcome = formatOutcome(view, name);
+function formatFinalHeadline(view: RequestView): string {
+  const outcome = formatOutcome(view);
   const { status } = view;
   // Then the outcome already says that the takeover is open.
   const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
   const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
   if (worst === undefined || isRoutine(worst)) return outcome;
-  return `${outcome} · ${formatFollowUpState(worst, status, name)}`;
+  return `${outcome} · ${formatFollowUpState(worst, status)}`;
 }
 
 /** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
-function formatFollowUpState(worst: FollowUp, status: RequestStatus, name: ClusterNamer): string {
+function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
   const affected = listAffectedClusters(
     status,
     status.followUps.filter(({ kind }) => kind === worst.kind),
   );
-  const scope = status.clusters.length > 1 && affected.length > 0 ? ` for ${name(affected)}` : '';
+  const scope =
+    status.clusters.length > 1 && affected.length > 0 ? ` for ${formatHeadlineNames(affected)}` : '';
   return `${FOLLOW_UP_STATES[worst.kind]}${scope}`;
 }
 
-function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
+function formatOutcome({ status }: RequestView): string {
   const { phase, source, target, clusters, progress } = status;
-  const all = name(clusters);
+  const all = formatHeadlineNames(clusters);
   const destination = target === undefined ? `moved out of OCP ${source}` : `migrated to OCP ${target}`;
   const unmanaged = clusters.filter(isUnmanaged);
   if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
-    const subject = unmanaged.length === clusters.length ? 'and' : `· ${name(unmanaged)}`;
+    const subject = unmanaged.length === clusters.length ? 'and' : `· ${formatHeadlineNames(unmanaged)}`;
     return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'is', 'are')} waiting for your takeover`;
   }
   if (phase === 'completed') return `${all} ${destination}`;
@@ -171,15 +156,15 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
   if (phase === 'canceled') return `Canceled: ${notMigrated}`;
   if (phase === 'expired') return `Expired: ${notMigrated}`;
   if (phase === 'rolled-back')
-    return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
+    return `Migration of ${formatHeadlineNames(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
   const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
-  if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover, name);
+  if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover);
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
   const handedOff = listClustersInPhase(status, 'handed-off');
-  if (handedOff.length > 0) return `Moveout stopped migrating ${name(handedOff)}`;
+  if (handedOff.length > 0) return `Moveout stopped migrating ${formatHeadlineNames(handedOff)}`;
   return notMigrated;
 }
 
-function formatAwaitedTakeover(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
-  return `${name(clusters)} ${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups until a manual takeover`;
+function formatAwaitedTakeover(clusters: readonly ClusterStatus[]): string {
+  return `${formatHeadlineNames(clusters)} ${selectPlural(clusters.length, 'has', 'have')} no monitoring or backups until a manual takeover`;
 }

@@ -38,6 +38,11 @@ export function formatPlainName(name: string): string {
   return escapeEntities(truncate(toSingleLine(name), 80));
 }
 
+/** Removes the code spans and date tokens from a headline, because a notification may show them as they are. */
+export function toNotificationText(mrkdwn: string): string {
+  return mrkdwn.replaceAll('`', '').replaceAll(/<!date\^[^|]*\|([^>]*)>/g, '$1');
+}
+
 function escapeEntities(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -38,7 +38,14 @@ import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../t
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../../text/lists.ts';
-import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import {
+  buildMrkdwn,
+  compact,
+  escapeText,
+  formatMention,
+  type TextParts,
+  toNotificationText,
+} from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import { formatPauseText, formatUpcomingPause } from '../../text/pause.ts';
 import { formatProblem } from '../../text/problems.ts';
@@ -72,8 +79,9 @@ const TEXT_LIMIT = { maxBlocks: 10 };
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
   const { quote, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);
+  const headline = formatHeadline(view);
   const blocks: KnownBlock[] = [
-    buildSection(compact([`${icon} *${formatHeadline(view)}*`, quote && `> ${quote}`]).join('\n')),
+    buildSection(compact([`${icon} *${headline}*`, quote && `> ${quote}`]).join('\n')),
     ...renderFields(fields),
     ...buildSections(compact(lines), TEXT_LIMIT),
     ...buildSections(compact(remarks), TEXT_LIMIT),
@@ -81,7 +89,7 @@ export function renderCard(view: RequestView, options: CardOptions = {}): Messag
     ...buildSections(compact(notes), TEXT_LIMIT),
     buildContextBlock(formatFooter(view, options)),
   ];
-  return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
+  return { text: `${icon} ${toNotificationText(headline)}`, blocks };
 }
 
 /** Chores stay off a card that is running, or that has something more urgent to say. */

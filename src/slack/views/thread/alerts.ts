@@ -13,7 +13,7 @@ import { formatFirstBackup, formatFollowUpSteps } from '../../text/follow-ups.ts
 import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters } from '../../text/lists.ts';
-import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
+import { compact, toNotificationText } from '../../text/mrkdwn.ts';
 import { formatProblem } from '../../text/problems.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
@@ -99,31 +99,28 @@ const IMPACTS: Partial<Record<FollowUpKind, string>> = {
 type Results = readonly [FollowUp, ...FollowUp[]];
 
 /** Names the worst of the results that no one approved. */
-export function formatResultHeadline(
-  results: Results,
-  { status }: RequestView,
-  formatName: (name: string) => string = formatCode,
-): string {
+export function formatResultHeadline(results: Results, { status }: RequestView): string {
   const [{ kind }] = results;
   const clusters = listAffectedClusters(
     status,
     results.filter((result) => result.kind === kind),
   );
-  return `${IMPACTS[kind] ?? 'Backups are off in'} ${formatHeadlineNames(clusters, formatName)}`;
+  return `${IMPACTS[kind] ?? 'Backups are off in'} ${formatHeadlineNames(clusters)}`;
 }
 
 /** Formats the alert about results that no one approved, addressed to the formatted `mentions`. */
 export function formatResultAlert(results: Results, view: RequestView, mentions: string): Reply {
   const severity = isAboutLocation(results[0]) ? 'critical' : 'warning';
   const prefix = `${SEVERITY_ICONS[severity]} ${mentions}`;
+  const headline = formatResultHeadline(results, view);
   return {
     text: compact([
-      `${prefix} *${formatResultHeadline(results, view)}*`,
+      `${prefix} *${headline}*`,
       results[0].kind === 'first-backup' && formatFirstBackup(results[0], view),
       ...formatFollowUpSteps(view, results, severity),
       view.status.pause !== undefined && 'No further cluster starts until someone resumes the request.',
     ]).join('\n'),
-    notification: `${prefix} ${formatResultHeadline(results, view, formatPlainName)}`,
+    notification: `${prefix} ${toNotificationText(headline)}`,
     topic: { kind: 'unapproved-result' },
     ...(view.status.phase === 'paused' && { alert: { view } }),
   };

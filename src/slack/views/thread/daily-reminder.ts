@@ -5,7 +5,7 @@ import { formatButtonReference } from '../../text/actions.ts';
 import { FOLLOW_UP_STATES } from '../../text/follow-up-names.ts';
 import { formatFollowUpSteps, getFollowUpIcon } from '../../text/follow-ups.ts';
 import { formatHeadlineNames } from '../../text/headline.ts';
-import { compact, formatPlainName } from '../../text/mrkdwn.ts';
+import { compact, toNotificationText } from '../../text/mrkdwn.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
@@ -19,7 +19,7 @@ export function formatDailyReminder(view: RequestView, mentions: string): Reply 
   );
   const headline = compact([
     worst && FOLLOW_UP_STATES[worst.kind],
-    formatHeadlineNames(clusters, formatPlainName),
+    toNotificationText(formatHeadlineNames(clusters)),
   ]).join(' for ');
   const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
   const text = compact([

@@ -18,7 +18,7 @@ import { formatAdviceLines, formatChecklistLines, formatFollowUpSteps } from '..
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from '../../text/lists.ts';
-import { compact, formatMention, type TextParts } from '../../text/mrkdwn.ts';
+import { compact, formatMention, type TextParts, toNotificationText } from '../../text/mrkdwn.ts';
 import { formatPauseText } from '../../text/pause.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
@@ -42,9 +42,10 @@ export function formatOperatorMentions(
 /** Formats a reply that starts with the request's icon, `mentions` and headline. */
 export function formatHeadlineReply(view: RequestView, mentions: string, lines: TextParts): Reply {
   const prefix = compact([getStatusIcon(view.status), mentions]).join(' ');
+  const headline = formatHeadline(view);
   return {
-    text: compact([`${prefix} *${formatHeadline(view)}*`, ...lines]).join('\n'),
-    notification: `${prefix} ${formatHeadline(view, 'plain')}`,
+    text: compact([`${prefix} *${headline}*`, ...lines]).join('\n'),
+    notification: `${prefix} ${toNotificationText(headline)}`,
   };
 }
 

@@ -8,6 +8,7 @@ import {
   formatMention,
   formatPlainName,
   getTextLength,
+  toNotificationText,
   truncate,
   truncateFallback,
 } from '../../../../src/slack/text/mrkdwn.ts';
@@ -34,6 +35,7 @@ it.each([
   [truncate('𝒳𝒳𝒳', 3), '𝒳𝒳𝒳'],
   [formatCode(' '), '`(no name)`'],
   [formatPlainName('a\n<b>'), 'a &lt;b&gt;'],
+  [toNotificationText('`&lt;b&gt;` since <!date^1^21:14 ({ago})|21:14>'), '&lt;b&gt; since 21:14'],
   [formatCode('<<<', 2), '`&lt;…`'],
   [escapeText('*'.repeat(99)).length, 101],
   [truncateFallback('订'.repeat(2_000)).length, 1_333],
