@@ -29,7 +29,7 @@ const STEP_KINDS = [
 
 export interface ProgressStep {
   readonly kind: (typeof STEP_KINDS)[number];
-  readonly state: 'done' | 'running' | 'stalled' | 'pending';
+  readonly state: 'done' | 'current' | 'pending';
   /** The names of the deleted hosts, once the host deletion is done. */
   readonly hosts?: readonly string[] | undefined;
   /** The running or failed subtask of the current step. `position` counts from 1. */
@@ -64,7 +64,7 @@ export function listProgressSteps(
   const subtask = operation.kind === 'task' && task?.id === operation.id ? findSubtask(task) : undefined;
   return results.map(({ isDone, ...step }) =>
     step.kind === current?.kind
-      ? { ...step, state: stallReason === undefined ? 'running' : 'stalled', subtask }
+      ? { ...step, state: 'current', subtask }
       : { ...step, state: isDone ? 'done' : 'pending' },
   );
 }
