@@ -48,10 +48,13 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     `Leave ${names} in only one of ${formatOcps(ocps)}. ${listReleaseSteps(ocps, view).join(' ')}\n${DELETE_WARNING}`,
   unmanaged({ names, view }) {
     const { target, requester } = view.spec;
+    const user = formatUser(requester, view);
+    const ocp =
+      target === undefined ? `the OCP that ${user} names (do not guess)` : formatOcpLink(target, view);
     return [
-      `Look in every OCP for a takeover of ${names}. If there is none, click Take over Cluster in ${formatOcpLink(target, view)}. If one has failed there, fix its cause and retry it. Until then, monitoring and backups are off.`,
+      `Look in every OCP for a takeover of ${names}. If there is none, click Take over Cluster in ${ocp}. If one has failed there, fix its cause and retry it. Until then, monitoring and backups are off.`,
       DELETE_WARNING,
-      `Ask ${formatUser(requester, view)} for the \`root@sys\` and \`proxyro@sys\` passwords${target === undefined ? ', and ask which OCP is the new one. Do not guess' : ''}.`,
+      `Ask ${user} for the \`root@sys\` and \`proxyro@sys\` passwords.`,
     ].join('\n');
   },
   'location-unknown'({ names, view }) {
@@ -68,7 +71,7 @@ const CATALOG: Readonly<Record<FollowUpKind, (facts: GroupFacts) => string>> = {
     `Check that backups are on for ${names} in ${ocp}, under Backup & Recovery.`,
   'hand-off': ({ names, ocps, ocp, view }) =>
     ocps.join() === view.spec.source
-      ? `Look for a move-out of ${names} in the Task Center of ${ocp}. Unless it is rolled back, the cluster loses its monitoring and backups until someone takes it over.`
+      ? `Look for a move-out of ${names} in the Task Center of ${ocp}. If it finishes, take the cluster over in the new OCP, or it stays without monitoring and backups.`
       : `Confirm that the manual migration of ${names} is finished.`,
   'credential-import': ({ names, ocp, view }) =>
     `Import the credentials${view.spec.migrations.flat().length > 1 ? ` of ${names}` : ''} in ${ocp}, under Credential Management.`,
@@ -81,7 +84,7 @@ function formatProxyTakeover(view: RequestView): string {
   const proxies = listKnownProxies(view.spec);
   const ocp = phase === 'completed' ? formatOcpLink(target, view) : 'one OCP';
   return compact([
-    `For each OBProxy of this request, check that all clusters that it serves are in ${ocp}. Then open or create an OBProxy cluster there, and click Take over OBProxy. *That interrupts connections.*`,
+    `For each OBProxy of this request, check that all clusters that it serves are in ${ocp}. *The next step interrupts connections:* open or create an OBProxy cluster there, and click Take over OBProxy.`,
     '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
     proxies.length > 0 &&
       `If OCP ${source} still lists ${formatNames(proxies)}, choose a quiet hour and follow the OBProxy steps in ${formatCode(`/moveout status ${source}`)}.`,
@@ -250,7 +253,7 @@ export function formatFollowUpSteps(
   return [
     formatNextStep(severity, [
       owner &&
-        `Ask before you change anything: ${owner} Continue only if you get no answer within ${WAIT_LIMIT_MINUTES} minutes.`,
+        `Ask before you change anything: ${owner} Wait up to ${WAIT_LIMIT_MINUTES} minutes for an answer.`,
       formatFollowUpGroup(first, view),
     ]),
     ...others.map((group) => formatFollowUpItem(group, view)),

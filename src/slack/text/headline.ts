@@ -148,7 +148,7 @@ function formatOutcome({ status }: RequestView): string {
   const unmanaged = clusters.filter(isUnmanaged);
   if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
     const subject = unmanaged.length === clusters.length ? 'and' : `· ${formatHeadlineNames(unmanaged)}`;
-    return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'is', 'are')} waiting for your takeover`;
+    return `${all} ${destination} ${subject} ${selectPlural(unmanaged.length, 'has', 'have')} no monitoring or backups`;
   }
   if (phase === 'completed') return `${all} ${destination}`;
   const notMigrated = `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;

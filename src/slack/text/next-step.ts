@@ -25,7 +25,7 @@ export function formatManualOwner(clusters: readonly ClusterStatus[], view: Requ
   const { handedOffBy, endedAt, migrationIndex } = open.at(-1) ?? {};
   if (handedOffBy === undefined || endedAt === undefined) return undefined;
   const names = formatClusters(open.filter((cluster) => cluster.migrationIndex === migrationIndex));
-  return `${formatUser(handedOffBy, view)} chose to finish the migration of ${names} manually at ${formatTimeAgo(endedAt, view)}.`;
+  return `${formatUser(handedOffBy, view)} has been working on the migration of ${names} manually since ${formatTimeAgo(endedAt, view)}.`;
 }
 
 /** Formats steps as lines, which are numbered if there are several. */
@@ -43,7 +43,7 @@ export function listReleaseSteps(
   const hasRollback = context.status?.decisions.some(({ action }) => action === 'roll-back');
   const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
   const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
-  const release = 'open the cluster, click Migrate Cluster and leave every host unchecked.';
+  const release = 'open the cluster, click Migrate Cluster and make sure that no host is checked.';
   if (target !== undefined)
     return [`In ${links.join(' and ')}, ${release} Then only OCP ${target} manages it, as approved.`];
   return [

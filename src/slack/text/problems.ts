@@ -74,7 +74,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'clock-skew': ({ ocp, task }, { detail, failedHosts, allHosts, ocpLink, taskLink, retry, alternative }) => [
     [`The clock check of ${task ? taskLink : ocpLink} failed.`, detail],
     [
-      `Make sure that the time on ${failedHosts || allHosts} is correct.`,
+      `Check the time on ${failedHosts || allHosts}.`,
       `Only if your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`,
       retry,
       alternative,
@@ -145,7 +145,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'moved-externally': (_, { names, ocpLink }) => [
     [`Someone moved, renamed or deleted ${names} in an OCP console.`],
     [
-      `Check that the database accepts connections. Then look in the Task Center of ${ocpLink} for who made the change, and ask them.`,
+      `Check that the database accepts connections. If not, treat that outage first. Then look in the Task Center of ${ocpLink} for who made the change.`,
     ],
     '*Do not click a button until you know that the cluster runs and that no OCP manages it, under any name.*',
   ],
@@ -159,7 +159,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   ],
   'no-progress': describeIdleMigration,
   'storage-failed': (_, { detail, manualLimit }) => [
-    ['Moveout cannot save its own data, so it cannot start a takeover.', detail],
+    ['Moveout cannot start a takeover, because it cannot save its own data.', detail],
     ["Ask Moveout's administrator to fix its storage.", manualLimit],
   ],
   'internal-error': (_, { manualLimit }) => [
@@ -297,9 +297,14 @@ function describeOldRecord(
 }
 
 function describeUnreachableOcp({ ocp }: ProblemWith<'ocp-unreachable'>, phrases: Phrases): Explanation {
+  const { target, progress } = phrases.status;
   return [
     // OCP may well have responded, for example by rejecting the login. The detail says what happened.
-    [`Moveout cannot read OCP ${ocp}.`, phrases.detail],
+    [
+      `Moveout cannot read OCP ${ocp}.`,
+      phrases.detail,
+      ocp === target && progress.done > 0 && `The migrated clusters depend on OCP ${ocp} too.`,
+    ],
     [
       `Check ${phrases.ocpLink}, and fix the cause. Moveout then continues.`,
       formatOutageAdvice(ocp, phrases),
@@ -316,7 +321,7 @@ function describeInconclusiveOcp(problem: ProblemWith<'ocp-inconclusive'>, phras
     [
       `Check ${names} in ${ocpLink}.`,
       handOffButton
-        ? `Only if its Task Center shows that its last cluster has moved out, choose ${handOffButton} from the ⋯ menu.`
+        ? `Only if its Task Center shows that its last cluster has moved out, and Moveout still waits, choose ${handOffButton} from the ⋯ menu.`
         : formatOutageAdvice(ocp, phrases),
     ],
   ];

@@ -36,7 +36,7 @@ import {
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
-import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
+import { getStatusIcon } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../../text/lists.ts';
 import {
   buildMrkdwn,
@@ -221,7 +221,7 @@ function formatOpenNotes(view: RequestView): TextParts {
   const mainProblem = findMainProblem(status);
   const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
   return [
-    ...others.map((problem) => `${SEVERITY_ICONS.warning} ${formatOtherProblem(problem, view)}`),
+    ...others.map((problem) => formatOtherProblem(problem, view)),
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
@@ -232,7 +232,8 @@ function formatOpenNotes(view: RequestView): TextParts {
 /** The next step is in the problem's own alert, so that the card has only one. */
 function formatOtherProblem(problem: Problem, view: RequestView): string {
   const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
-  return `The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
+  const icon = getStatusIcon({ ...view.status, severity: getProblemSeverity(problem, view.status) });
+  return `${icon} The migration of ${names} also has a problem. ${formatProblem(problem, view).problem}`;
 }
 
 function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): string[] {
