@@ -1,4 +1,4 @@
-import type { RequestEvent } from '../domain/request/events.ts';
+import type { RequestEvent } from '../domain/events/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { LogFields, Logger } from '../ports/runtime.ts';
 

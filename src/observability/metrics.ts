@@ -1,7 +1,7 @@
 /** Prometheus metrics: call durations, and gauges for requests, unmanaged clusters and follow-ups. */
 
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import { FOLLOW_UP_KINDS } from '../domain/follow-up/follow-up.ts';
+import { FOLLOW_UP_KINDS } from '../domain/events/follow-up-ref.ts';
 import { countUnmanagedClusters, type StatusReport } from '../domain/status/report.ts';
 import { OPEN_PHASES } from '../domain/status/status.ts';
 

@@ -1,5 +1,5 @@
 /** Classifies OCP's errors: by code first, then by HTTP status, and only then by a guess from the text. */
-import type { FailureClassification, FailureKind } from '../domain/migration/failure.ts';
+import type { FailureClassification, FailureKind } from '../domain/failure/failure.ts';
 
 /**
  * Codes from OCP's error table, separated by spaces. They are numbers up to V4.2.1 and have a prefix

@@ -1,5 +1,5 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
-import type { Failure, FailureKind } from '../domain/migration/failure.ts';
+import type { Failure, FailureKind } from '../domain/failure/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
 import { describeLeftoverQuotes } from '../lib/text.ts';
 import { OcpError } from '../ports/ocp-client.ts';

@@ -1,13 +1,13 @@
 /** The port through which the Slack app uses the engine, with its parameters and results. */
 import type { ActionInput, Denial } from '../domain/actions/decision.ts';
+import type { BackupSupport } from '../domain/backup/backup-strategy.ts';
 import type { Cluster, ClusterSummary, OcpListing } from '../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
-import type { ClusterFacts } from '../domain/cluster/preflight.ts';
-import type { Preselection } from '../domain/cluster/selection.ts';
 import type { TaskReport } from '../domain/cluster/task.ts';
-import type { BackupSupport } from '../domain/follow-up/backup-strategy.ts';
-import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
-import type { ActionKind, RequestSpec } from '../domain/request/events.ts';
+import type { ActionKind, RequestSpec } from '../domain/events/events.ts';
+import type { DecommissionAssessment } from '../domain/inventory/decommission.ts';
+import type { Preselection } from '../domain/inventory/selection.ts';
+import type { ClusterFacts } from '../domain/preflight/preflight.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { RequestSecrets } from '../domain/request/secrets.ts';
 import type {

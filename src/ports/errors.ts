@@ -1,5 +1,5 @@
 /** Separates the errors that Moveout expects from bugs. */
-import type { Failure } from '../domain/migration/failure.ts';
+import type { Failure } from '../domain/failure/failure.ts';
 import { formatError } from '../lib/errors.ts';
 
 /**

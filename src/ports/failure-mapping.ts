@@ -1,4 +1,4 @@
-import type { Failure } from '../domain/migration/failure.ts';
+import type { Failure } from '../domain/failure/failure.ts';
 import { OperationalError, PreconditionError, toNonOcpFailure } from './errors.ts';
 import { OcpError } from './ocp-client.ts';
 

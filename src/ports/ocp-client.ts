@@ -1,18 +1,18 @@
 /** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
 import pTimeout from 'p-timeout';
-import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
-import type { MoveOutParams } from '../domain/cluster/cluster-plan.ts';
-import type { OcpResources } from '../domain/cluster/ocp-resources.ts';
-import type { PrecheckResult, TakeoverParams } from '../domain/cluster/precheck.ts';
-import type { Task } from '../domain/cluster/task.ts';
 import type {
   BackupOutcome,
   BackupReport,
   BackupStrategy,
   BackupSupport,
-} from '../domain/follow-up/backup-strategy.ts';
-import type { Failure } from '../domain/migration/failure.ts';
+} from '../domain/backup/backup-strategy.ts';
+import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
+import type { Task } from '../domain/cluster/task.ts';
+import type { Failure } from '../domain/failure/failure.ts';
+import type { OcpResources } from '../domain/inventory/ocp-resources.ts';
+import type { PrecheckResult, TakeoverParams } from '../domain/observation/precheck.ts';
+import type { MoveOutParams } from '../domain/preflight/cluster-plan.ts';
 import type { HostOptions } from '../domain/request/takeover-prompts.ts';
 import { OperationalError, toErrorMessage } from './errors.ts';
 

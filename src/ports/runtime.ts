@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
-import type { DatabaseAccount } from '../domain/request/secrets.ts';
+import type { DatabaseAccount } from '../domain/failure/database-account.ts';
 
 export interface Clock {
   now(): Date;

@@ -1,7 +1,7 @@
 /** The ports through which the engine persists requests, heartbeats and secrets. */
 
 import * as z from 'zod';
-import type { RequestEvent } from '../domain/request/events.ts';
+import type { RequestEvent } from '../domain/events/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { StorageError } from './errors.ts';
 

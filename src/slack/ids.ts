@@ -1,7 +1,7 @@
 /** Encodes and parses the IDs and values that Slack sends back in clicks. Actions keep their domain names. */
 
 import * as z from 'zod';
-import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
+import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/events/events.ts';
 
 const cardActionSchema = z.enum([...ACTION_KINDS, 'task', 'details', 'summary', 'request-again']);
 

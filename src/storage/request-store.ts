@@ -4,9 +4,9 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { findClusterByName } from '../domain/cluster/cluster-plan.ts';
+import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/events/events.ts';
+import { findClusterByName } from '../domain/preflight/cluster-plan.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
-import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
 import {
   applyEvent,
   foldRequest,

@@ -32,7 +32,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)',
-    file: 'domain/hosts/approved-hosts.ts',
+    file: 'domain/migration/approved-hosts.ts',
     search: 'return [...hostsToDelete, ',
     replacement: 'return [',
     failure: /to deeply equal \[ 'billing-b1' \]/,
@@ -84,7 +84,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: 'A standby moves out before its primary, even if another OCP manages the standby',
-    file: 'domain/cluster/preflight.ts',
+    file: 'domain/preflight/preflight.ts',
     search: 'const managedStandbys = listManagedClusters(listings)',
     replacement:
       'const managedStandbys = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
@@ -101,7 +101,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       "If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves",
-    file: 'domain/cluster/precheck.ts',
+    file: 'domain/observation/precheck.ts',
     search: "return kind === 'still-managed' ||",
     replacement: "return kind === 'permission-denied' ||",
     failure: /expected \[\] to deeply equal \[ StringContaining/,

@@ -4,7 +4,7 @@
  */
 
 import { afterAll, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/domain/cluster/precheck.ts';
+import type { PrecheckResult } from '../../src/domain/observation/precheck.ts';
 import {
   captureEphemeralReply,
   openForm,

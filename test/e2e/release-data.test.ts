@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import * as z from 'zod';
 import moveout from '../../package.json' with { type: 'json' };
-import { eventSchema } from '../../src/domain/request/events.ts';
+import { eventSchema } from '../../src/domain/events/events.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';

@@ -1,6 +1,6 @@
 /** Samples of follow-ups, command responses and App Home. */
 
-import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
+import { listRemainingResources } from '../../src/domain/inventory/decommission.ts';
 import { buildButton, buildSections } from '../../src/slack/text/blocks.ts';
 import { formatAccessDenied } from '../../src/slack/text/errors.ts';
 import { formatAdviceLines, formatChecklistLines } from '../../src/slack/text/follow-ups.ts';

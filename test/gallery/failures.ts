@@ -1,6 +1,6 @@
 /** One sample per failure cause and per warning. The types require a sample for every code. */
 import type { ClusterWarning } from '../../src/domain/cluster/warning.ts';
-import type { FailureCause } from '../../src/domain/migration/failure-cause.ts';
+import type { FailureCause } from '../../src/domain/failure/failure-cause.ts';
 import { formatFailure } from '../../src/slack/text/failures.ts';
 import { formatClusterWarning, formatSkippedClusters } from '../../src/slack/text/findings.ts';
 import type { Sample } from './sample.ts';

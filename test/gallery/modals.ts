@@ -3,7 +3,7 @@
 import { needsOcpCheck } from '../../src/domain/actions/actions.ts';
 import type { Denial } from '../../src/domain/actions/decision.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
-import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { ActionKind } from '../../src/domain/events/events.ts';
 import { formatSubmitLabel } from '../../src/slack/text/actions.ts';
 import { buildModal, buildSections } from '../../src/slack/text/blocks.ts';
 import {

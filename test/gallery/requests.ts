@@ -1,10 +1,10 @@
 /** Requests in every state and size. Each is folded from real events, and gets its status as in production. */
 
+import type { ClusterCheck } from '../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
-import type { ClusterCheck } from '../../src/domain/follow-up/cluster-check.ts';
+import type { RequestEvent, RequestSpec } from '../../src/domain/events/events.ts';
+import type { Failure } from '../../src/domain/failure/failure.ts';
 import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
-import type { Failure } from '../../src/domain/migration/failure.ts';
-import type { RequestEvent, RequestSpec } from '../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';

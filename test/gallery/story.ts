@@ -1,8 +1,7 @@
 /** Writes the event log and the observations of a gallery request, step by step. */
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
+import type { ClusterCheck } from '../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
-import type { ClusterCheck } from '../../src/domain/follow-up/cluster-check.ts';
-import { listFollowUps } from '../../src/domain/follow-up/open-follow-ups.ts';
 import type {
   ClusterLocation,
   EventBody,
@@ -12,7 +11,8 @@ import type {
   RecoveryAction,
   RequestEvent,
   RequestSpec,
-} from '../../src/domain/request/events.ts';
+} from '../../src/domain/events/events.ts';
+import { listFollowUps } from '../../src/domain/follow-up/open-follow-ups.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
 import { ADA, buildEvent, GRACE } from '../fixtures/requests.ts';

@@ -1,11 +1,11 @@
 /** The model checker's hosts. Each cluster has one host, which the production code classifies. */
 
 import type { InventoryHost, OcpListing } from '../../src/domain/cluster/cluster.ts';
-import { listRemainingHosts } from '../../src/domain/hosts/approved-hosts.ts';
+import type { OcpRole } from '../../src/domain/events/events.ts';
 import { omitUnreadableThirdOcps } from '../../src/domain/hosts/classification.ts';
 import type { RemainingHost } from '../../src/domain/hosts/deletion.ts';
+import { listRemainingHosts } from '../../src/domain/migration/approved-hosts.ts';
 import { type MigrationState, mayHaveLeftSource } from '../../src/domain/migration/migration.ts';
-import type { OcpRole } from '../../src/domain/request/events.ts';
 import { buildClusterSpec } from '../fixtures/requests.ts';
 
 /** The host faults that may occur in a scenario. Each number is how often the fault may occur. */

@@ -8,8 +8,16 @@
  */
 
 import { listRecoveryActions } from '../../src/domain/actions/recovery.ts';
-import { retainHostsInUse } from '../../src/domain/hosts/approved-hosts.ts';
+import type {
+  ClusterLocations,
+  MigrationEvent,
+  MigrationOutcome,
+  OcpRole,
+  Operation,
+  RecoveryAction,
+} from '../../src/domain/events/events.ts';
 import { isBlockingHost, type RemainingHost, toDeletionRequests } from '../../src/domain/hosts/deletion.ts';
+import { retainHostsInUse } from '../../src/domain/migration/approved-hosts.ts';
 import type { NextStep } from '../../src/domain/migration/effects.ts';
 import {
   canEndUnmigrated,
@@ -31,14 +39,6 @@ import {
 } from '../../src/domain/migration/migration.ts';
 import { foldMigration } from '../../src/domain/migration/migration-fold.ts';
 import { decideNextStep, TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
-import type {
-  ClusterLocations,
-  MigrationEvent,
-  MigrationOutcome,
-  OcpRole,
-  Operation,
-  RecoveryAction,
-} from '../../src/domain/request/events.ts';
 import { exploreStates } from './explorer.ts';
 import {
   createHostModel,

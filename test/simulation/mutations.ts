@@ -163,7 +163,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     breaks: 'guarantee 8',
     situation: 'waits for a source that was taking the cluster back when it stopped responding',
     invariant: 'neverCausesTwoManagers',
-    file: 'domain/migration/sightings.ts',
+    file: 'domain/observation/sightings.ts',
     search: '!mayHaveCluster(presence) || isOutdated',
     replacement: "!mayHaveCluster(presence) || isOutdated || presence.kind === 'arriving'",
   },

@@ -1,6 +1,6 @@
 /** A scenario is plain JSON: a setup, and steps that each start some seconds after a milestone. */
 
-import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { ActionKind } from '../../src/domain/events/events.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 
 /** Everything that determines one run of the simulation. */

@@ -1,6 +1,6 @@
 /** Each row is a plausible way in which a real OCP differs from the simulator. None may end in a dead end. */
 import { describe, expect, it } from 'vitest';
-import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { ActionKind } from '../../src/domain/events/events.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
 import { MINUTE, sleep } from '../simulation/virtual-time.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';

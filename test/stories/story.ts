@@ -2,8 +2,8 @@
 
 import { assert, expect } from 'vitest';
 import { type ActionInput, createVersionToken } from '../../src/domain/actions/decision.ts';
-import type { FollowUpKind } from '../../src/domain/follow-up/follow-up.ts';
-import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { ActionKind } from '../../src/domain/events/events.ts';
+import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
 import type { RequestSecrets } from '../../src/domain/request/secrets.ts';
 import { loadRequestSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import type { ReplyTopic } from '../../src/slack/views/thread/reply.ts';

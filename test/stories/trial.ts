@@ -1,6 +1,6 @@
 /** A first migration with default settings, from the slash command on, in the simulated world. */
 import { assert } from 'vitest';
-import type { ActionKind } from '../../src/domain/request/events.ts';
+import type { ActionKind } from '../../src/domain/events/events.ts';
 import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
 import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
 import type { Setup } from '../simulation/scenario.ts';

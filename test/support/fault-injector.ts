@@ -1,5 +1,5 @@
 /** Wraps ports to record every call and to inject failures. */
-import type { FailureKind } from '../../src/domain/migration/failure.ts';
+import type { FailureKind } from '../../src/domain/failure/failure.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 
 /** How one call to a port misbehaves. */

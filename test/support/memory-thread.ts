@@ -1,6 +1,6 @@
 /** A thread in memory, for running the timeline without Slack or the engine. */
 
-import type { RequestEvent } from '../../src/domain/request/events.ts';
+import type { RequestEvent } from '../../src/domain/events/events.ts';
 import { foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';

@@ -3,7 +3,7 @@
  * of {@link STEPS}, which takes 40 seconds for each event, or a wait such as `15 min`.
  */
 import { assert, expect } from 'vitest';
-import type { Failure } from '../../src/domain/migration/failure.ts';
+import type { Failure } from '../../src/domain/failure/failure.ts';
 import type { Reply } from '../../src/slack/views/thread/reply.ts';
 import { buildFixture, type Size } from '../gallery/requests.ts';
 import { Story } from '../gallery/story.ts';

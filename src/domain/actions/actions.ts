@@ -1,18 +1,18 @@
 /** The table of actions: who may take each one, when a request offers it, and what it stores. */
 
-import type { FollowUpRef } from '../follow-up/follow-up.ts';
-import { listFollowUps } from '../follow-up/open-follow-ups.ts';
-import type { Migration } from '../migration/migration.ts';
-import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
-import { isCanaryPending } from '../request/canary.ts';
-import type { MigrationEvent } from '../request/events.ts';
+import type { MigrationEvent } from '../events/events.ts';
 import {
   ACTION_KINDS,
   type ActionKind,
   type ClusterLocations,
   type EventBody,
   type RecoveryAction,
-} from '../request/events.ts';
+} from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import type { Migration } from '../migration/migration.ts';
+import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
+import { isCanaryPending } from '../request/canary.ts';
 import {
   findActiveMigration,
   findActiveMigrationIndex,

@@ -1,10 +1,10 @@
 /** Decides the result of a user's action: events to store, or a denial. */
 
-import type { FollowUpRef } from '../follow-up/follow-up.ts';
+import type { ActionKind, EventBody, RequestSpec } from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { includesFollowUp, needsReason } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isPending } from '../migration/migration.ts';
-import type { ActionKind, EventBody, RequestSpec } from '../request/events.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
 import type { CurrentLocations } from './actions.ts';
 import { ACTIONS, getAvailableActions } from './actions.ts';

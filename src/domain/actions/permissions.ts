@@ -1,6 +1,6 @@
 /** The rules for who may do what. `slack/client/user-directory.ts` fetches the facts from Slack. */
 
-import type { ActionKind } from '../request/events.ts';
+import type { ActionKind } from '../events/events.ts';
 import { ACTIONS } from './actions.ts';
 
 /**

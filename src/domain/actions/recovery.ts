@@ -1,7 +1,14 @@
 /** What an operator can do with a migration that is stalled or blocked. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
-import { type FailedSubtask, isCredentialFailure } from '../migration/failure.ts';
+import type {
+  ActionKind,
+  ClusterLocation,
+  ClusterLocations,
+  RecoveryAction,
+  StallReason,
+} from '../events/events.ts';
+import { type FailedSubtask, isCredentialFailure } from '../failure/failure.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import {
@@ -12,13 +19,6 @@ import {
   type MigrationState,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
-import type {
-  ActionKind,
-  ClusterLocation,
-  ClusterLocations,
-  RecoveryAction,
-  StallReason,
-} from '../request/events.ts';
 import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
 
 /** The actions that replace Retry where repeating the step has a risk that the operator must accept. */

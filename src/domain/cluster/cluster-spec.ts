@@ -1,7 +1,7 @@
 /** A cluster and its hosts as they are stored with a request. */
 
 import * as z from 'zod';
-import { previousStrategySchema } from '../follow-up/previous-strategy.ts';
+import { previousStrategySchema } from '../backup/previous-strategy.ts';
 import { clusterWarningSchema } from './warning.ts';
 
 const hostRefSchema = z.object({

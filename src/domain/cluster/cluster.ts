@@ -2,7 +2,7 @@
 
 import leven from 'leven';
 import { naturalCollator } from '../../lib/text.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { HostRef } from './cluster-spec.ts';
 
 /** Identifies a cluster. `name:obClusterId` is the same in every OCP, while `id` is specific to `ocp`. */

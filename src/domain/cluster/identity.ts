@@ -2,8 +2,8 @@
 
 import type { ClusterSummary } from './cluster.ts';
 import { getClusterKey, mayHaveKey } from './cluster.ts';
-import { listSpecHosts } from './cluster-plan.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
+import { listSpecHosts } from './spec-hosts.ts';
 
 type AddressedCluster = Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>;
 

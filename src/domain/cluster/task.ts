@@ -1,4 +1,4 @@
-import type { FailureKind } from '../migration/failure.ts';
+import type { FailureKind } from '../failure/failure.ts';
 
 /** One step of an OCP task. */
 export interface Subtask {

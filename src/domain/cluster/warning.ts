@@ -1,12 +1,12 @@
 /** The warnings about a cluster, as codes. `slack/text/findings.ts` words them. */
 import * as z from 'zod';
-import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
+import { permanentObstacleSchema } from '../backup/backup-obstacle.ts';
 import {
   defineCode,
   namesSchema,
   unrecognizedCodeSchema,
   withUnrecognizedCodes,
-} from '../migration/failure-cause.ts';
+} from '../failure/failure-cause.ts';
 
 const ocp = z.string();
 

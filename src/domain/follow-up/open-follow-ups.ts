@@ -1,11 +1,13 @@
 /** Derives what the clusters of a request still lack after their migrations, from its events alone. */
 import { sortBy } from '../../lib/sorting.ts';
-import { listLinkedProxies } from '../cluster/cluster-plan.ts';
+import type { ClusterCheck } from '../cluster/cluster-check.ts';
+import type { RequestSpec } from '../events/events.ts';
+import type { FollowUpKind, FollowUpRef } from '../events/follow-up-ref.ts';
+import { FOLLOW_UP_KINDS } from '../events/follow-up-ref.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { RequestSpec } from '../request/events.ts';
-import type { ClusterCheck } from './cluster-check.ts';
-import type { FollowUp, FollowUpKind, FollowUpRef } from './follow-up.ts';
-import { FOLLOW_UP_KINDS, includesFollowUp } from './follow-up.ts';
+import { listLinkedProxies } from '../preflight/cluster-plan.ts';
+import type { FollowUp } from './follow-up.ts';
+import { includesFollowUp } from './follow-up.ts';
 
 /** The part of a request from which its follow-ups are derived. */
 export interface FollowUpState {

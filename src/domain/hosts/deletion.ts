@@ -1,7 +1,7 @@
 /** The progress of deleting hosts from the source OCP, which the state machine consults before each takeover. */
 
-import type { Failure } from '../migration/failure.ts';
-import type { DeletionRequest, MigrationEvent } from '../request/events.ts';
+import type { DeletionRequest, MigrationEvent } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { HostDisposition } from './classification.ts';
 
 /**

@@ -1,8 +1,9 @@
 /** The effects of the transitions in `state-machine.ts`. Each returns a step, which the planner turns into commands. */
-import { retainHostsInUse } from '../hosts/approved-hosts.ts';
+
+import type { MigrationEvent, MigrationOutcome, Operation } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import { isBlockingHost, type RemainingHost } from '../hosts/deletion.ts';
-import type { MigrationEvent, MigrationOutcome, Operation } from '../request/events.ts';
-import type { Failure } from './failure.ts';
+import { retainHostsInUse } from './approved-hosts.ts';
 import {
   filterByLocation,
   getRemainingHosts,

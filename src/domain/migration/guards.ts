@@ -1,7 +1,8 @@
 /** The conditions that the transitions in `state-machine.ts` test. */
-import { retainHostsInUse } from '../hosts/approved-hosts.ts';
+
+import type { ClusterLocation } from '../events/events.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
-import type { ClusterLocation } from '../request/events.ts';
+import { retainHostsInUse } from './approved-hosts.ts';
 import { isOperationDone, isTakenOverByOther, type Observation, type ObservedTask } from './location.ts';
 import { listClustersForHostCheck, type MigrationState } from './migration.ts';
 

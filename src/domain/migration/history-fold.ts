@@ -1,9 +1,9 @@
 /** Applies events to the history of a migration. */
 
+import { addConvertedStrategies } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
-import { addConvertedStrategies } from '../follow-up/previous-strategy.ts';
-import type { Operation, StoredMigrationEvent } from '../request/events.ts';
+import { getUniqueHostName, listSpecHosts } from '../cluster/spec-hosts.ts';
+import type { Operation, StoredMigrationEvent } from '../events/events.ts';
 import type { MigrationHistory, StallRecord } from './history.ts';
 import { listPreviousStrategies } from './history.ts';
 import type { Migration, MigrationState } from './migration.ts';

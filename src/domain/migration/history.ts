@@ -1,8 +1,8 @@
+import type { PreviousStrategy } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
-import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../request/events.ts';
-import type { Failure } from './failure.ts';
+import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 
 type OperationRecord =
   | { readonly kind: 'none' }

@@ -1,6 +1,5 @@
 /** Derives where a migration's clusters are from what the OCPs report, and whether that is unexpected. */
 
-import type { HostObservation } from '../hosts/deletion.ts';
 import type {
   ClusterLocation,
   ClusterLocations,
@@ -8,8 +7,9 @@ import type {
   Operation,
   RequestSpec,
   Sighting,
-} from '../request/events.ts';
-import type { Failure } from './failure.ts';
+} from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
+import type { HostObservation } from '../hosts/deletion.ts';
 import { isPending, leadsToDestination, type MigrationState } from './migration.ts';
 
 /** An OCP task that moves out or takes over one of the migration's clusters. */

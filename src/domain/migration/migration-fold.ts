@@ -1,4 +1,6 @@
 /** Applies events to the state of a migration. */
+
+import type { ClusterLocation, MigrationEvent } from '../events/events.ts';
 import {
   addDeletionRequests,
   clearClusters,
@@ -7,7 +9,6 @@ import {
   resetClusters,
   revokeClearance,
 } from '../hosts/deletion.ts';
-import type { ClusterLocation, MigrationEvent } from '../request/events.ts';
 import { isTakenOverByOther } from './location.ts';
 import {
   getRecoveryDestination,

@@ -2,7 +2,6 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { type HostDeletion, NO_HOST_DELETION } from '../hosts/deletion.ts';
 import type {
   ActionKind,
   ClusterLocations,
@@ -11,7 +10,8 @@ import type {
   Operation,
   Sighting,
   StallReason,
-} from '../request/events.ts';
+} from '../events/events.ts';
+import { type HostDeletion, NO_HOST_DELETION } from '../hosts/deletion.ts';
 import type { MigrationHistory } from './history.ts';
 
 /** The progress of the move-out or takeover that Moveout has started and not yet confirmed. */

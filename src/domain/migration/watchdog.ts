@@ -3,7 +3,7 @@
  * It only alerts: the migration continues, and stalls by its own rules.
  */
 
-import type { ClusterLocations } from '../request/events.ts';
+import type { ClusterLocations } from '../events/events.ts';
 import type { Observation } from './location.ts';
 import type { Migration, MigrationState } from './migration.ts';
 import { isPending } from './migration.ts';

@@ -2,7 +2,7 @@
 
 import type { ClusterIdentity, OcpListing } from '../cluster/cluster.ts';
 import { hasStableStatus } from '../cluster/cluster.ts';
-import type { ClusterFacts } from '../cluster/preflight.ts';
+import type { ClusterFacts } from '../preflight/preflight.ts';
 import { readCurrentTask } from './presence.ts';
 import type { Query, ReadSource, Snapshot } from './snapshot.ts';
 import { attempt, prefetch, read } from './snapshot.ts';

@@ -13,7 +13,7 @@ import {
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import type { Task } from '../cluster/task.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { ReadSource, Snapshot } from './snapshot.ts';
 import { attempt, read, UnknownFactError } from './snapshot.ts';
 

@@ -5,14 +5,14 @@
  * {@link IncompleteSnapshotError}. The engine then makes that read, and calls the function again.
  */
 
+import type { BackupReport } from '../backup/backup-strategy.ts';
 import type { Cluster, ClusterSummary, InventoryHost } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { PrecheckStage, TakeoverParams } from '../cluster/precheck.ts';
 import type { Task } from '../cluster/task.ts';
-import type { BackupReport } from '../follow-up/backup-strategy.ts';
-import type { FailedCheck, Failure } from '../migration/failure.ts';
+import type { FailedCheck, Failure } from '../failure/failure.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { RequestSecrets } from '../request/secrets.ts';
+import type { PrecheckStage, TakeoverParams } from './precheck.ts';
 
 /** An OCP to read from. The first reader's `timeoutMs` counts. Without one, only the client's limits apply. */
 export interface ReadSource {

@@ -1,7 +1,7 @@
 import { sortBy } from '../../lib/sorting.ts';
 import type { CurrentLocations } from '../actions/actions.ts';
+import type { ActionKind } from '../events/events.ts';
 import { findCompetingOcp } from '../migration/migration.ts';
-import type { ActionKind } from '../request/events.ts';
 import { getOcpName } from '../request/request.ts';
 import type { MigrationMemory } from './memory.ts';
 import { observeMigration } from './observation.ts';

@@ -1,17 +1,17 @@
 /** Recreates the backup strategies in the OCP that has taken the clusters over, which makes no backups without them. */
 
 import { sortBy } from '../../lib/sorting.ts';
+import { isClusterScope } from '../backup/backup-scope.ts';
+import { addConvertedStrategies } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import { isClusterScope } from '../follow-up/backup-scope.ts';
-import type { FollowUpRef } from '../follow-up/follow-up.ts';
-import { addConvertedStrategies } from '../follow-up/previous-strategy.ts';
-import { isBackupWaived } from '../follow-up/unapproved-results.ts';
+import type { MigrationEvent } from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { listPreviousStrategies } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { PresenceReport } from '../migration/sightings.ts';
 import { isManaging } from '../observation/presence.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
 import { attempt, read, readEach } from '../observation/snapshot.ts';
-import type { MigrationEvent } from '../request/events.ts';
+import { isBackupWaived } from '../request/unapproved-results.ts';
 import { type ArrivedCluster, type BackupStep, observeBackup, planFirstBackups } from './first-backups.ts';
 import type { MigrationMemory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';

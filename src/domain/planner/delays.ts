@@ -1,7 +1,7 @@
 /** What happens while a migration cannot take its next step: it retries, backs off, and finally stalls. */
 
-import type { Failure } from '../migration/failure.ts';
-import { getFailureDescription } from '../migration/failure.ts';
+import type { Failure } from '../failure/failure.ts';
+import { getFailureDescription } from '../failure/failure.ts';
 import { hasUnmanagedCluster } from '../migration/migration.ts';
 import { getOcpName } from '../request/request.ts';
 import type { MigrationMemory } from './memory.ts';

@@ -1,12 +1,12 @@
 /** Starts the first backups that a target needs before it runs the recreated strategies of tenants. */
 
+import { CLUSTER_SCOPE } from '../backup/backup-scope.ts';
+import type { BackupOutcome } from '../backup/backup-strategy.ts';
+import { classifyBackup, type ObservedBackup } from '../backup/observed-backup.ts';
+import { addConvertedStrategies, type PreviousStrategy } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { CLUSTER_SCOPE } from '../follow-up/backup-scope.ts';
-import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
-import { classifyBackup, type ObservedBackup } from '../follow-up/observed-backup.ts';
-import { addConvertedStrategies, type PreviousStrategy } from '../follow-up/previous-strategy.ts';
-import { getFailureDescription } from '../migration/failure.ts';
+import { getFailureDescription } from '../failure/failure.ts';
 import { getTakeoverTime } from '../migration/history.ts';
 import { attempt, read } from '../observation/snapshot.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';

@@ -2,10 +2,10 @@
 
 import type { OcpListing } from '../cluster/cluster.ts';
 import { isOffline, runsCluster } from '../cluster/cluster.ts';
-import { listApprovedHosts, listRemainingHosts } from '../hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
 import type { HostObservation, RemainingHost } from '../hosts/deletion.ts';
 import { isBlockingHost, toDeletionRequests } from '../hosts/deletion.ts';
+import { listApprovedHosts, listRemainingHosts } from '../migration/approved-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
 import { isPending, isUnfinished, listClustersForHostCheck } from '../migration/migration.ts';
 import { readListingsWithHosts } from '../observation/cluster-facts.ts';

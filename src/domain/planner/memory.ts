@@ -4,10 +4,10 @@
  * Times are milliseconds on the monotonic clock.
  */
 
-import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { BackupOutcome } from '../backup/backup-strategy.ts';
+import type { Sighting } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { Sighting } from '../request/events.ts';
 import type { MigrationObservation } from '../status/observations.ts';
 import type { Timeouts } from './timeouts.ts';
 import type { WriteResult } from './write.ts';

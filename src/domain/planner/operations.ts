@@ -1,20 +1,20 @@
 /** Plans a move-out or a takeover. Each is sent at most once: its intent is stored before the call. */
 
+import { mergeStrategies } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isOffline } from '../cluster/cluster.ts';
-import { shouldKeepClusterInfo } from '../cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import { mergeStrategies } from '../follow-up/previous-strategy.ts';
-import { listRemainingHosts, retainHostsInUse } from '../hosts/approved-hosts.ts';
+import type { Operation } from '../events/events.ts';
 import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
 import { toDeletionRequests } from '../hosts/deletion.ts';
+import { listRemainingHosts, retainHostsInUse } from '../migration/approved-hosts.ts';
 import { listPreviousStrategies } from '../migration/history.ts';
 import { listSpecsInSource, needsPreparation } from '../migration/migration.ts';
 import { readClusterFacts } from '../observation/cluster-facts.ts';
 import { findRecord } from '../observation/presence.ts';
 import type { Snapshot } from '../observation/snapshot.ts';
 import { read, UnknownFactError } from '../observation/snapshot.ts';
-import type { Operation } from '../request/events.ts';
+import { shouldKeepClusterInfo } from '../preflight/cluster-plan.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import { isWholeInventory } from './host-deletion.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';

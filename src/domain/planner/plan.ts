@@ -1,12 +1,12 @@
 /** The planner's input and output. Commands can contain secrets, so they are never logged or stored. */
 
-import type { BackupStrategy } from '../follow-up/backup-strategy.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { BackupStrategy } from '../backup/backup-strategy.ts';
+import type { MigrationEvent } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { Observation } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { PresenceReport } from '../migration/sightings.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
 import type { Query, Snapshot } from '../observation/snapshot.ts';
-import type { MigrationEvent } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { SentSecrets } from '../request/secrets.ts';
 import type { Calendar } from '../schedule/calendar.ts';

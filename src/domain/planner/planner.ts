@@ -3,13 +3,13 @@
  * asks the transition table (`migration/state-machine.ts`) for the next step, and turns that step into commands.
  */
 
+import type { Operation } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { NextStep } from '../migration/effects.ts';
-import type { Failure } from '../migration/failure.ts';
 import { isPending, type Migration } from '../migration/migration.ts';
 import { decideNextStep } from '../migration/state-machine.ts';
 import { isUnderControl, isWatched } from '../migration/watchdog.ts';
 import { IncompleteSnapshotError, UnknownFactError } from '../observation/snapshot.ts';
-import type { Operation } from '../request/events.ts';
 import { planBackups } from './backups.ts';
 import { getResponsibleOcp, hasDelayLasted, planBackoff, planOutage, planRetry } from './delays.ts';
 import { observeHosts, planHostDeletion } from './host-deletion.ts';

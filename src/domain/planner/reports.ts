@@ -3,17 +3,17 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, hasStableStatus } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { Failure } from '../migration/failure.ts';
-import { getFailureDescription } from '../migration/failure.ts';
+import type { ClusterLocation, MigrationEvent, OcpRole } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
+import { getFailureDescription } from '../failure/failure.ts';
 import { isOcpRequired, resolveLocation, shouldListCluster } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import { mayHaveLeftSource } from '../migration/migration.ts';
-import type { PresenceReport } from '../migration/sightings.ts';
 import type { Expectation } from '../observation/presence.ts';
 import { classifyPresence, isManaging, mayHaveCluster } from '../observation/presence.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
 import type { ReadSource } from '../observation/snapshot.ts';
 import { attempt, read, readEach } from '../observation/snapshot.ts';
-import type { ClusterLocation, MigrationEvent, OcpRole } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { PlannerContext } from './plan.ts';
 

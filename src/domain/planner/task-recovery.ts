@@ -2,11 +2,11 @@
 
 import { formatHostName, isOffline } from '../cluster/cluster.ts';
 import type { Subtask, Task } from '../cluster/task.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { MigrationEvent, Operation } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { Observation } from '../migration/location.ts';
 import type { TaskOperation } from '../migration/migration.ts';
 import { attempt, read } from '../observation/snapshot.ts';
-import type { MigrationEvent, Operation } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { isOutdated, REFRESH, record, sendOnce } from './plan.ts';

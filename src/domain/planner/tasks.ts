@@ -1,16 +1,16 @@
 /** Observes the OCP tasks on a migration's clusters. */
 
 import { formatHostName } from '../cluster/cluster.ts';
-import { listSpecHosts } from '../cluster/cluster-plan.ts';
+import { listSpecHosts } from '../cluster/spec-hosts.ts';
 import type { Task } from '../cluster/task.ts';
 import { mayBelongToCluster } from '../cluster/task.ts';
+import type { ClusterLocations, Operation } from '../events/events.ts';
 import type { ObservedTask } from '../migration/location.ts';
 import { findRelevantTask } from '../migration/location.ts';
 import type { Migration, TaskOperation } from '../migration/migration.ts';
 import { mayHaveLeftSource } from '../migration/migration.ts';
-import type { PresenceReport } from '../migration/sightings.ts';
+import type { PresenceReport } from '../observation/sightings.ts';
 import { read } from '../observation/snapshot.ts';
-import type { ClusterLocations, Operation } from '../request/events.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { MigrationObservation } from '../status/observations.ts';
 import type { PlannerContext } from './plan.ts';

@@ -2,8 +2,8 @@
 
 import { canEndUnmigrated } from '../migration/location.ts';
 import { isInProgress, isPending, isUnfinished } from '../migration/migration.ts';
-import { isPastStartDeadline } from '../request/deadlines.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
+import { isPastStartDeadline } from '../schedule/deadlines.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import type { Memory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';

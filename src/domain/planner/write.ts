@@ -1,15 +1,15 @@
 /** The writes that the planner can ask for, and their results. */
 
+import type { BackupOutcome, BackupStrategy } from '../backup/backup-strategy.ts';
+import type { PreviousStrategy } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
-import type { MoveOutParams } from '../cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { TakeoverParams } from '../cluster/precheck.ts';
 import type { Task } from '../cluster/task.ts';
-import type { BackupOutcome, BackupStrategy } from '../follow-up/backup-strategy.ts';
-import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
+import type { MigrationEvent } from '../events/events.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { RemainingHost } from '../hosts/deletion.ts';
-import type { Failure } from '../migration/failure.ts';
-import type { MigrationEvent } from '../request/events.ts';
+import type { TakeoverParams } from '../observation/precheck.ts';
+import type { MoveOutParams } from '../preflight/cluster-plan.ts';
 
 /** A call to an OCP that changes something, or whose result must reach the requester. */
 export type Write = { readonly ocp: string } & (

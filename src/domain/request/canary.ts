@@ -2,9 +2,9 @@
  * The canary: the first migration of a request, after which the request pauses so that someone can check it.
  */
 
+import type { RequestSpec } from '../events/events.ts';
 import type { MigrationState } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
-import type { RequestSpec } from './events.ts';
 
 /** Whether the request has a canary, and no migration has succeeded yet. */
 export function isCanaryPending({

@@ -1,9 +1,9 @@
 /** The one record of what users decided about a request. The thread, the summary and the audit log read it. */
 
-import type { FollowUpRef } from '../follow-up/follow-up.ts';
-import type { FailedSubtask } from '../migration/failure.ts';
+import type { ActionKind, RequestEvent } from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
+import type { FailedSubtask } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { ActionKind, RequestEvent } from './events.ts';
 
 /** An action that a user has taken. */
 export interface Decision {

@@ -4,10 +4,18 @@ import { formatError } from '../../lib/errors.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type {
+  LifecycleEvent,
+  MigrationEvent,
+  OcpRole,
+  RequestEvent,
+  RequestSpec,
+  StoredLifecycleEvent,
+  StoredMigrationEvent,
+} from '../events/events.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import type { FollowUpState } from '../follow-up/open-follow-ups.ts';
 import { deriveFollowUps, listFollowUps } from '../follow-up/open-follow-ups.ts';
-import { getResultKey, listUnapprovedResults } from '../follow-up/unapproved-results.ts';
 import { EMPTY_HISTORY } from '../migration/history.ts';
 import { foldHistory } from '../migration/history-fold.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -23,16 +31,8 @@ import {
 import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
 import { type Decision, toDecision } from './decision-log.ts';
-import type {
-  LifecycleEvent,
-  MigrationEvent,
-  OcpRole,
-  RequestEvent,
-  RequestSpec,
-  StoredLifecycleEvent,
-  StoredMigrationEvent,
-} from './events.ts';
 import { endWaitingIfClosed, shouldPauseRequest } from './sequencing.ts';
+import { getResultKey, listUnapprovedResults } from './unapproved-results.ts';
 
 /** One cause of a pause, by a user or by Moveout. */
 export interface PauseCause {

@@ -1,11 +1,7 @@
 /** The passwords, encryption key, host settings and backup settings of a request. */
 
 import * as z from 'zod';
-import { backupStrategySchema } from '../follow-up/backup-strategy.ts';
-
-export const databaseAccountSchema = z.enum(['root@sys', 'proxyro@sys']);
-/** An account of a cluster whose password a takeover may need. OBProxies log in as `proxyro@sys`. */
-export type DatabaseAccount = z.infer<typeof databaseAccountSchema>;
+import { backupStrategySchema } from '../backup/backup-strategy.ts';
 
 const newHostSettingsSchema = z.object({
   credentialId: z.number().optional(),

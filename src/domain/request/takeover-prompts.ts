@@ -1,6 +1,8 @@
 /** Determines what users must enter before a takeover, both in the form and for recovery actions. */
-import type { Failure } from '../migration/failure.ts';
-import type { DatabaseAccount, RequestSecrets } from './secrets.ts';
+
+import type { DatabaseAccount } from '../failure/database-account.ts';
+import type { Failure } from '../failure/failure.ts';
+import type { RequestSecrets } from './secrets.ts';
 
 /** An OCP resource that users select by name, such as an SSH credential or a host type. */
 export interface NamedResource {

@@ -1,6 +1,6 @@
 /** Parses and evaluates off-peak hours and change freezes in one time zone. */
 import { DateTime, IANAZone } from 'luxon';
-import type { DayWindow } from '../request/events.ts';
+import type { DayWindow } from '../events/events.ts';
 
 /** A period that includes `from` and excludes `to`. */
 export interface TimeRange {

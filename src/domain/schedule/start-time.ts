@@ -1,9 +1,9 @@
 /** Computes when a migration may start. The same rule applies to every migration and start policy. */
 
-import { APPROVAL_VALIDITY_MS, MAX_START_DELAY_MS } from '../request/deadlines.ts';
-import type { StartPolicy } from '../request/events.ts';
+import type { StartPolicy } from '../events/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type Calendar, excludeFreezes, HOUR_MS, listOffPeakRanges, maxDate } from './calendar.ts';
+import { APPROVAL_VALIDITY_MS, MAX_START_DELAY_MS } from './deadlines.ts';
 
 const MIN_OFF_PEAK_REMAINING_MS = HOUR_MS / 2;
 

@@ -1,5 +1,5 @@
 /** The rules behind a problem's next step: how long to wait, and which actions answer it. */
-import type { ActionKind } from '../request/events.ts';
+import type { ActionKind } from '../events/events.ts';
 import type { Problem } from './problem.ts';
 import { type ClusterStatus, isUnmanaged, listMigrationClusters, type RequestStatus } from './status.ts';
 

@@ -2,8 +2,7 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
-import type { CheckSubject } from '../follow-up/check-reading.ts';
-import { listExpectedOcps } from '../follow-up/check-reading.ts';
+import type { ClusterLocation, RequestSpec } from '../events/events.ts';
 import type { FollowUp } from '../follow-up/follow-up.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
@@ -11,7 +10,8 @@ import { listPreviousStrategies } from '../migration/history.ts';
 import { listOcpsAt } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasEndedByAbort, hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
-import type { ClusterLocation, RequestSpec } from '../request/events.ts';
+import type { CheckSubject } from '../observation/check-reading.ts';
+import { listExpectedOcps } from '../observation/check-reading.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';
 import { describeLastStall } from './problem.ts';

@@ -2,7 +2,7 @@
 
 import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import { getUniqueHostName } from '../cluster/cluster-plan.ts';
+import { getUniqueHostName } from '../cluster/spec-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';

@@ -1,6 +1,6 @@
 /** The inputs of the status besides the request's events. The engine collects them from its caches. */
 import type { Task } from '../cluster/task.ts';
-import type { Failure } from '../migration/failure.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { WatchdogObservation } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
 

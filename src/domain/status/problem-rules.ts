@@ -1,5 +1,5 @@
 /** The table of problem codes: what an operator can do about each one, and how Moveout treats it. */
-import type { ActionKind } from '../request/events.ts';
+import type { ActionKind } from '../events/events.ts';
 import type { Problem, ProblemCode } from './problem.ts';
 
 interface ProblemRule {

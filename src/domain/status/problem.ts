@@ -1,14 +1,14 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
 import { findCurrentSubtask, findSlowSince } from '../cluster/task.ts';
-import type { FollowUpRef } from '../follow-up/follow-up.ts';
-import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
+import type { OcpRole, Operation, RequestSpec } from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
+import { type FailedSubtask, type Failure, isCredentialFailure } from '../failure/failure.ts';
 import type { StallRecord } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import { isPending, listClustersForHostCheck, mayHaveLeftSource } from '../migration/migration.ts';
 import { findIdleSince } from '../migration/watchdog.ts';
-import { MAX_START_DELAY_MS } from '../request/deadlines.ts';
-import type { OcpRole, Operation, RequestSpec } from '../request/events.ts';
 import { getOcpName } from '../request/request.ts';
+import { MAX_START_DELAY_MS } from '../schedule/deadlines.ts';
 import type { MigrationObservation } from './observations.ts';
 
 /** The operation whose task or request went wrong. */

@@ -1,9 +1,10 @@
 /** The steps of a migration. A step counts as done only once its result was observed. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
-import { getUniqueHostName } from '../cluster/cluster-plan.ts';
+import { getUniqueHostName } from '../cluster/spec-hosts.ts';
 import type { Task } from '../cluster/task.ts';
-import { listApprovedHosts } from '../hosts/approved-hosts.ts';
+import type { RequestSpec } from '../events/events.ts';
+import { listApprovedHosts } from '../migration/approved-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
 import {
   hasEndedByAbort,
@@ -12,7 +13,6 @@ import {
   mayHaveLeftSource,
   needsPreparation,
 } from '../migration/migration.ts';
-import type { RequestSpec } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
 

@@ -1,8 +1,8 @@
 /** The facts that an operator needs before choosing a recovery action. */
 import { listSkippableSubtasks } from '../actions/recovery.ts';
-import type { FailedSubtask } from '../migration/failure.ts';
+import type { ActionKind, Operation, RequestSpec } from '../events/events.ts';
+import type { FailedSubtask } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { ActionKind, Operation, RequestSpec } from '../request/events.ts';
 import { findActiveMigration, getOcpName, type MigrationRequest } from '../request/request.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';
 import { describeLastStall, getProblemOcp } from './problem.ts';

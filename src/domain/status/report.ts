@@ -2,8 +2,9 @@
  * The status as monitoring sees it. The monitoring port is unauthenticated, so a report holds only IDs, codes,
  * cluster names and times. Each field is copied explicitly, so that a new field of the status cannot leak.
  */
-import type { FollowUpKind } from '../follow-up/follow-up.ts';
-import type { ClusterLocation } from '../request/events.ts';
+
+import type { ClusterLocation } from '../events/events.ts';
+import type { FollowUpKind } from '../events/follow-up-ref.ts';
 import type { Problem, ProblemCode } from './problem.ts';
 import { isBriefOutage } from './problem-rules.ts';
 import { getProblemSeverity } from './request-status.ts';

@@ -1,14 +1,12 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import type { ActionKind } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
 import { isRoutine } from '../follow-up/follow-up.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
-import { listUnapprovedResults } from '../follow-up/unapproved-results.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
-import { getApprovalDeadline } from '../request/deadlines.ts';
-import type { ActionKind } from '../request/events.ts';
 import {
   countMissingApprovals,
   findActiveMigrationIndex,
@@ -17,6 +15,8 @@ import {
   type PauseCause,
 } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
+import { listUnapprovedResults } from '../request/unapproved-results.ts';
+import { getApprovalDeadline } from '../schedule/deadlines.ts';
 import { estimateSchedule } from '../schedule/estimate.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';

@@ -1,13 +1,14 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
 
+import type { PreviousStrategy } from '../backup/previous-strategy.ts';
+import type { ClusterCheck } from '../cluster/cluster-check.ts';
+import type { ActionKind } from '../events/events.ts';
+import type { FollowUpRef } from '../events/follow-up-ref.ts';
+import type { Failure } from '../failure/failure.ts';
 import type { BackupCounts } from '../follow-up/backup-counts.ts';
-import type { ClusterCheck } from '../follow-up/cluster-check.ts';
-import type { FollowUp, FollowUpRef } from '../follow-up/follow-up.ts';
+import type { FollowUp } from '../follow-up/follow-up.ts';
 import { areBackupsOff, isAboutLocation } from '../follow-up/follow-up.ts';
-import type { PreviousStrategy } from '../follow-up/previous-strategy.ts';
-import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
-import type { ActionKind } from '../request/events.ts';
 import type { ManualStep } from './manual-steps.ts';
 import type { Problem } from './problem.ts';
 import type { ProgressStep } from './progress-steps.ts';

@@ -2,13 +2,13 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { CheckReading } from '../../domain/follow-up/check-reading.ts';
-import { checkCluster } from '../../domain/follow-up/check-reading.ts';
-import type { ClusterCheck } from '../../domain/follow-up/cluster-check.ts';
+import type { ClusterCheck } from '../../domain/cluster/cluster-check.ts';
+import type { EventBody } from '../../domain/events/events.ts';
 import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
+import type { CheckReading } from '../../domain/observation/check-reading.ts';
+import { checkCluster } from '../../domain/observation/check-reading.ts';
 import { readEach } from '../../domain/observation/snapshot.ts';
 import { isConfirmed, trackCondition } from '../../domain/planner/memory.ts';
-import type { EventBody } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { applyEvent } from '../../domain/request/request.ts';
 import type { CheckMemory, EngineContext } from '../context.ts';

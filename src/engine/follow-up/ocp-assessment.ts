@@ -1,13 +1,13 @@
 import { listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { listServerAddresses } from '../../domain/cluster/identity.ts';
-import { groupByProxy } from '../../domain/cluster/proxy-group.ts';
-import { partitionByEligibility } from '../../domain/cluster/selection.ts';
-import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
+import type { DecommissionAssessment } from '../../domain/inventory/decommission.ts';
 import {
   assessDecommission,
   findStrayClusters,
   listRemainingResources,
-} from '../../domain/follow-up/decommission.ts';
+} from '../../domain/inventory/decommission.ts';
+import { groupByProxy } from '../../domain/inventory/proxy-group.ts';
+import { partitionByEligibility } from '../../domain/inventory/selection.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import type { Snapshot } from '../../domain/observation/snapshot.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';

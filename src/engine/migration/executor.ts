@@ -1,11 +1,11 @@
 /** Executes the planner's commands. The result of each write goes back to the planner, which decides what it means. */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { MigrationEvent } from '../../domain/events/events.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import { getPrechecks } from '../../domain/observation/snapshot.ts';
 import type { Command, Pass } from '../../domain/planner/plan.ts';
 import type { Receipt, SendCommand, Write, WriteResult } from '../../domain/planner/write.ts';
-import type { MigrationEvent } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getMigration } from '../../domain/request/request.ts';
 import { selectNextMigration } from '../../domain/request/sequencing.ts';

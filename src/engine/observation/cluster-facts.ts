@@ -2,7 +2,7 @@
 
 import type { ClusterSummary, OcpListing } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
-import { groupWithStandbys, MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
+import { groupWithStandbys, MAX_CLUSTERS_PER_REQUEST } from '../../domain/inventory/selection.ts';
 import { readClusterFacts } from '../../domain/observation/cluster-facts.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';

@@ -6,14 +6,14 @@ import { type ActionInput, type Denial, decideAction } from '../../domain/action
 import type { Actor } from '../../domain/actions/permissions.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
 import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
+import type { ActionKind, EventBody } from '../../domain/events/events.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import { readEach } from '../../domain/observation/snapshot.ts';
 import { observeForAction } from '../../domain/planner/action-observation.ts';
-import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
-import type { ActionKind, EventBody } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getOcpName } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
+import { getApprovalDeadline } from '../../domain/schedule/deadlines.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { type EngineContext, getMemory } from '../context.ts';

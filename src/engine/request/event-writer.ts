@@ -1,6 +1,6 @@
 /** The one way in which the engine adds events to a request. */
 
-import type { EventBody } from '../../domain/request/events.ts';
+import type { EventBody } from '../../domain/events/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';

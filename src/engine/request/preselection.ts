@@ -9,7 +9,7 @@ import {
   type Preselection,
   partitionByEligibility,
   selectFirstBatch,
-} from '../../domain/cluster/selection.ts';
+} from '../../domain/inventory/selection.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';

@@ -1,7 +1,7 @@
 /** The reconciler for a request as a whole: reminders, expiry, follow-ups, deletion of secrets and archiving. */
 
-import { findNextDeadline } from '../../domain/request/deadlines.ts';
 import { hasEnded, isSettled, type MigrationRequest } from '../../domain/request/request.ts';
+import { findNextDeadline } from '../../domain/schedule/deadlines.ts';
 import type { EngineContext } from '../context.ts';
 import { checkFollowUps, getRecheckDelayMs } from '../follow-up/follow-up-checker.ts';
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';

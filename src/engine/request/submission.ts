@@ -1,6 +1,6 @@
 /** Creates a request from a submitted form. */
 import { createHash } from 'node:crypto';
-import type { RequestEvent } from '../../domain/request/events.ts';
+import type { RequestEvent } from '../../domain/events/events.ts';
 import type { RequestSubmission } from '../../ports/engine.ts';
 import type { EngineContext } from '../context.ts';
 import { addSecrets } from '../secrets/request-secrets.ts';

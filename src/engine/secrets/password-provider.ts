@@ -1,8 +1,8 @@
 /** Fetches cluster passwords from MOVEOUT_PASSWORD_COMMAND, so that users need not type them. */
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { FailedCheck } from '../../domain/migration/failure.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSpec } from '../../domain/events/events.ts';
+import type { FailedCheck } from '../../domain/failure/failure.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';
 import type { PasswordProvider } from '../../ports/runtime.ts';

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
-import type { BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
-import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
+import type { BackupStrategy } from '../../domain/backup/backup-strategy.ts';
+import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/failure/failure.ts';
 import { isUnfinished } from '../../domain/migration/migration.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import type { SentSecrets } from '../../domain/request/secrets.ts';

@@ -2,7 +2,9 @@
 import pTimeout from 'p-timeout';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/cluster/precheck.ts';
+import type { Failure } from '../../domain/failure/failure.ts';
+import { type FailedCheck, isCredentialFailure } from '../../domain/failure/failure.ts';
+import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/observation/precheck.ts';
 import {
   explainStaleRecord,
   findMissingPassword,
@@ -10,9 +12,7 @@ import {
   isConclusive,
   resolveNewHostParams,
   selectPrecheckHosts,
-} from '../../domain/cluster/precheck.ts';
-import type { Failure } from '../../domain/migration/failure.ts';
-import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
+} from '../../domain/observation/precheck.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
 import { createTimeoutError, type OcpClient, OcpError } from '../../ports/ocp-client.ts';

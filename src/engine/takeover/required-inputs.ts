@@ -1,10 +1,11 @@
 /** Reads from an OCP what it needs for a takeover. */
 
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
+import type { DatabaseAccount } from '../../domain/failure/database-account.ts';
+import { listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import type { DatabaseAccount } from '../../domain/request/secrets.ts';
 import type {
   PasswordPrompt,
   TakeoverPrompts,

@@ -2,9 +2,9 @@
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { PrecheckResult } from '../../domain/cluster/precheck.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
-import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
+import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/failure/failure.ts';
+import type { PrecheckResult } from '../../domain/observation/precheck.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
 import {

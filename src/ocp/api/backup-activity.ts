@@ -1,7 +1,7 @@
 /** Reads the data backups that an OCP lists for a tenant. */
 
 import * as z from 'zod';
-import type { BackupActivity } from '../../domain/follow-up/backup-strategy.ts';
+import type { BackupActivity } from '../../domain/backup/backup-strategy.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { ignoreReportedFailure } from '../../ports/ocp-client.ts';

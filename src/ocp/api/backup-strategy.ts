@@ -1,8 +1,8 @@
 /** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
-import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
+import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/backup/backup-scope.ts';
+import type { BackupReport, BackupStrategy } from '../../domain/backup/backup-strategy.ts';
 import { tolerate } from '../schemas.ts';
 import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
 

@@ -2,14 +2,14 @@
 
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
-import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
+import { findPermanentObstacle } from '../../domain/backup/backup-obstacle.ts';
+import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/backup/backup-scope.ts';
 import type {
   BackupOutcome,
   BackupReport,
   BackupStrategy,
   BackupSupport,
-} from '../../domain/follow-up/backup-strategy.ts';
+} from '../../domain/backup/backup-strategy.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { ignoreOperationalError, toErrorMessage } from '../../ports/errors.ts';

@@ -1,6 +1,6 @@
 /** Reads what runs on the hosts of an OCP, and deletes hosts. */
 import * as z from 'zod';
-import type { OcpResources } from '../../domain/cluster/ocp-resources.ts';
+import type { OcpResources } from '../../domain/inventory/ocp-resources.ts';
 import { ignoreReportedFailure } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { fetchFirstPage } from '../pagination.ts';

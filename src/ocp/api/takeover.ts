@@ -3,7 +3,7 @@
  * logged and errors never quote a password.
  */
 import * as z from 'zod';
-import type { PrecheckResult, TakeoverParams } from '../../domain/cluster/precheck.ts';
+import type { PrecheckResult, TakeoverParams } from '../../domain/observation/precheck.ts';
 import type { NamedResource } from '../../domain/request/takeover-prompts.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';

@@ -1,7 +1,7 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
 import * as z from 'zod';
-import type { MoveOutParams } from '../../domain/cluster/cluster-plan.ts';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
+import type { MoveOutParams } from '../../domain/preflight/cluster-plan.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';

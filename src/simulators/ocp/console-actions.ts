@@ -1,7 +1,7 @@
 /** Finds the fixes that an operator could make to a simulated cluster, in OCP's console or on a host. */
 
+import { isClusterScope } from '../../domain/backup/backup-scope.ts';
 import { getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
-import { isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { ConsoleActionKind } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';

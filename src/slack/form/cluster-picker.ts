@@ -7,7 +7,7 @@ import {
   type OmissionReason,
   orderMigrations,
   type Preselection,
-} from '../../domain/cluster/selection.ts';
+} from '../../domain/inventory/selection.ts';
 import { naturalCollator } from '../../lib/text.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValue, getSelectedValues, type ViewState } from '../modals/view-state.ts';

@@ -9,9 +9,9 @@ import {
   type OcpListing,
   parseClusterKey,
 } from '../../domain/cluster/cluster.ts';
-import { findClusterByName, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
-import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
-import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/inventory/selection.ts';
+import { findClusterByName, toExcludedClusters } from '../../domain/preflight/cluster-plan.ts';
+import type { ClusterFacts } from '../../domain/preflight/preflight.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { createViewContext, type ListenerContext } from '../context.ts';

@@ -2,26 +2,26 @@
 
 import type { KnownBlock } from '@slack/types';
 import * as z from 'zod';
+import type { BackupSupport } from '../../domain/backup/backup-strategy.ts';
 import type { Cluster } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, type Host, isOffline, sortHosts } from '../../domain/cluster/cluster.ts';
+import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/events/events.ts';
+import type { Failure } from '../../domain/failure/failure.ts';
+import type { Preselection } from '../../domain/inventory/selection.ts';
+import { countFirstBackups, createBackupSpec } from '../../domain/preflight/backup-forecast.ts';
 import {
   createClusterSpec,
   listLinkedProxies,
   toExcludedClusters,
-} from '../../domain/cluster/cluster-plan.ts';
+} from '../../domain/preflight/cluster-plan.ts';
 import {
   type Blocker,
   type ClusterFacts,
   type MigrationPlan,
   runPreflight,
-} from '../../domain/cluster/preflight.ts';
-import type { Preselection } from '../../domain/cluster/selection.ts';
-import { countFirstBackups, createBackupSpec } from '../../domain/follow-up/backup-forecast.ts';
-import type { BackupSupport } from '../../domain/follow-up/backup-strategy.ts';
-import type { Failure } from '../../domain/migration/failure.ts';
+} from '../../domain/preflight/preflight.ts';
 import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
-import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { SchedulePolicy } from '../../domain/status/observations.ts';

@@ -1,7 +1,7 @@
 /** The texts that replace the request form when there is nothing to request. All of them are mrkdwn. */
 
 import { type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
 import { listAffectedClusters } from '../../domain/status/status.ts';
 import { formatLink } from '../text/blocks.ts';
 import { formatChecklistLines } from '../text/follow-ups.ts';

@@ -4,7 +4,7 @@ import {
   MAX_CLUSTERS_PER_REQUEST,
   type OmissionReason,
   type Preselection,
-} from '../../domain/cluster/selection.ts';
+} from '../../domain/inventory/selection.ts';
 import { formatCount, formatNames } from '../text/lists.ts';
 
 /** Says in mrkdwn how many clusters were preselected, and why the others were not. */

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
-import type { Failure } from '../../domain/migration/failure.ts';
+import type { Failure } from '../../domain/failure/failure.ts';
+import type { ClusterFacts } from '../../domain/preflight/preflight.ts';
 import {
   type ClusterRejection,
   coversPassword,

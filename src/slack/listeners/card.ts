@@ -2,7 +2,7 @@
 
 import type { BlockAction, ButtonAction, OverflowAction, SlackActionMiddlewareArgs } from '@slack/bolt';
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
-import { isRequestAction } from '../../domain/request/events.ts';
+import { isRequestAction } from '../../domain/events/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { reportError } from '../client/error-reporter.ts';

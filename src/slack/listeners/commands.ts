@@ -7,7 +7,7 @@ import type {
   SlackActionMiddlewareArgs,
   SlackCommandMiddlewareArgs,
 } from '@slack/bolt';
-import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/events/events.ts';
 import { runChecks } from '../../lib/diagnostics.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { reportError } from '../client/error-reporter.ts';

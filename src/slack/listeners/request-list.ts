@@ -2,8 +2,8 @@
 
 import pTimeout from 'p-timeout';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
 import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
+import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { reportError } from '../client/error-reporter.ts';

@@ -1,7 +1,7 @@
 import { matchesClusterName, type OcpListing, parseClusterKey } from '../../domain/cluster/cluster.ts';
-import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
+import { REQUEST_ID_PATTERN } from '../../domain/events/events.ts';
 import { isUnfinished } from '../../domain/migration/migration.ts';
-import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';

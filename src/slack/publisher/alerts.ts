@@ -2,9 +2,9 @@
 
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isAboutLocation } from '../../domain/follow-up/follow-up.ts';
-import { getResultKey } from '../../domain/follow-up/unapproved-results.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getMigration } from '../../domain/request/request.ts';
+import { getResultKey } from '../../domain/request/unapproved-results.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { isBriefOutage } from '../../domain/status/problem-rules.ts';

@@ -1,8 +1,8 @@
 /** Lists the replies that are posted once: approvals, decisions, results and the daily reminder. */
 
+import type { RequestEvent } from '../../domain/events/events.ts';
 import { countBackups } from '../../domain/follow-up/backup-counts.ts';
 import { isRoutine } from '../../domain/follow-up/follow-up.ts';
-import type { RequestEvent } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { applyEvent, foldRequest, hasEnded } from '../../domain/request/request.ts';
 import { getLastMorning } from '../../domain/schedule/calendar.ts';

@@ -1,8 +1,8 @@
 /** The wording of each action: the label of its button, and the sentence that reports it. */
 
+import type { ActionKind } from '../../domain/events/events.ts';
+import { isRequestAction } from '../../domain/events/events.ts';
 import type { Decision } from '../../domain/request/decision-log.ts';
-import type { ActionKind } from '../../domain/request/events.ts';
-import { isRequestAction } from '../../domain/request/events.ts';
 import {
   type ClusterStatus,
   isUnmanaged,

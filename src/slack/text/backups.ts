@@ -1,6 +1,7 @@
 /** What the requester and the approvers are told about the backups. */
-import { countFirstBackups, forecastBackups } from '../../domain/follow-up/backup-forecast.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
+
+import type { RequestSpec } from '../../domain/events/events.ts';
+import { countFirstBackups, forecastBackups } from '../../domain/preflight/backup-forecast.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatCount, formatNames, formatTarget, selectPlural } from './lists.ts';

@@ -3,7 +3,7 @@
 import { ACTIONS } from '../../domain/actions/actions.ts';
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
-import type { ActionKind } from '../../domain/request/events.ts';
+import type { ActionKind } from '../../domain/events/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { joinItems } from './lists.ts';

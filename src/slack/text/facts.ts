@@ -1,5 +1,5 @@
+import type { RequestSpec } from '../../domain/events/events.ts';
 import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
 import type { ClusterStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';

@@ -1,6 +1,6 @@
 /** The catalog of failures: why something did not work. `problems.ts` says what failed and what to click. */
-import type { Failure } from '../../domain/migration/failure.ts';
-import type { FailureCause } from '../../domain/migration/failure-cause.ts';
+import type { Failure } from '../../domain/failure/failure.ts';
+import type { FailureCause } from '../../domain/failure/failure-cause.ts';
 import { joinItems, selectPlural } from './lists.ts';
 import { compact, escapeText, formatCode, toSingleLine, truncate } from './mrkdwn.ts';
 

@@ -1,12 +1,12 @@
 /** The catalog of preflight findings, and the warnings that the requester and the approvers both see. */
 
+import type { PermanentObstacle } from '../../domain/backup/backup-obstacle.ts';
+import { type BackupScope, parseBackupScope } from '../../domain/backup/backup-scope.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
-import type { PermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
-import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSpec } from '../../domain/events/events.ts';
+import { listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { groupBy } from '../../lib/grouping.ts';

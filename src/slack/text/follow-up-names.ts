@@ -1,8 +1,8 @@
 /** Names follow-ups, and the clusters and tenants that they concern. */
 
-import type { BackupScope } from '../../domain/follow-up/backup-scope.ts';
-import { CLUSTER_SCOPE, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
+import type { BackupScope } from '../../domain/backup/backup-scope.ts';
+import { CLUSTER_SCOPE, parseBackupScope } from '../../domain/backup/backup-scope.ts';
+import type { FollowUpKind, FollowUpRef } from '../../domain/events/follow-up-ref.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { listAffectedClusters } from '../../domain/status/status.ts';
 import { formatClusters, formatCount, joinItems } from './lists.ts';

@@ -1,10 +1,10 @@
 /** The wording of follow-ups, and of the checklist after a migration. */
 
-import type { BackupObstacle } from '../../domain/follow-up/backup-obstacle.ts';
-import type { FollowUpKind, FollowUpRef } from '../../domain/follow-up/follow-up.ts';
+import type { BackupObstacle } from '../../domain/backup/backup-obstacle.ts';
+import type { PreviousStrategy } from '../../domain/backup/previous-strategy.ts';
+import type { FollowUpKind, FollowUpRef } from '../../domain/events/follow-up-ref.ts';
 import { type FollowUp, includesFollowUp } from '../../domain/follow-up/follow-up.ts';
 import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
-import type { PreviousStrategy } from '../../domain/follow-up/previous-strategy.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
 import { getFollowUpSeverity } from '../../domain/status/request-status.ts';

@@ -1,6 +1,7 @@
 /** Links or names the places that a reader is sent to. */
-import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
+
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import { formatLink } from './blocks.ts';
 import { joinItems } from './lists.ts';
 import { escapeText, formatCode } from './mrkdwn.ts';

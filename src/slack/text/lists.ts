@@ -1,6 +1,6 @@
 /** Formats lists and counts. */
 
-import type { FailedSubtask } from '../../domain/migration/failure.ts';
+import type { FailedSubtask } from '../../domain/failure/failure.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { escapeText, formatCode } from './mrkdwn.ts';
 

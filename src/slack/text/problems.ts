@@ -1,7 +1,7 @@
 /** The wording of each problem code: what is wrong, and what to do next. */
 
-import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
-import type { ActionKind } from '../../domain/request/events.ts';
+import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
+import type { ActionKind } from '../../domain/events/events.ts';
 import { listProblemActions, mayNeedHandOff, WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';

@@ -1,4 +1,4 @@
-import type { RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSpec } from '../../domain/events/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatMention, formatPlainName } from './mrkdwn.ts';
 

@@ -1,6 +1,6 @@
 /** The engineer on call. After the faults, they repair the world and do what each card advises. */
 
-import type { ActionKind } from '../../../src/domain/request/events.ts';
+import type { ActionKind } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { mayNeedHandOff } from '../../../src/domain/status/advice.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';

@@ -1,11 +1,11 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
 
 import { findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
+import type { BackupSupport } from '../../../src/domain/backup/backup-strategy.ts';
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
-import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
-import type { BackupSupport } from '../../../src/domain/follow-up/backup-strategy.ts';
-import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
+import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/events/events.ts';
+import { createClusterSpec } from '../../../src/domain/preflight/cluster-plan.ts';
 import { getOcpName, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { Calendar } from '../../../src/domain/schedule/calendar.ts';

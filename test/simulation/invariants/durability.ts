@@ -1,6 +1,6 @@
 /** Guarantee 5: whatever is accepted has been stored, and no message is lost. */
 
-import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import { OCP_BY_ROLE } from '../scenario.ts';
 import type { Entry } from '../world/journal.ts';
 import { USER_IDS } from '../world/slack.ts';

@@ -1,6 +1,6 @@
 /** Questions about the past that several invariants ask. Times are in virtual milliseconds. */
 
-import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import type { Action, OcpFault } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry, WriteCall } from '../world/journal.ts';

@@ -1,7 +1,7 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 
-import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
-import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
+import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
+import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import { START_TIME } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';

@@ -1,6 +1,6 @@
 /** Nothing starts at a time that no one intended ("Scheduling" in the specification). */
 
-import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';

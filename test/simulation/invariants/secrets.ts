@@ -1,6 +1,6 @@
 /** Guarantees 3 and 4: the requester gets the credentials, and no one else learns a secret. */
 
-import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
+import { isCredentialFailure } from '../../../src/domain/failure/failure.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
 import { LOGINS } from '../world/bot.ts';

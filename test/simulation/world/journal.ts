@@ -1,5 +1,5 @@
 /** The record of everything that happened in a run. Invariants judge it, and the trace prints it. */
-import type { ActionKind, RequestEvent } from '../../../src/domain/request/events.ts';
+import type { ActionKind, RequestEvent } from '../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { LogFields } from '../../../src/ports/runtime.ts';
 import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';

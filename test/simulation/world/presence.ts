@@ -1,6 +1,7 @@
 /** The truth about where a cluster is, read from the simulators' states without any of Moveout's rules. */
+
+import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
-import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
 import { isAbortedTakeover } from '../../../src/simulators/ocp/operations/clusters.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import type { OcpName } from '../scenario.ts';

@@ -1,5 +1,5 @@
 /** Moveout's storage in memory, with its faults. It adds each stored event to the journal. */
-import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { RequestEvent } from '../../../src/domain/events/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
 import type { SecretStore, StorageBackend } from '../../../src/ports/storage.ts';

@@ -1,5 +1,5 @@
 /** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
-import type { FollowUpKind } from '../../../src/domain/follow-up/follow-up.ts';
+import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
 import { type CardAction, parseButtonValue, toCardActionId } from '../../../src/slack/ids.ts';
 import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';

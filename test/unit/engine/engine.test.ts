@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { EventBody } from '../../../src/domain/request/events.ts';
+import type { EventBody } from '../../../src/domain/events/events.ts';
 import { getMigration, hasEnded } from '../../../src/domain/request/request.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { fetchTaskReport } from '../../../src/engine/observation/task-reader.ts';

@@ -1,6 +1,6 @@
 /** The classifier against OCP's official error table (oceanbase/ocp-doc, V4.2.1 and V4.2.2). All meanings are paraphrased. */
 import { describe, expect, it } from 'vitest';
-import type { FailureKind } from '../../../src/domain/migration/failure.ts';
+import type { FailureKind } from '../../../src/domain/failure/failure.ts';
 import { classifyError } from '../../../src/ocp/error-classifier.ts';
 
 /** The old and new codes of one error, its meaning, and the expected kind. */

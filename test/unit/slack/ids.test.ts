@@ -1,6 +1,6 @@
 /** The IDs and values that buttons send back. */
 import { expect, it } from 'vitest';
-import { ACTION_KINDS } from '../../../src/domain/request/events.ts';
+import { ACTION_KINDS } from '../../../src/domain/events/events.ts';
 import {
   type CardAction,
   encodeButtonValue,

@@ -1,5 +1,5 @@
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
-import type { MoveOutParams } from '../../../domain/cluster/cluster-plan.ts';
+import type { MoveOutParams } from '../../../domain/preflight/cluster-plan.ts';
 import { createOcpRejection } from '../errors.ts';
 import type { SimulatedCluster } from '../state/schemas.ts';
 import { type OcpSimulatorState, type TaskChange, withCluster } from '../state/state.ts';

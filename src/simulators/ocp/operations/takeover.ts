@@ -1,6 +1,6 @@
 /** Simulates the precheck and the start of a takeover. */
 import { getClusterKey, isMovedOut, isOffline } from '../../../domain/cluster/cluster.ts';
-import type { TakeoverParams } from '../../../domain/cluster/precheck.ts';
+import type { TakeoverParams } from '../../../domain/observation/precheck.ts';
 import type { OcpError } from '../../../ports/ocp-client.ts';
 import { createOcpRejection } from '../errors.ts';
 import type { SimulatedCluster, SimulatedHost } from '../state/schemas.ts';

@@ -1,4 +1,4 @@
-import { countFirstBackups } from '../../../domain/follow-up/backup-forecast.ts';
+import { countFirstBackups } from '../../../domain/preflight/backup-forecast.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
 import { buildCheckbox } from '../../text/blocks.ts';
 import { formatCount } from '../../text/lists.ts';

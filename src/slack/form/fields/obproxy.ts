@@ -1,4 +1,4 @@
-import { listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
+import { listLinkedProxies } from '../../../domain/preflight/cluster-plan.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
 import { buildCheckbox } from '../../text/blocks.ts';
 import { joinItems } from '../../text/lists.ts';

@@ -1,4 +1,4 @@
-import type { StartPolicy } from '../../../domain/request/events.ts';
+import type { StartPolicy } from '../../../domain/events/events.ts';
 import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-time.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
 import { buildContextBlock, buildInput, buildOption, buildSelect } from '../../text/blocks.ts';

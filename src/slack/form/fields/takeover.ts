@@ -3,7 +3,7 @@
  * They appear in the request form and in the confirmation modals of recovery actions.
  */
 import type { KnownBlock } from '@slack/types';
-import type { DatabaseAccount } from '../../../domain/request/secrets.ts';
+import type { DatabaseAccount } from '../../../domain/failure/database-account.ts';
 import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
 import type { NamedResource } from '../../../domain/request/takeover-prompts.ts';
 import {

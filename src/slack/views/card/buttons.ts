@@ -1,6 +1,6 @@
 /** The buttons of a card and its alerts: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
-import { isRequestAction } from '../../../domain/request/events.ts';
+import { isRequestAction } from '../../../domain/events/events.ts';
 import { listProblemActions } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { PROBLEMS } from '../../../domain/status/problem-rules.ts';

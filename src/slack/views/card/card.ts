@@ -1,9 +1,9 @@
 /** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
 
 import type { KnownBlock, SectionBlock } from '@slack/types';
-import { getUniqueHostName } from '../../../domain/cluster/cluster-plan.ts';
+import { getUniqueHostName } from '../../../domain/cluster/spec-hosts.ts';
+import type { RequestSpec } from '../../../domain/events/events.ts';
 import { isRoutine } from '../../../domain/follow-up/follow-up.ts';
-import type { RequestSpec } from '../../../domain/request/events.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { findMainProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';

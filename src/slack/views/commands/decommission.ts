@@ -3,7 +3,7 @@
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
-import type { DecommissionAssessment } from '../../../domain/follow-up/decommission.ts';
+import type { DecommissionAssessment } from '../../../domain/inventory/decommission.ts';
 import { groupBy } from '../../../lib/grouping.ts';
 import { buildSection, buildSections, type MessageContent } from '../../text/blocks.ts';
 import { formatStaleRecordAdvice } from '../../text/follow-ups.ts';

@@ -1,7 +1,7 @@
 /** The open follow-ups in lists, and the button that closes them. */
 
 import type { Button, KnownBlock } from '@slack/types';
-import { FOLLOW_UP_KINDS } from '../../../domain/follow-up/follow-up.ts';
+import { FOLLOW_UP_KINDS } from '../../../domain/events/follow-up-ref.ts';
 import type { RequestStatus } from '../../../domain/status/status.ts';
 import { listAffectedClusters, listUnsettledClusters } from '../../../domain/status/status.ts';
 import { sortBy } from '../../../lib/sorting.ts';

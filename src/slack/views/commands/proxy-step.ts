@@ -1,6 +1,6 @@
 /** The step of the decommissioning checklist that moves an OBProxy together with its clusters. */
-import type { ProxyGroup } from '../../../domain/cluster/proxy-group.ts';
-import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/cluster/selection.ts';
+import type { ProxyGroup } from '../../../domain/inventory/proxy-group.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/inventory/selection.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatOcpLink } from '../../text/links.ts';
 import { formatNames, selectPlural } from '../../text/lists.ts';

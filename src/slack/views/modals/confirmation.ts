@@ -1,8 +1,8 @@
 /** The confirmation modals behind a card's buttons. Each says what its button does, and what that risks. */
 
 import type { KnownBlock } from '@slack/types';
+import type { ActionKind } from '../../../domain/events/events.ts';
 import { choosesDestination } from '../../../domain/migration/migration.ts';
-import type { ActionKind } from '../../../domain/request/events.ts';
 import { listRivalOcps } from '../../../domain/status/recovery-status.ts';
 import {
   type ClusterStatus,

@@ -2,7 +2,7 @@
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../../../domain/cluster/cluster-spec.ts';
-import type { RequestSpec } from '../../../domain/request/events.ts';
+import type { RequestSpec } from '../../../domain/events/events.ts';
 import { formatFullTime } from '../../text/dates.ts';
 import { formatConnectionMode, formatOcpConstant } from '../../text/facts.ts';
 import { formatScopes, formatSkippedClusters, formatWarnings } from '../../text/findings.ts';

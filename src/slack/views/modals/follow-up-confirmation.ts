@@ -1,7 +1,7 @@
 /** The inputs of the Close Follow-Ups modal. */
 
 import type { KnownBlock } from '@slack/types';
-import type { FollowUpKind } from '../../../domain/follow-up/follow-up.ts';
+import type { FollowUpKind } from '../../../domain/events/follow-up-ref.ts';
 import { needsReason } from '../../../domain/follow-up/follow-up.ts';
 import { listAffectedClusters } from '../../../domain/status/status.ts';
 import { groupBy } from '../../../lib/grouping.ts';

@@ -1,6 +1,7 @@
 /** The wording of the thread's alerts and all-clears. */
 
-import type { FollowUp, FollowUpKind } from '../../../domain/follow-up/follow-up.ts';
+import type { FollowUpKind } from '../../../domain/events/follow-up-ref.ts';
+import type { FollowUp } from '../../../domain/follow-up/follow-up.ts';
 import { isAboutLocation } from '../../../domain/follow-up/follow-up.ts';
 import type { Decision } from '../../../domain/request/decision-log.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';

@@ -1,5 +1,5 @@
 /** The wording of direct messages. */
-import type { RequestSpec } from '../../../domain/request/events.ts';
+import type { RequestSpec } from '../../../domain/events/events.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatNames } from '../../text/lists.ts';
 import { formatChannel, formatCode } from '../../text/mrkdwn.ts';

@@ -13,8 +13,8 @@ import {
   decideAction,
 } from '../../../../src/domain/actions/decision.ts';
 import type { Actor } from '../../../../src/domain/actions/permissions.ts';
-import { followUpRefSchema } from '../../../../src/domain/follow-up/follow-up.ts';
-import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/request/events.ts';
+import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/events/events.ts';
+import { followUpRefSchema } from '../../../../src/domain/events/follow-up-ref.ts';
 import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { located } from '../../../fixtures/migration-states.ts';
 import { playScript } from '../../../fixtures/request-script.ts';

@@ -2,14 +2,14 @@
 import { expect, it } from 'vitest';
 import { ACTIONS } from '../../../../src/domain/actions/actions.ts';
 import { findTakeoverNeedingInput, listRecoveryActions } from '../../../../src/domain/actions/recovery.ts';
-import type { FailureKind } from '../../../../src/domain/migration/failure.ts';
-import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import type {
   ActionKind,
   ClusterLocations,
   OcpRole,
   RecoveryAction,
-} from '../../../../src/domain/request/events.ts';
+} from '../../../../src/domain/events/events.ts';
+import type { FailureKind } from '../../../../src/domain/failure/failure.ts';
+import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
 import {
   located,

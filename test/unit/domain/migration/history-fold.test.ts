@@ -1,7 +1,7 @@
 /** What a migration remembers of its events. The first event of a row happens in minute 1, the second in minute 2. */
 import { expect, it } from 'vitest';
+import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import type { MigrationHistory } from '../../../../src/domain/migration/history.ts';
-import type { MigrationEvent } from '../../../../src/domain/request/events.ts';
 import { choose, stall } from '../../../fixtures/migration-states.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import {

@@ -1,5 +1,6 @@
 /** Where a cluster is, given what the OCPs report. */
 import { expect, it } from 'vitest';
+import type { ClusterLocation, OcpRole } from '../../../../src/domain/events/events.ts';
 import {
   canEndUnmigrated,
   findRelevantTask,
@@ -11,7 +12,6 @@ import {
   shouldListCluster,
 } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
-import type { ClusterLocation, OcpRole } from '../../../../src/domain/request/events.ts';
 import {
   buildTask,
   IN_TARGET,

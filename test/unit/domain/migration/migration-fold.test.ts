@@ -1,9 +1,9 @@
 /** How each event changes the state of a migration. */
 import { expect, it } from 'vitest';
+import type { ClusterLocation, MigrationEvent, Operation } from '../../../../src/domain/events/events.ts';
 import { type HostDeletion, NO_HOST_DELETION } from '../../../../src/domain/hosts/deletion.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import { foldMigration } from '../../../../src/domain/migration/migration-fold.ts';
-import type { ClusterLocation, MigrationEvent, Operation } from '../../../../src/domain/request/events.ts';
 import {
   choose,
   cleared,

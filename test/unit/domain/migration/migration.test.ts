@@ -1,5 +1,6 @@
 /** What must be checked before a migration continues. */
 import { expect, it } from 'vitest';
+import type { ActionKind, OcpRole } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import {
   findCompetingOcp,
@@ -8,7 +9,6 @@ import {
   type Migration,
   needsPreparation,
 } from '../../../../src/domain/migration/migration.ts';
-import type { ActionKind, OcpRole } from '../../../../src/domain/request/events.ts';
 import {
   MOVE_OUT_SENT,
   MOVING_OUT,

@@ -1,17 +1,17 @@
 /** The transition table: a state and an observation go in, and the next step comes out. */
 import { expect, it } from 'vitest';
-import type { RemainingHost } from '../../../../src/domain/hosts/deletion.ts';
-import type { NextStep } from '../../../../src/domain/migration/effects.ts';
-import type { Failure } from '../../../../src/domain/migration/failure.ts';
-import type { Observation, ObservedTask } from '../../../../src/domain/migration/location.ts';
-import type { Migration } from '../../../../src/domain/migration/migration.ts';
-import { decideNextStep } from '../../../../src/domain/migration/state-machine.ts';
 import type {
   ClusterLocation,
   MigrationEvent,
   MigrationOutcome,
   Operation,
-} from '../../../../src/domain/request/events.ts';
+} from '../../../../src/domain/events/events.ts';
+import type { Failure } from '../../../../src/domain/failure/failure.ts';
+import type { RemainingHost } from '../../../../src/domain/hosts/deletion.ts';
+import type { NextStep } from '../../../../src/domain/migration/effects.ts';
+import type { Observation, ObservedTask } from '../../../../src/domain/migration/location.ts';
+import type { Migration } from '../../../../src/domain/migration/migration.ts';
+import { decideNextStep } from '../../../../src/domain/migration/state-machine.ts';
 import {
   buildHost,
   buildTask,

@@ -1,10 +1,10 @@
 import { describe } from 'vitest';
-import { CLUSTER_SCOPE } from '../../../../src/domain/follow-up/backup-scope.ts';
+import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type {
   BackupActivity,
   BackupReport,
   BackupStrategy,
-} from '../../../../src/domain/follow-up/backup-strategy.ts';
+} from '../../../../src/domain/backup/backup-strategy.ts';
 import {
   accepted,
   approving,

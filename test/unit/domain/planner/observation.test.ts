@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
+import type { ActionKind } from '../../../../src/domain/events/events.ts';
 import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
-import type { ActionKind } from '../../../../src/domain/request/events.ts';
 import {
   APPROVED,
   answer,

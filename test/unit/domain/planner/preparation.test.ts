@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Failure } from '../../../../src/domain/migration/failure.ts';
+import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
 import { buildExampleHost } from '../../../fixtures/clusters.ts';
 import {

@@ -1,10 +1,10 @@
 /** Folding a request from its events. test/model-check explores every path of a migration. */
 
 import { expect, it } from 'vitest';
+import type { EventBody } from '../../../../src/domain/events/events.ts';
+import { eventSchema } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import { holdsAnyLock, listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
-import type { EventBody } from '../../../../src/domain/request/events.ts';
-import { eventSchema } from '../../../../src/domain/request/events.ts';
 import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
 import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';

@@ -1,4 +1,4 @@
-import { databaseAccountSchema } from '../../../../src/domain/request/secrets.ts';
+import { databaseAccountSchema } from '../../../../src/domain/failure/database-account.ts';
 import { revisePasswordPrompts } from '../../../../src/domain/request/takeover-prompts.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 

@@ -1,5 +1,5 @@
-import { getApprovalDeadline } from '../../../../src/domain/request/deadlines.ts';
-import type { StartPolicy } from '../../../../src/domain/request/events.ts';
+import type { StartPolicy } from '../../../../src/domain/events/events.ts';
+import { getApprovalDeadline } from '../../../../src/domain/schedule/deadlines.ts';
 import {
   getNextStartTime,
   getStartTime,

@@ -1,6 +1,6 @@
 /** How urgent a problem is, and which actions are risky. */
 import { expect, it } from 'vitest';
-import { ACTION_KINDS } from '../../../../src/domain/request/events.ts';
+import { ACTION_KINDS } from '../../../../src/domain/events/events.ts';
 import {
   describeProblemClusters,
   listProblemActions,

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decideAction } from '../../../../src/domain/actions/decision.ts';
 import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
-import type { EventBody } from '../../../../src/domain/request/events.ts';
+import type { EventBody } from '../../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import type { MigrationObservation } from '../../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';

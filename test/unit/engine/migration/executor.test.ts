@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
+import type { EventBody } from '../../../../src/domain/events/events.ts';
 import type { Command } from '../../../../src/domain/planner/plan.ts';
-import type { EventBody } from '../../../../src/domain/request/events.ts';
 import { executeCommands } from '../../../../src/engine/migration/executor.ts';
 import { startSnapshot } from '../../../../src/engine/observation/snapshot-reader.ts';
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';

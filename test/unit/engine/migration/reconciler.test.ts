@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { failureSchema } from '../../../../src/domain/migration/failure.ts';
+import { failureSchema } from '../../../../src/domain/failure/failure.ts';
 import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
 import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { createVersionToken } from '../../../../src/domain/actions/decision.ts';
-import type { EventBody } from '../../../../src/domain/request/events.ts';
+import type { EventBody } from '../../../../src/domain/events/events.ts';
 import { reconcileMigrations } from '../../../../src/engine/migration/reconciler.ts';
 import { handleAction, prepareAction } from '../../../../src/engine/request/action-handler.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../../src/engine/request/downtime-guard.ts';

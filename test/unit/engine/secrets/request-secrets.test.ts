@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { EventBody, RequestSpec } from '../../../../src/domain/request/events.ts';
+import type { EventBody, RequestSpec } from '../../../../src/domain/events/events.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
   addSecrets,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { PrecheckResult } from '../../../../src/domain/cluster/precheck.ts';
-import type { Failure } from '../../../../src/domain/migration/failure.ts';
+import type { Failure } from '../../../../src/domain/failure/failure.ts';
+import type { PrecheckResult } from '../../../../src/domain/observation/precheck.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import { addSecrets, loadRequestSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
 import { precheckWithStoredSecrets } from '../../../../src/engine/takeover/precheck.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../../src/domain/cluster/cluster.ts';
-import type { OcpResources } from '../../../../../src/domain/cluster/ocp-resources.ts';
+import type { OcpResources } from '../../../../../src/domain/inventory/ocp-resources.ts';
 import type { MigrationRequest } from '../../../../../src/domain/request/request.ts';
 import type { EngineContext } from '../../../../../src/engine/context.ts';
 import { assessOcp } from '../../../../../src/engine/follow-up/ocp-assessment.ts';

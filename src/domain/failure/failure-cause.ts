@@ -1,0 +1,114 @@
+/** The causes of failure that Moveout detects itself, as codes. `slack/text/failures.ts` words them. */
+import * as z from 'zod';
+import { databaseAccountSchema } from './database-account.ts';
+
+/** Defines one member of a union of codes with parameters. */
+export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
+  z.object({ code: z.literal(code), ...shape });
+
+export const namesSchema = z.array(z.string()).readonly();
+
+/** Stands in for a code that a later release has added. Its parameters are dropped. */
+export const unrecognizedCodeSchema = defineCode('unrecognized', { storedCode: z.string() });
+
+const anyCodeSchema = z.object({ code: z.string() });
+
+/**
+ * Makes a union of codes read any other code as `unrecognized`, so that adding a code does not break a downgrade.
+ * A known code with invalid parameters is still rejected.
+ *
+ * @param union Must include {@link unrecognizedCodeSchema}.
+ */
+export function withUnrecognizedCodes<Member extends z.ZodObject<{ code: z.ZodLiteral<string> }>>(
+  union: z.ZodDiscriminatedUnion<readonly Member[]>,
+) {
+  const knownCodes = new Set(union.options.map(({ shape }) => shape.code.value));
+  return z.preprocess((value) => {
+    const code = anyCodeSchema.safeParse(value).data?.code;
+    return code === undefined || knownCodes.has(code) ? value : { code: 'unrecognized', storedCode: code };
+  }, union);
+}
+
+const ocp = z.string();
+/** A cluster key, `name:obClusterId`. */
+const cluster = z.string();
+
+const preflightCauseSchemas = [
+  defineCode('metadata-cluster', { ocp, cluster }),
+  /** The cluster stays MOVINGOUT, so OCP rejects every further move-out. */
+  defineCode('move-out-aborted', { ocp, cluster }),
+  defineCode('other-task-failed', { ocp, cluster, taskId: z.number() }),
+  defineCode('other-task-running', { ocp, cluster }),
+  defineCode('unsupported-status', { ocp, cluster, status: z.string() }),
+  /** `ocp` manages the standby. */
+  defineCode('standby-first', { ocp, cluster, standby: cluster }),
+  defineCode('standbys-unknown', { ocp, standbys: namesSchema }),
+  defineCode('proxy-on-hosts', { ocp, cluster, proxy: z.string() }),
+  defineCode('name-conflict', { ocp, cluster }),
+  defineCode('services-unreported', { ocp, cluster }),
+  /** `ocp` is neither the source nor the target. */
+  defineCode('host-use-unknown', { ocp, cluster }),
+  defineCode('all-hosts-offline', { ocp, cluster }),
+  defineCode('hosts-added', { cluster, hosts: namesSchema }),
+  defineCode('proxies-unreported', { ocp, cluster }),
+  defineCode('backups-unreported', { ocp, cluster }),
+  defineCode('proxy-linked', { cluster }),
+  defineCode('encryption-key-lost', {}),
+  defineCode('start-missed', {}),
+] as const;
+
+const selectionCauseSchemas = [
+  defineCode('already-requested', { requestId: z.string() }),
+  /** Another request is migrating a cluster with the same key to or from `ocp`. */
+  defineCode('name-reserved', { ocp, requestId: z.string() }),
+  /** The form has no room for another password field. */
+  defineCode('different-password', {}),
+] as const;
+
+const precheckCauseSchemas = [
+  /** OCP's objections, if it gave any, are the failure's `detail`. */
+  defineCode('precheck-failed', { ocp, isStopped: z.boolean(), hasIdcMismatch: z.boolean() }),
+  defineCode('stale-record', {
+    ocp,
+    cluster,
+    status: z.enum(['moved-out', 'taking-over']),
+    proxies: namesSchema,
+  }),
+  defineCode('ssh-credential-missing', { ocp, hosts: namesSchema }),
+  defineCode('host-type-missing', { ocp, hosts: namesSchema }),
+  defineCode('ssh-ports-differ', { ocp, hosts: namesSchema }),
+  /** `found` is the cluster that responded at the address; absent if OCP did not name it. */
+  defineCode('identity-unconfirmed', { ocp, cluster, found: cluster.optional() }),
+  defineCode('password-missing', { cluster, account: databaseAccountSchema }),
+] as const;
+
+const observationCauseSchemas = [
+  defineCode('not-listed', { ocp, cluster: cluster.optional() }),
+  defineCode('id-unreported', { ocp, cluster }),
+  defineCode('hosts-unreported', { ocp, cluster }),
+  defineCode('empty-host-list', { ocp }),
+  /** The OCP's hosts still run the cluster. */
+  defineCode('empty-cluster-list', { ocp }),
+  defineCode('empty-lists', { ocp }),
+  defineCode('hidden-cluster', { ocp, cluster }),
+  defineCode('hosts-unreachable', { ocp, cluster }),
+  defineCode('task-missing', { ocp, cluster, status: z.string() }),
+  defineCode('sighting-unresolved', { ocp, cluster }),
+  defineCode('cluster-busy', { ocp, cluster, status: z.string() }),
+  defineCode('operation-unlisted', { ocp }),
+  defineCode('result-unlisted', { ocp }),
+  defineCode('taken-over-elsewhere', { ocp, cluster }),
+  defineCode('unexpected-location', { ocp }),
+] as const;
+
+const knownCauseSchema = z.discriminatedUnion('code', [
+  unrecognizedCodeSchema,
+  ...preflightCauseSchemas,
+  ...selectionCauseSchemas,
+  ...precheckCauseSchemas,
+  ...observationCauseSchemas,
+]);
+
+export const failureCauseSchema = withUnrecognizedCodes(knownCauseSchema);
+/** What Moveout found to be wrong, as a code with parameters. */
+export type FailureCause = Readonly<z.infer<typeof failureCauseSchema>>;

@@ -1,0 +1,134 @@
+/** Works out what is left in an OCP, and whether it can be decommissioned. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import {
+  type ClusterSummary,
+  getClusterKey,
+  hasStableStatus,
+  isMovedOut,
+  type Service,
+} from '../cluster/cluster.ts';
+import { isSameCluster } from '../cluster/identity.ts';
+import { includesFollowUp } from '../follow-up/follow-up.ts';
+import { holdsAnyLock, toLockKey } from '../request/cluster-locks.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { OcpResources } from './ocp-resources.ts';
+import type { ProxyGroup } from './proxy-group.ts';
+
+/**
+ * Lists what an OCP still manages, in the order in which it must be removed.
+ *
+ * @param listed The OCP's cluster list.
+ * @param formerClusters Clusters that may have run on its hosts before. Those in another OCP have their `status`.
+ */
+export function listRemainingResources(
+  listed: readonly ClusterSummary[],
+  resources: OcpResources,
+  formerClusters: readonly (Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'> & {
+    readonly status?: string;
+  })[] = [],
+) {
+  const { proxies, arbitration = [], hosts } = resources;
+  const isStale = (record: ClusterSummary) =>
+    record.status === 'TAKINGOVER' &&
+    formerClusters.some(
+      ({ status = '', ...other }) => hasStableStatus({ status }) && isSameCluster(other, record),
+    );
+  const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
+  const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
+  const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
+  const hostedNames = hosts.flatMap(({ services }) =>
+    services.filter(isClusterOrProxy).map(({ name }) => name),
+  );
+  const isIdle = ({ services }: OcpResources['hosts'][number]) =>
+    services.every(({ type }) => type !== 'OB_CLUSTER');
+  return {
+    /** OBProxy clusters must move first, or two OCPs would manage their hosts. */
+    proxies,
+    arbitration,
+    clusters,
+    /** The keys of the clusters that another OCP manages, and whose takeover here was left unfinished. */
+    staleRecords: listed.filter(isStale).map(getClusterKey),
+    /**
+     * Clusters and OBProxies that run on its hosts but are not listed. Moveout's account may lack permission
+     * to see them.
+     */
+    hidden: [...new Set(hostedNames)].filter((name) => !listedNames.includes(name)),
+    /**
+     * Hosts without a cluster, which do not prevent decommissioning. `of` is the cluster that left the host
+     * behind, for example because it was offline.
+     */
+    idleHosts: hosts.filter(isIdle).map(({ name, address }) => ({
+      name,
+      of: formerClusters.find(({ addresses }) => addresses.includes(address)),
+    })),
+  };
+}
+/** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
+type RemainingResources = ReturnType<typeof listRemainingResources>;
+
+/** A cluster that no OCP lists, or several `ocps`. */
+interface StrayCluster {
+  readonly key: string;
+  readonly ocps: readonly string[];
+}
+
+/**
+ * Looks up every cluster of the approved requests from an OCP, unless a request is still responsible for it.
+ *
+ * @param listed The clusters of all OCPs that have responded.
+ */
+export function findStrayClusters(
+  ocp: string,
+  requests: readonly MigrationRequest[],
+  listed: readonly ClusterSummary[],
+): StrayCluster[] {
+  const entries = sortBy(requests, ({ requestedAt }) => -Date.parse(requestedAt))
+    .filter(({ isApproved }) => isApproved)
+    .flatMap((request) => request.spec.migrations.flat().map((cluster) => ({ request, cluster })));
+  const newestEntries = entries
+    .filter(({ request }) => request.spec.source === ocp)
+    .map((entry) => entries.find(({ cluster }) => isSameCluster(entry.cluster, cluster)) ?? entry);
+  return [...new Set(newestEntries)].flatMap(({ request, cluster }) => {
+    const key = getClusterKey(cluster);
+    const ocps = listed.flatMap((record) =>
+      record.status !== 'TAKINGOVER' && isSameCluster(cluster, record) !== false ? record.ocp : [],
+    );
+    const isTakeoverConfirmed =
+      ocps.length === 0 && includesFollowUp(request.closedFollowUps, { kind: 'unmanaged', cluster: key });
+    return ocps.length === 1 ||
+      isTakeoverConfirmed ||
+      holdsAnyLock(request, [toLockKey(cluster, request.spec.source)])
+      ? []
+      : { key, ocps };
+  });
+}
+
+/** Decides whether an OCP can be decommissioned. */
+export function assessDecommission(
+  facts: Omit<DecommissionAssessment, 'verdict'>,
+): DecommissionAssessment['verdict'] {
+  const { remaining, unsettledRequests, strayClusters, hasSkippedRecords } = facts;
+  const { proxies, arbitration, clusters, hidden } = remaining;
+  if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
+  if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
+  if (strayClusters.length > 0) return 'check-clusters';
+  return clusters.length === 0 ? 'yes' : 'one-cluster-left';
+}
+
+/** What is left in an OCP, and whether it can be decommissioned. */
+export interface DecommissionAssessment {
+  readonly ocp: string;
+  /** `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster. */
+  readonly verdict: 'yes' | 'one-cluster-left' | 'check-clusters' | 'no';
+  readonly remaining: RemainingResources;
+  readonly proxyGroups: readonly ProxyGroup[];
+  readonly isArbitrationUnknown: boolean;
+  /** The requests with this OCP as their source or target that are open or have a follow-up. */
+  readonly unsettledRequests: readonly MigrationRequest[];
+  readonly strayClusters: readonly StrayCluster[];
+  /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
+  readonly hasSkippedRecords: boolean;
+  /** How many clusters a new request could include now. */
+  readonly eligibleCount: number;
+}

@@ -1,0 +1,144 @@
+/** The rules for an OCP's takeover precheck: through which hosts to try it, and what its result means. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import type { ClusterSummary } from '../cluster/cluster.ts';
+import { getClusterKey, isMovedOut, mayHaveKey } from '../cluster/cluster.ts';
+import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
+import { listSpecHosts } from '../cluster/spec-hosts.ts';
+import type { FailedCheck, Failure } from '../failure/failure.ts';
+import { listLinkedProxies } from '../preflight/cluster-plan.ts';
+import type { RequestSecrets } from '../request/secrets.ts';
+
+/** What an OCP needs to take a cluster over: the address of one of its servers, and the passwords. */
+export interface TakeoverParams {
+  readonly address: string;
+  readonly port: number;
+  readonly rootSysPassword: string;
+  readonly proxyroPassword?: string | undefined;
+  /** The settings with which OCP adds unknown hosts. One set applies to all of them. */
+  readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
+}
+
+/** The result of a takeover precheck. `valid` is OCP's verdict. */
+export interface PrecheckResult {
+  readonly valid: boolean;
+  readonly objections: readonly Failure[];
+  /** The addresses of the cluster's servers that are not in this OCP's host inventory. */
+  readonly unknownHosts: readonly string[];
+  /** The tenant service names that already exist in this OCP, and become invalid after the takeover. */
+  readonly conflicts?: readonly string[];
+  /** The cluster that responded at the given address. */
+  readonly cluster?: { readonly name: string; readonly obClusterId: number } | undefined;
+}
+
+/** When a precheck runs, which decides the objections that may be waived. */
+export type PrecheckStage =
+  /** `clusterCount` is the number of clusters in the migration. */
+  | { readonly kind: 'before-move-out'; readonly clusterCount: number }
+  /** A rollback is about to abort the target's failed takeover. */
+  | { readonly kind: 'before-abort' }
+  | { readonly kind: 'before-takeover' };
+
+/** A working cluster has a majority of its zones, so one of three hosts in different zones must respond. */
+const MAX_PRECHECK_HOSTS = 3;
+
+/** Selects the hosts through which to try the precheck, preferring one per zone and those that are online. */
+export function selectPrecheckHosts(clusterSpec: ClusterSpec): readonly HostRef[] {
+  const hosts = sortBy(listSpecHosts(clusterSpec), ({ isOffline = false }) => Number(isOffline));
+  const isFirstInZone = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
+  return sortBy(hosts, (host) => Number(!isFirstInZone(host))).slice(0, MAX_PRECHECK_HOSTS);
+}
+
+/** Whether the other hosts would get the same result. After a guess they might not: this host may be unreachable. */
+export function isConclusive({ certainty }: Failure, { cluster }: PrecheckResult): boolean {
+  return certainty === undefined ? cluster !== undefined : certainty === 'definite';
+}
+
+/**
+ * Builds the settings for the hosts that OCP must add. It accepts only one SSH credential and port for all of
+ * them.
+ */
+export function resolveNewHostParams(
+  ocp: string,
+  clusterSpec: ClusterSpec,
+  { unknownHosts }: PrecheckResult,
+  { hosts = {} }: RequestSecrets,
+): TakeoverParams['newHosts'] | Failure {
+  if (unknownHosts.length === 0) return undefined;
+  const { credentialId, hostTypeId } = hosts[ocp] ?? {};
+  const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
+  const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
+  const subject = { ocp, hosts: unknownHosts };
+  if (credentialId === undefined)
+    return { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' };
+  if (hostTypeId === undefined) return { cause: { code: 'host-type-missing', ...subject } };
+  if (otherPorts.length > 0) return { cause: { code: 'ssh-ports-differ', ...subject } };
+  return { credentialId, typeId: hostTypeId, sshPort };
+}
+
+export function findPrecheckFailure(
+  ocp: string,
+  clusterSpec: ClusterSpec,
+  { valid, objections, cluster }: PrecheckResult,
+  stage: PrecheckStage,
+): Failure | undefined {
+  const key = getClusterKey(clusterSpec);
+  const found = cluster && getClusterKey(cluster);
+  if (found === undefined ? valid : found !== key)
+    return { cause: { code: 'identity-unconfirmed', ocp, cluster: key, found } };
+  if (valid) return undefined;
+  const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
+  if (reasons.length === 0 && objections.length > 0) return undefined;
+  const isStopped = clusterSpec.status === 'STOPPED';
+  const hasIdcMismatch = reasons.some(({ kind }) => kind === 'idc-mismatch');
+  return {
+    ...reasons[0],
+    cause: { code: 'precheck-failed', ocp, isStopped, hasIdcMismatch },
+    detail: reasons.flatMap(({ detail }) => detail ?? []).join(' ') || undefined,
+  };
+}
+
+/** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
+function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
+  if (stage.kind === 'before-takeover') return false;
+  if (stage.kind === 'before-abort') return kind === 'still-managed' && certainty === 'definite';
+  const followsPrimary = clusterSpec.type === 'STANDBY' && stage.clusterCount > 1;
+  return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
+}
+
+export function findMissingPassword(
+  secrets: RequestSecrets,
+  key: string,
+  isProxied: boolean,
+): FailedCheck | undefined {
+  const missing = { code: 'password-missing', cluster: key } as const;
+  if (secrets['root@sys']?.[key] === undefined)
+    return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
+  if (isProxied && secrets['proxyro@sys']?.[key] === undefined)
+    return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
+  return undefined;
+}
+
+/** If a stale cluster record caused the failure, adds that record to it as the cause. */
+export function explainStaleRecord(
+  records: readonly ClusterSummary[],
+  clusterSpec: ClusterSpec,
+  failure: Failure,
+): Failure {
+  if (failure.kind !== 'record-exists') return failure;
+  const record = records.find(
+    (listed) =>
+      mayHaveKey(listed, getClusterKey(clusterSpec)) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
+  );
+  if (record === undefined) return failure;
+  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
+  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
+  const cluster = getClusterKey(clusterSpec);
+  // OCP's own words would only repeat the cause.
+  const { detail: _, ...classified } = failure;
+  return {
+    ...classified,
+    ocp: record.ocp,
+    cause: { code: 'stale-record', ocp: record.ocp, cluster, status, proxies },
+  };
+}
