@@ -36,11 +36,34 @@ const FORM_VIEW_IMPORTS = [
   ...FORM_VIEWS,
 ];
 
+/** Each folder of the domain may import only those before it. */
+const DOMAIN_FOLDERS = [
+  'failure',
+  'backup',
+  'cluster',
+  'events',
+  'hosts',
+  'preflight',
+  'migration',
+  'follow-up',
+  'request',
+  'schedule',
+  'inventory',
+  'observation',
+  'actions',
+  'status',
+  'planner',
+].map((folder) => `domain/${folder}`);
+
 const ADAPTER = ['domain', 'ports'];
 
 const LAYERS: readonly Layer[] = [
   { name: 'lib', imports: [] },
-  { name: 'domain', imports: [], packages: ['zod', 'luxon', 'leven'] },
+  ...DOMAIN_FOLDERS.map((name, index) => ({
+    name,
+    imports: DOMAIN_FOLDERS.slice(0, index),
+    packages: ['zod', 'luxon', 'leven'],
+  })),
   { name: 'ports', imports: ['domain'], packages: ['p-timeout', 'zod'] },
   {
     name: 'engine',
