@@ -24,7 +24,6 @@ import { createFaultInjector } from './fault-injector.ts';
 import { memoizeOcpReads } from './memoized-reads.ts';
 import { reconcileUntilIdle } from './reconciliation.ts';
 import { createScratchDirectory } from './scratch-directory.ts';
-import { saveBlockSamples } from './slack/block-samples.ts';
 import { getMessageText } from './slack/block-text.ts';
 import { getRequestId, waitForCardAction } from './slack/card-driver.ts';
 import { SlackSimulatorControls } from './slack/control-client.ts';
@@ -240,7 +239,6 @@ export async function startAppHarness({
     },
     async stop() {
       await stop();
-      await saveBlockSamples(controls);
       await slack.stop();
       await rm(dataDir, { recursive: true, force: true });
     },
