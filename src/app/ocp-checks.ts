@@ -2,7 +2,6 @@
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
 import { type ClusterSummary, isMovedOut } from '../domain/cluster/cluster.ts';
-import { isSameCluster } from '../domain/cluster/identity.ts';
 import {
   type CheckOutcome,
   createSkippedCheck,
@@ -11,17 +10,15 @@ import {
 } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
 import { toVersionNumber } from '../ocp/client.ts';
-import { formatLoginAdvice } from '../ocp/errors.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { formatPlainFailure } from '../slack/text/failures.ts';
 import { formatCount } from '../slack/text/lists.ts';
 import { logFailedChecks } from './slack-checks.ts';
 
 interface OcpCheckOptions {
-  readonly config: Pick<Config, 'ocps' | 'isPractice'>;
+  readonly config: Pick<Config, 'isPractice'>;
   readonly isLeader: boolean;
 }
 
@@ -49,12 +46,12 @@ const REAL_OCPS_CHECK = createSkippedCheck(
 
 /** Creates the checks of each OCP's reads and takeover permission, and lists everything else as skipped. */
 export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOptions): DiagnosticCheck[] {
-  if (ocps.length === 0) return [];
+  if (ocps.length === 0) return [createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.')];
   const hasSeveralOcps = ocps.length > 1;
   const readChecks: DiagnosticCheck[] = [];
   const takeoverChecks: DiagnosticCheck[] = [];
   for (const ocp of ocps) {
-    const readCheck = createReadCheck(ocp, () => checkReads(ocp, { ...options, hasSeveralOcps }));
+    const readCheck = createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps));
     readChecks.push(readCheck);
     takeoverChecks.push({
       name: `Takeover permission in OCP ${ocp.name}`,
@@ -62,12 +59,9 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
       run: () => checkTakeoverPermission(ocp),
     });
   }
-  const multiOcpChecks = [
-    { name: 'OCP addresses', requires: readChecks, run: () => checkDistinctServers(ocps) },
-    ...(options.config.isPractice
-      ? [createSkippedCheck('Takeover permission', 'Practice mode only reads your OCPs.')]
-      : takeoverChecks),
-  ];
+  const multiOcpChecks = options.config.isPractice
+    ? [createSkippedCheck('Takeover permission', 'Practice mode only reads your OCPs.')]
+    : takeoverChecks;
   return [
     ...readChecks,
     ...(hasSeveralOcps ? multiOcpChecks : []),
@@ -93,9 +87,7 @@ export async function logOcpProblems(
   const checks = ocps.map((ocp) =>
     createReadCheck(ocp, () => ocp.listClusters().then(() => ({ kind: 'passed' }))),
   );
-  const results = await runChecks(checks, (error) =>
-    error instanceof OcpError ? formatPlainFailure(error.failure) : formatError(error),
-  );
+  const results = await runChecks(checks, formatError);
   if (!shutdown.aborted) logFailedChecks(results, log);
 }
 
@@ -103,23 +95,13 @@ async function listManagedClusters(ocp: OcpClient): Promise<readonly ClusterSumm
   return (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
 }
 
-async function checkReads(
-  ocp: OcpClient,
-  options: OcpCheckOptions & { readonly hasSeveralOcps: boolean },
-): Promise<CheckOutcome> {
+async function checkReads(ocp: OcpClient, hasSeveralOcps: boolean): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
-  const clusters = await listManagedClusters(ocp).catch((error: unknown) => {
-    throw error instanceof OcpError
-      ? new CheckFailedError(describeOcpError(ocp.name, error, options))
-      : error;
-  });
+  const clusters = await listManagedClusters(ocp);
   const problems = await findReadProblems(ocp);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   const version = await ocp.fetchVersion();
-  const warnings = [
-    ...findVersionWarnings(version),
-    ...(options.hasSeveralOcps ? await fetchHostWarnings(ocp) : []),
-  ];
+  const warnings = [...findVersionWarnings(version), ...(hasSeveralOcps ? await fetchHostWarnings(ocp) : [])];
   const summary = `Version ${version}, ${formatCount(clusters.length, 'cluster')}.`;
   return { kind: warnings.length > 0 ? 'warning' : 'passed', message: [summary, ...warnings].join(' ') };
 }
@@ -143,41 +125,6 @@ async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
       'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts > Add Host.',
     );
   return warnings;
-}
-
-/** Only the running bot waits before its next login, so in a terminal the message must not say so. */
-function describeOcpError(
-  name: string,
-  { failure }: OcpError,
-  { config, isLeader }: OcpCheckOptions,
-): string {
-  const connection = config.ocps.find((ocp) => ocp.name === name);
-  if (failure.kind !== 'login-rejected' || isLeader || connection === undefined)
-    return formatPlainFailure(failure);
-  return formatPlainFailure({ ...failure, message: formatLoginAdvice(connection) });
-}
-
-/** OCP reports no ID of its own, so a server is recognized by its clusters and the IDs that it gave them. */
-async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOutcome> {
-  const listings = await Promise.all(
-    ocps.map(async (ocp) => ({
-      setting: getOcpSettingName(ocp.name, 'URL'),
-      clusters: await listManagedClusters(ocp),
-    })),
-  );
-  for (const cluster of listings.flatMap(({ clusters }) => clusters)) {
-    const isSameRecord = (other: ClusterSummary) =>
-      other.id === cluster.id && isSameCluster(cluster, other) !== false;
-    const settings = listings
-      .filter(({ clusters }) => clusters.some(isSameRecord))
-      .map(({ setting }) => setting);
-    if (settings.length < 2) continue;
-    const message = `${settings.join(' and ')} probably lead to one server, because they list the cluster ${cluster.name} under the same ID. Give each OCP its own URL.`;
-    return { kind: 'warning', message };
-  }
-  if (listings.filter(({ clusters }) => clusters.length === 0).length > 1)
-    return { kind: 'skipped', message: 'OCPs without clusters cannot be told apart.' };
-  return { kind: 'passed' };
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Config } from '../config/config.ts';
 import type { EngineStorage } from '../engine/context.ts';
 import { writeAuditLog } from '../observability/audit-log.ts';
-import { isSystemError, SetupError, StorageError } from '../ports/errors.ts';
+import { SetupError, StorageError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 import type { SecretStore, StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
@@ -63,16 +63,9 @@ export async function createStorage(
     const { location } = connection.backend;
     // Database errors already include their own advice.
     if (!(error instanceof StorageError) || location.startsWith('mysql:')) throw error;
-    const message = `${error.message} ${formatDirectoryFix(location, error)}. If it has no data yet, you can set MOVEOUT_DATA_DIR to another directory instead.`;
+    const message = `${error.message} Make sure that ${location} is a directory with free disk space, whose files Moveout's user can read and write. If it has no data yet, you can set MOVEOUT_DATA_DIR to another directory instead.`;
     throw new SetupError(message, { cause: error });
   }
-}
-
-function formatDirectoryFix(directory: string, { cause }: StorageError): string {
-  const code = isSystemError(cause) ? cause.code : undefined;
-  if (code === 'ENOSPC' || code === 'EDQUOT') return `Free up disk space for ${directory}`;
-  if (code === 'ENOTDIR' || code === 'EEXIST') return `Make sure that no part of ${directory} is a file`;
-  return `Make sure that the user who runs Moveout can read and write the files in ${directory}`;
 }
 
 async function loadStoresAsLeader(

@@ -1,16 +1,9 @@
-/**
- * `moveout doctor`: checks the setup from a terminal. It may run next to a running Moveout, because it opens no
- * Socket Mode connection, takes no lease and writes nothing.
- */
-import { existsSync } from 'node:fs';
 import { createDiagnosticChecks } from '../app/doctor.ts';
 import { systemMonotonicClock } from '../app/ocp-factory.ts';
 import { connectStorage } from '../app/storage.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
-import type { Assignment } from '../config/env-file.ts';
 import {
-  type CheckOutcome,
   type CheckResult,
   createSkippedCheck,
   type DiagnosticCheck,
@@ -27,7 +20,6 @@ import {
   InterceptedWebClient,
   type SlackConnectionConfig,
 } from '../slack/client/web-client.ts';
-import { UNLOADED_ENV_HINT } from './help.ts';
 
 const CONFIGURATION = 'Configuration';
 const FILE_ACCESS_CHECK = createSkippedCheck(
@@ -35,29 +27,12 @@ const FILE_ACCESS_CHECK = createSkippedCheck(
   'It was checked only as the current user. If the service runs as another user, run doctor as that user.',
 );
 
-/**
- * Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0.
- *
- * @param assignments The content of the `--env` file, or undefined without that option.
- */
-export async function runDoctor(assignments: readonly Assignment[] | undefined): Promise<void> {
-  const results = [{ name: 'Settings file', ...checkSettingsFile(assignments) }, ...(await diagnose())];
+/** Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0. */
+export async function runDoctor(): Promise<void> {
+  const results = await diagnose();
   const exitCode = results.some(({ kind }) => kind === 'failed') ? 1 : 0;
   // A check that timed out may still hold a connection, which would keep the process alive.
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
-}
-
-function checkSettingsFile(assignments: readonly Assignment[] | undefined): CheckOutcome {
-  if (assignments === undefined)
-    return existsSync('.env')
-      ? { kind: 'warning', message: UNLOADED_ENV_HINT }
-      : { kind: 'skipped', message: 'Repeated or ignored lines can be found only with --env.' };
-  const quoted = assignments
-    .filter(({ hasQuotes }) => hasQuotes)
-    .map(({ name, lineNumber }) => `${name} (line ${lineNumber})`);
-  // This is not a warning, because systemd and Docker Compose need quotes around some values.
-  const message = `The quotes in ${quoted.join(', ')} are correct for --env, systemd and Docker Compose. Remove them for docker run or kubectl, which make them part of the value.`;
-  return { kind: 'passed', message: quoted.length > 0 ? message : undefined };
 }
 
 async function diagnose(): Promise<readonly CheckResult[]> {
@@ -106,7 +81,7 @@ async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
     ocps,
     leader: undefined,
   });
-  return [...checks, ...(ocps.length > 0 ? [] : [createSimulatorCheck(config)]), FILE_ACCESS_CHECK];
+  return [...checks, FILE_ACCESS_CHECK];
 }
 
 /** Creates a client for each token. They log nothing, because the report says everything that the SDK would. */
@@ -115,20 +90,6 @@ export function createSlackClients(slack: SlackConnectionConfig) {
   const createClient = (token: string) =>
     new InterceptedWebClient({ ...slack, logger }, (_service, _method, call) => call(), { token });
   return { client: createClient(slack.botToken), appClient: createClient(slack.appToken) };
-}
-
-/** The simulated OCPs can only fail on their inventory file. */
-function createSimulatorCheck({ inventory }: Config): DiagnosticCheck {
-  if (inventory === undefined)
-    return createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.');
-  return {
-    name: 'Inventory of the simulated OCPs',
-    async run() {
-      const { loadInventory } = await import('../simulators/ocp/state/inventory.ts');
-      await loadInventory(inventory);
-      return { kind: 'passed' };
-    },
-  };
 }
 
 function describeMode({ isPractice, slack }: Config): string | undefined {

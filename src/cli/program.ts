@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { Command, InvalidArgumentError } from 'commander';
 import moveout from '../../package.json' with { type: 'json' };
-import type { Assignment } from '../config/env-file.ts';
 import { formatError } from '../lib/errors.ts';
 import { MASK } from '../lib/redaction.ts';
 import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, UNLOADED_ENV_HINT, VERIFY_HELP } from './help.ts';
@@ -18,14 +17,11 @@ export async function runProgram(args: readonly string[]): Promise<void> {
 
 /** Creates the command with its subcommands. `args` are needed only to mask them in usage errors. */
 export function createProgram(args: readonly string[]): Command {
-  let assignments: readonly Assignment[] | undefined;
   const program = new Command('moveout')
     .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
     // Node.js intercepts the name `--env-file`, even after the name of the script.
     .option('--env <file>', 'load settings from a file; environment variables override it', rejectRepeat)
-    .hook('preAction', async (command) => {
-      assignments = await applyEnvOption(command.opts().env);
-    })
+    .hook('preAction', (command) => applyEnvOption(command.opts().env))
     .addHelpText('after', PROGRAM_HELP)
     .version(moveout.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'show this help')
@@ -38,15 +34,14 @@ export function createProgram(args: readonly string[]): Command {
     .command('start')
     .description('run the bot (the default)')
     .addHelpText('after', START_HELP)
-    .action(async () => {
-      if (assignments === undefined && existsSync('.env')) process.stdout.write(`${UNLOADED_ENV_HINT}\n`);
-      await (await import('./start.ts')).runStart();
-    });
+    .hook('preAction', reportUnloadedEnv)
+    .action(async () => (await import('./start.ts')).runStart());
 
   program
     .command('doctor')
     .description('check the configuration, Slack, storage and each OCP; safe next to a running bot')
-    .action(async () => (await import('./doctor.ts')).runDoctor(assignments));
+    .hook('preAction', reportUnloadedEnv)
+    .action(async () => (await import('./doctor.ts')).runDoctor());
 
   program
     .command('verify')
@@ -91,13 +86,16 @@ function rejectRepeat(value: string, previous: string | undefined): string {
   return value;
 }
 
-async function applyEnvOption(file: string | undefined): Promise<Assignment[] | undefined> {
-  if (file === undefined) return undefined;
+function reportUnloadedEnv(command: Command): void {
+  if (command.optsWithGlobals().env === undefined && existsSync('.env'))
+    process.stdout.write(`${UNLOADED_ENV_HINT}\n`);
+}
+
+async function applyEnvOption(file: string | undefined): Promise<void> {
+  if (file === undefined) return;
   const { loadEnvFile } = await import('../config/env-file.ts');
   try {
-    const { assignments, warnings } = loadEnvFile(file);
-    for (const warning of warnings) process.stderr.write(`Warning: ${warning}\n`);
-    return assignments;
+    for (const warning of loadEnvFile(file)) process.stderr.write(`Warning: ${warning}\n`);
   } catch (error) {
     process.stderr.write(`${formatError(error)}\n`);
     process.exit(USAGE_EXIT_CODE);

@@ -5,7 +5,7 @@ import { formatEnvLine } from '../config/env-file.ts';
 import { formatError } from '../lib/errors.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
-import { isSystemError } from '../ports/errors.ts';
+import { getErrorCode } from '../ports/errors.ts';
 import { openOcpSimulators } from '../simulators/ocp/factory.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../simulators/ocp/operations/credentials.ts';
 import { readOcpServerConfig } from '../simulators/ocp/server/config.ts';
@@ -22,13 +22,9 @@ export async function runSimulateOcp(): Promise<void> {
 function formatStartupError(error: unknown): string {
   if (error instanceof ConfigError) return error.message;
   const summary = `The OCP simulator did not start: ${formatError(error).replace(/\.?$/, '.')}`;
-  if (!isSystemError(error)) return summary;
-  const { syscall }: NodeJS.ErrnoException = error;
-  if (syscall === 'mkdir') return `${summary} Set OCP_DATA_DIR to a directory that this user can write to.`;
-  if (syscall !== 'listen' && syscall !== 'getaddrinfo') return summary;
-  return error.code === 'EADDRINUSE' || error.code === 'EACCES'
+  return getErrorCode(error) === 'EADDRINUSE'
     ? `${summary} Set OCP_PORT to a free port. The port after it must be free too.`
-    : `${summary} Set OCP_HOST to an address of this machine.`;
+    : summary;
 }
 
 async function startServers(): Promise<void> {

@@ -7,10 +7,9 @@ import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
 import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
-import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
-import { describeError, isSystemError, OperationalError, SetupError } from '../ports/errors.ts';
+import { describeError, isSystemError, OperationalError } from '../ports/errors.ts';
 import type { LogFields, Logger } from '../ports/runtime.ts';
 
 /** Replaced once the configuration is loaded, so that it masks the configured secrets too. */
@@ -64,7 +63,7 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   const onFatalError = (error: unknown) => exitWithError('Moveout has stopped. ', error);
   // The simulator and practice mode use a temporary directory, so their requests can never migrate a real cluster.
   const isPersistent = config.slack !== undefined && !config.isPractice;
-  const storageLocation = isPersistent ? config.data : await createTemporaryDirectory();
+  const storageLocation = isPersistent ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
   if (!isPersistent) shutdownHooks.push(() => rm(storageLocation, { recursive: true, force: true }));
   const options = { config, log, shutdownHooks, onFatalError, storageLocation };
   if (config.slack !== undefined) {
@@ -75,10 +74,6 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');
   const slack = await startBundledSlackSimulator(config.localPort);
   shutdownHooks.push(slack.stop);
-  if (config.localPort !== 0 && new URL(slack.url).port !== String(config.localPort))
-    log.warn(
-      `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
-    );
   const { channel, ocpPanelUrl } = slack;
   const { engine, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
   const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);
@@ -86,13 +81,6 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );
-}
-
-function createTemporaryDirectory(): Promise<string> {
-  return mkdtemp(join(tmpdir(), 'moveout-')).catch((cause: unknown) => {
-    const problem = `A temporary directory cannot be created in ${tmpdir()}: ${formatSystemError(cause)}.`;
-    throw new SetupError(`${problem} Set TMPDIR to a writable directory.`, { cause });
-  });
 }
 
 /** The first signal starts a graceful shutdown of at most five seconds. */

@@ -62,9 +62,9 @@ export function isDatabaseUrl(text: string): boolean {
   return protocol === 'mysql:' && hostname !== '' && /^\/[^@]+$/.test(pathname) && hash === '';
 }
 
-/** Rejects a URL, whose password would become part of a directory's name. A valid database URL still works. */
+/** Rejects a URL, whose password would become part of a directory's name. */
 function isDataLocation(text: string): boolean {
-  return !text.includes('://') || (text.startsWith('mysql://') && isDatabaseUrl(text));
+  return !text.includes('://');
 }
 
 /**
@@ -178,7 +178,7 @@ export function loadConfig(env: Environment = process.env) {
     passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
     secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],
     slack: toSlackConfig(settings),
-    /** A sentence for each setting that has no effect in this mode. */
+    /** A sentence for each storage or OCP setting that has no effect. */
     warnings: findIgnoredSettings(variables, ocpNames),
   };
 }

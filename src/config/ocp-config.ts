@@ -1,5 +1,3 @@
-/** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
-import { getFips } from 'node:crypto';
 import * as z from 'zod';
 import { formatLoginSettings } from '../ocp/errors.ts';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
@@ -106,31 +104,15 @@ function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 
   const { data, error } = ocpEnvSchema.safeParse(ocpEnv);
   const login = parseLogin(ocpEnv);
   const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
-  if (login === undefined) issues.push(formatLoginIssue(name, env));
-  // Only a request with a body needs MD5, so the first failure would otherwise come during a migration.
-  if (login?.kind === 'access key' && getFips() === 1)
+  if (login === undefined)
     issues.push(
-      `Access keys need MD5, which Node.js disables in FIPS mode. Set ${formatLoginSettings(name, 'user')} instead of ${formatLoginSettings(name, 'access key')}.`,
+      `OCP ${name} needs exactly one login. Set either ${formatLoginSettings(name, 'user')}, or ${formatLoginSettings(name, 'access key')}.`,
     );
   if (data === undefined || login === undefined) return { ocps: [], issues };
   const { URL: url, CONSOLE_URL: consoleUrl, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);
   const credentialExport = path === 'console' ? path : { path };
   return { ocps: [{ name, url: new URL(url), consoleUrl, login, ca, proxy, credentialExport }], issues };
-}
-
-/** Explains why the settings do not amount to exactly one login. */
-function formatLoginIssue(ocp: string, env: EnvVariables): string {
-  const pairs = [
-    ['ACCESS_KEY_ID', 'ACCESS_KEY_SECRET'],
-    ['USERNAME', 'PASSWORD'],
-  ].map((suffixes) => suffixes.map((suffix) => getOcpSettingName(ocp, suffix)));
-  const choice = `either ${pairs.map((pair) => pair.join(' and ')).join(', or ')}`;
-  const [usedPair, otherPair] = pairs.filter((pair) => pair.some((name) => name in env));
-  if (usedPair === undefined) return `OCP ${ocp} has no login. Set ${choice}.`;
-  if (otherPair !== undefined) return `OCP ${ocp} has settings for two kinds of login. Keep ${choice}.`;
-  const [missing, present] = [usedPair.find((name) => !(name in env)), usedPair.find((name) => name in env)];
-  return `${missing} is not set. Set it together with ${present}.`;
 }
 
 function parseLogin(

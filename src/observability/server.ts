@@ -7,7 +7,7 @@ import { prometheusContentType } from 'prom-client';
 import type { StatusReport } from '../domain/status/report.ts';
 import { cacheByKey } from '../lib/cache.ts';
 import { formatError, formatSystemError } from '../lib/errors.ts';
-import { CheckFailedError, getErrorCode, OperationalError, SetupError } from '../ports/errors.ts';
+import { CheckFailedError, OperationalError, SetupError } from '../ports/errors.ts';
 
 /** One check behind `/healthz`. It fails if `run` rejects or takes more than two seconds. */
 export interface HealthCheck {
@@ -122,17 +122,9 @@ async function runHealthChecks(options: MonitorServerOptions) {
   return { status: isLeader ? 'ok' : 'waiting', faults };
 }
 
-const LISTEN_ADVICE_BY_CODE: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'Check whether Moveout is already running. If not, set MOVEOUT_METRICS_PORT to a free port.',
-  EACCES: 'Set MOVEOUT_METRICS_PORT to a port above 1023.',
-};
-
 function createListenError(address: string, cause: unknown): SetupError {
-  const advice =
-    LISTEN_ADVICE_BY_CODE[getErrorCode(cause)] ??
-    'Set MOVEOUT_METRICS_HOST to an address of this machine, such as 127.0.0.1.';
   return new SetupError(
-    `The monitoring server cannot listen on ${address}: ${formatSystemError(cause)}. ${advice}`,
+    `The monitoring server cannot listen on ${address}: ${formatSystemError(cause)}. Unless Moveout is already running, set MOVEOUT_METRICS_PORT to a free port above 1023, and MOVEOUT_METRICS_HOST to an address of this machine.`,
     { cause },
   );
 }

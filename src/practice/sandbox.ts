@@ -4,13 +4,12 @@ import { Memory } from 'lowdb';
 import { formatError } from '../lib/errors.ts';
 import { resolveExportEndpoint } from '../ocp/api/credentials.ts';
 import { createOcpClient } from '../ocp/client.ts';
-import { formatLoginAdvice } from '../ocp/errors.ts';
 import type { OcpCallLogEntry } from '../ocp/http/call-log.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from '../ocp/http/connection.ts';
 import { createOcpHttpClient, type OcpHttpClient } from '../ocp/http/http-client.ts';
 import { fetchAllPages } from '../ocp/pagination.ts';
 import { withClusterNormalizer, withHostNormalizer } from '../ocp/schemas.ts';
-import { describeError, OperationalError, SetupError, toErrorMessage } from '../ports/errors.ts';
+import { describeError, OperationalError, SetupError } from '../ports/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
@@ -129,14 +128,7 @@ function toCallLogFields({ method, path, body }: OcpHttpRequest) {
   return { call: `${method} ${path}`, body: inspect(redactSecrets(body, '***'), inspectOptions) };
 }
 
-/** Startup ends with this error, so it must not promise a retry. */
-function createCopyError(connection: OcpConnection, cause: OcpError): SetupError {
-  const { name } = connection;
-  const { failure } = cause;
-  if (failure.kind === 'login-rejected') {
-    const reason = toErrorMessage({ ...failure, message: formatLoginAdvice(connection) });
-    return new SetupError(`${reason} Then start Moveout again.`, { cause });
-  }
+function createCopyError({ name }: OcpConnection, cause: OcpError): SetupError {
   return new SetupError(
     `Practice mode cannot copy OCP ${name} from ${getOcpSettingName(name, 'URL')}. ${cause.message} Fix the problem, and start Moveout again.`,
     { cause },

@@ -15,11 +15,8 @@ export async function runDoctorInProcess(env: Readonly<Record<string, string>>) 
 }
 
 function parseReport({ code, stdout: output, stderr }: CommandResult) {
-  // A developer's own .env in the working directory must not change the lists.
   const listChecks = (label: string) =>
-    [...output.matchAll(new RegExp(`^${label} +(.*)$`, 'gm'))]
-      .map(([, name]) => name)
-      .filter((name) => name !== 'Settings file');
+    [...output.matchAll(new RegExp(`^${label} +(.*)$`, 'gm'))].map(([, name]) => name);
   return {
     code,
     output,

@@ -7,7 +7,7 @@ export const INVALID_SIGNATURE_MESSAGE = 'it is not signed with the key in MOVEO
 
 /** Whether the path is one of Moveout's records. The directories may also contain unrelated files. */
 function isRecordPath(path: string): boolean {
-  return /^(active|archive|clusters|ocps)\/.*(MO|CL|OCP)-[\w-]+\.json$|^alive\.json$/s.test(path);
+  return /^(active|archive)\/.*MO-[\w-]+\.json$|^alive\.json$/s.test(path);
 }
 
 /** Lists the paths of the records in a folder, sorted by name, and ignores other files. */

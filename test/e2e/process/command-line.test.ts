@@ -63,13 +63,7 @@ it.each([
 it.each([
   ['--env .env', 'LOG_LEVEL=invalid', 1, /^Moveout cannot start.*LOG_LEVEL/s],
   ['simulate-ocp --env=.env', 'OCP_RATE_LIMIT=invalid', 1, /OCP_RATE_LIMIT/],
-  ['doctor', 'LOG_LEVEL=invalid', 0, /^warning +Settings file/],
-  [
-    'doctor --env .env',
-    `A='1'\nB=2\nC="3"\nMOVEOUT_INVENTORY=missing`,
-    1,
-    /^ok .*A \(line 1\), C \(line 3\).*FAILED +Inventory/s,
-  ],
+  ['doctor', 'LOG_LEVEL=invalid', 0, /\.env file .* was not loaded/],
   [
     'verify hunter --env .env',
     'NODE_OPTIONS=x\nOCP_PASSWORD=hunter',

@@ -74,7 +74,6 @@ it('passes for a new installation, and creates nothing', async () => {
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
     'OCP sh',
-    'OCP addresses',
     'Takeover permission in OCP hz',
     'Takeover permission in OCP sh',
   ]);
@@ -161,7 +160,6 @@ it('reports several mistakes at once, each with its setting and without secrets'
     failed: ['Slack channel', `Storage (${parent}/xoxb-***)`, 'OCP hz', 'OCP sh'],
   });
   for (const setting of Object.keys(mistakes)) expect(report.output).toContain(setting);
-  expect(report.output).not.toContain('waits 5 minutes');
   expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-\w|xapp-/);
 });
 

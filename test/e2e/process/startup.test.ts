@@ -56,12 +56,12 @@ it.each([
   [
     'practice mode cannot create its temporary directory',
     { ...OFFLINE_SLACK, MOVEOUT_PRACTICE: 'yes', TMPDIR: 'hunter', OCP_PASSWORD: 'hunter' },
-    /^.* in \*\*\*.*ENOENT.*Set TMPDIR/,
+    /^.*ENOENT.*\*\*\*\/moveout-/,
   ],
   [
     'it cannot listen on its monitoring address',
     { MOVEOUT_METRICS_PORT: '0', MOVEOUT_METRICS_HOST: '192.0.2.1' },
-    /EADDRNOTAVAIL.*Set MOVEOUT_METRICS_HOST/,
+    /EADDRNOTAVAIL.*MOVEOUT_METRICS_HOST/,
   ],
   // Node.js 18 has no global `File`, which some dependencies need at import time.
   [

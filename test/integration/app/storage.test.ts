@@ -29,7 +29,6 @@ it("logs a damaged file once, and keeps its secrets and the lease's mark when th
 
 it.each([
   ['ENOSPC', '/data', /disk space/],
-  ['EDQUOT', '/data', /disk space/],
   ['ER_DISK_FULL', 'mysql://db/moveout', /^Failed\.$/],
 ])('adds advice only for a directory, after %s in %s', async (code, location, advice) => {
   const connection = await connect(location);

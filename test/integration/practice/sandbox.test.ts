@@ -98,13 +98,13 @@ it("asks the real OCP for its version, but not for an export or a moved-out clus
   expect(lines[1]).toContainEqual({ ocp: 'hz', call: 'POST /own', body: "{ secret: '***' }" });
 });
 
-it('tries a wrong password only once, and promises no retry', async () => {
+it('tries a wrong password only once', async () => {
   const rejectLogin = vi.fn(replyWithError(401, 0, 'No.'));
   await expect(
     openSandbox({ '/api/v2/ob/clusters': rejectLogin, '/api/v2/compute/hosts': rejectLogin }),
   ).rejects.toMatchObject({
     code: 'setup-invalid',
-    message: expect.stringMatching(/OCP_HZ_PASSWORD(?!.*minutes)/),
+    message: expect.stringMatching(/OCP_HZ_PASSWORD/),
   });
   expect(rejectLogin).toHaveBeenCalledOnce();
 });

@@ -1,11 +1,9 @@
-import crypto from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { ConfigError } from '../../../src/config/env.ts';
 import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
-import { replaceBuiltin } from '../../support/builtin-mock.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const WORKSPACE = `SLACK_BOT_TOKEN=xoxb-hidden SLACK_APP_TOKEN=xapp-hidden MOVEOUT_CHANNEL=C1 OCP_NAMES=hz,hz-2
@@ -123,7 +121,6 @@ it.each([
   'MOVEOUT_APPROVALS=2 MOVEOUT_APPROVERS=U1,U2',
   'MOVEOUT_APPROVALS=20 MOVEOUT_APPROVAL_TTL=30d',
   'MOVEOUT_APPROVALS=1 MOVEOUT_APPROVAL_TTL=10s',
-  'MOVEOUT_DATA_DIR=mysql://db/moveout',
   'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl=%7b%7d',
   'OCP_NAMES=hz hz-2,',
   'OCP_HZ_CREDENTIAL_EXPORT=console',
@@ -152,9 +149,7 @@ it.each([
   'SLACK_API_URL=ftp://localhost/',
   'https_proxy=proxy:3128',
   'HTTPS_PROXY=socks5://proxy:3128',
-  'MOVEOUT_DATA_DIR=mariadb://u:hidden@db/moveout',
-  'MOVEOUT_DATA_DIR=mysql://u:hidden#2@db/moveout',
-  'MOVEOUT_DATA_DIR=MYSQL://u:hidden@db/moveout',
+  'MOVEOUT_DATA_DIR=mysql://u:hidden@db/moveout',
   'MOVEOUT_DATABASE_URL=mysql://u@t#c:hidden@db/moveout',
   'MOVEOUT_DATABASE_URL=mysql://u@t:1/hidden@db/moveout',
   'MOVEOUT_DATABASE_URL=mysql://u:1/hidden#@db/moveout',
@@ -215,10 +210,6 @@ it.each([
   'OCP_SH_URL=https://hz/ocp OCP_NAMES=hz,hz-2,sh OCP_SH_USERNAME=u OCP_SH_PASSWORD=p',
   'OCP_HZ_CONSOLE_URL=https://console?token=1',
   'OCP_HZ_CONSOLE_URL=https://console#token',
-  'OCP_HZ_ACCESS_KEY_ID=',
-  'OCP_HZ_ACCESS_KEY_SECRET=',
-  'OCP_HZ_2_USERNAME=',
-  'OCP_HZ_2_PASSWORD=',
   'OCP_HZ_CA_FILE=/nowhere',
   'OCP_HZ_CA_FILE=test/fixtures/tls/localhost-key.pem',
   'OCP_HZ_PROXY=http://u:50%@proxy:1',
@@ -239,9 +230,14 @@ it.each([
   ['MOVEOUT_APPROVAL=x OCP_HZ_CAFILE=x', /mean MOVEOUT_APPROVALS\?.*mean OCP_HZ_CA_FILE\?/],
   ['OCP_HZ_PROXY_URL=x OCP_HZ_2_USER=x', /mean OCP_HZ_PROXY\?.*mean OCP_HZ_2_USERNAME\?/],
   ['MOVEOUT_COLOR=x OCP_HZ_TIMEOUT=x', /COLOR\. Remove.*TIMEOUT\. Remove/],
-  ['OCP_HZ_USERNAME=u OCP_HZ_2_ACCESS_KEY_ID=i', /two kinds.*two kinds/],
-  ['OCP_HZ_PASSWORD=p OCP_HZ_2_ACCESS_KEY_SECRET=s', /two kinds.*two kinds/],
-  ['OCP_NAMES=sh OCP_SH_USER=u MOVEOUT_CHANNEL=', /OCP_SH_USERNAME\?.*OCP_SH_URL.*no login.*MOVEOUT_CHANNEL/],
+  ['OCP_HZ_USERNAME=u OCP_HZ_2_ACCESS_KEY_ID=i', /one login.*one login/],
+  ['OCP_HZ_PASSWORD=p OCP_HZ_2_ACCESS_KEY_SECRET=s', /one login.*one login/],
+  ['OCP_HZ_ACCESS_KEY_ID= OCP_HZ_2_PASSWORD=', /OCP_HZ_ACCESS_KEY_ID.*OCP_HZ_2_PASSWORD/],
+  ['OCP_HZ_ACCESS_KEY_SECRET= OCP_HZ_2_USERNAME=', /OCP_HZ_ACCESS_KEY_SECRET.*OCP_HZ_2_USERNAME/],
+  [
+    'OCP_NAMES=sh OCP_SH_USER=u MOVEOUT_CHANNEL=',
+    /OCP_SH_USERNAME\?.*OCP_SH_URL.*one login.*MOVEOUT_CHANNEL/,
+  ],
   ['MOVEOUT_KEY_FILE=hidden-key SLACK_BOT_TOKEN="xoxb-1"', /TOKEN .* quote.*KEY_FILE .*ENOENT/],
 ])('explains every mistake in %s', (changes, expected) => {
   expect(listIssues(changes).join()).toMatch(expected);
@@ -249,19 +245,12 @@ it.each([
 
 it.each([
   [
-    'MOVEOUT_LOCAL_PORT=1 MOVEOUT_INVENTORY=/x MOVEOUT_OCP_PACE_MS=1 MOVEOUT_METRICS_HOST=::',
-    'MOVEOUT_LOCAL_PORT MOVEOUT_INVENTORY MOVEOUT_OCP_PACE_MS MOVEOUT_METRICS_HOST',
+    'MOVEOUT_PRACTICE=yes MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x',
+    'MOVEOUT_DATA_DIR MOVEOUT_DATABASE_URL',
   ],
+  [`${NO_SLACK} OCP_NAMES= MOVEOUT_DATA_DIR=/x`, 'MOVEOUT_DATA_DIR OCP_HZ_ OCP_HZ_2_'],
   [
-    'MOVEOUT_PRACTICE=yes MOVEOUT_OCP_PACE_MS=1 MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x MOVEOUT_PASSWORD_COMMAND=/x MOVEOUT_INVENTORY=/x',
-    'MOVEOUT_DATA_DIR MOVEOUT_DATABASE_URL MOVEOUT_PASSWORD_COMMAND MOVEOUT_INVENTORY',
-  ],
-  [
-    `${NO_SLACK} OCP_NAMES= MOVEOUT_CHANNEL=C1 MOVEOUT_DATA_DIR=/x SLACK_API_URL=https://x MOVEOUT_LOCAL_PORT=1`,
-    'MOVEOUT_CHANNEL MOVEOUT_DATA_DIR SLACK_API_URL OCP_HZ_ OCP_HZ_2_',
-  ],
-  [
-    'OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x MOVEOUT_INVENTORY=/x MOVEOUT_OCP_PACE_MS=1',
+    'OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x',
     'MOVEOUT_DATABASE_URL OCP_HZ_ OCP_HZ_2_',
   ],
   [
@@ -290,12 +279,10 @@ it.each([
   expect(advice).not.toContain('hunter');
 });
 
-it('rejects an access key in FIPS mode and a key of 31 characters, but no comment in a CA file', async () => {
-  replaceBuiltin(crypto, 'getFips', () => 1);
+it('rejects a key of 31 characters, but no comment in a CA file', async () => {
   const file = `${await createTempDir()}/key`;
   await writeFile(file, '# A\n-----BEGIN CERTIFICATE-----\n');
   expect(listIssues(`MOVEOUT_KEY_FILE=${file} OCP_HZ_CA_FILE=${file}`).map(findSettingName)).toEqual([
     'MOVEOUT_KEY_FILE',
-    'OCP_HZ_USERNAME',
   ]);
 });
