@@ -197,7 +197,6 @@ function openSession(
     });
     // Without a listener, an error of the connection would end the process. The next query fails with it anyway.
     connection.on('error', () => undefined);
-    await connection.query(SESSION_SETUP_SQL, [Math.ceil(idleSeconds)]);
     return connection;
   }
   function dropConnection(): void {
@@ -209,9 +208,15 @@ function openSession(
     work: (connection: Connection) => Promise<T>,
     retriesLeft: number,
   ): Promise<T> {
+    const isNew = pendingConnection === undefined;
     pendingConnection ??= connect();
+    // The setup is not part of `connect`, so that `dropConnection` also closes a connection on which it fails or hangs.
+    const result = pendingConnection.then(async (connection) => {
+      if (isNew) await connection.query(SESSION_SETUP_SQL, [Math.ceil(idleSeconds)]);
+      return work(connection);
+    });
     try {
-      return await pTimeout(pendingConnection.then(work), {
+      return await pTimeout(result, {
         milliseconds: QUERY_TIMEOUT_MS,
         message: 'The query timed out.',
       });

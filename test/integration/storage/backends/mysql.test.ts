@@ -51,6 +51,12 @@ it.each([
   },
 );
 
+it('closes a connection whose session cannot be set up', async () => {
+  // The stub cannot stop while a connection is open, which fails this test.
+  const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(1227, '42000')));
+  await expect(backend.read('a')).rejects.toThrow('denied');
+});
+
 type Script = Record<string, QueryReply[]>;
 const HANG_UP: QueryReply = [];
 const NO_TABLE = encodeError(1146, '42S02');
