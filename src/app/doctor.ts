@@ -48,7 +48,6 @@ export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCh
     ...createTlsWarnings(config),
     ...createOcpChecks(ocps, { config, isLeader }),
     ...(config.passwordCommand === undefined ? [] : [PASSWORD_COMMAND_CHECK]),
-    ...(config.metricsPort === undefined ? [] : [MONITORING_CHECK]),
   ];
   return [...slackChecks, ...membersOnlyChecks.map((check) => ({ ...check, isMembersOnly: true }))];
 }
@@ -57,11 +56,6 @@ const PASSWORD_COMMAND_CHECK = createSkippedCheck(
   'Password command',
   'It was not run, because it fetches a real password. The request form runs it for the selected clusters.',
 );
-const MONITORING_CHECK = createSkippedCheck(
-  'Monitoring port',
-  'Not tried: whether Moveout can listen on it. While Moveout runs, request /healthz from the machine that monitors it.',
-);
-
 function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {
   const name = 'Slack connection';
   if (leader === undefined)

@@ -48,26 +48,15 @@ const REAL_OCPS_CHECK = createSkippedCheck(
 export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOptions): DiagnosticCheck[] {
   if (ocps.length === 0) return [createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.')];
   const hasSeveralOcps = ocps.length > 1;
-  const readChecks: DiagnosticCheck[] = [];
-  const takeoverChecks: DiagnosticCheck[] = [];
-  for (const ocp of ocps) {
+  const { isPractice } = options.config;
+  const checks = ocps.flatMap((ocp) => {
     const readCheck = createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps));
-    readChecks.push(readCheck);
-    takeoverChecks.push({
-      name: `Takeover permission in OCP ${ocp.name}`,
-      requires: [readCheck],
-      run: () => checkTakeoverPermission(ocp),
-    });
-  }
-  const multiOcpChecks = options.config.isPractice
-    ? [createSkippedCheck('Takeover permission', 'Practice mode only reads your OCPs.')]
-    : takeoverChecks;
-  return [
-    ...readChecks,
-    ...(hasSeveralOcps ? multiOcpChecks : []),
-    ...(options.config.isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []),
-    ...UNTRIED_CHECKS,
-  ];
+    // Practice mode only reads the OCPs, and a precheck is a POST.
+    if (!hasSeveralOcps || isPractice) return [readCheck];
+    const name = `Takeover permission in OCP ${ocp.name}`;
+    return [readCheck, { name, requires: [readCheck], run: () => checkTakeoverPermission(ocp) }];
+  });
+  return [...checks, ...(isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []), ...UNTRIED_CHECKS];
 }
 
 function createReadCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {

@@ -1,6 +1,6 @@
 /** The diagnostic checks of the storage. */
-import { access, constants, readdir, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { access, constants, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
 import { CheckFailedError, isSystemError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
@@ -50,19 +50,10 @@ async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
   return { kind: 'passed' };
 }
 
-const FULL_ACCESS = constants.R_OK | constants.W_OK | constants.X_OK;
-/** A volume's root may hold this directory, which belongs to root and which Moveout never opens. */
-const FOREIGN_DIRECTORY = 'lost+found';
-
-/** Checks, without writing, that this user could create the directory, or write to it and its subdirectories. */
+/** Checks, without writing, that this user could write to the directory, or create it. */
 async function assertWritableDirectory(directory: string): Promise<void> {
   try {
-    const entries = await ignoreErrorCode('ENOENT', readdir(directory, { withFileTypes: true }));
-    if (entries === undefined)
-      return await access(await findExistingParent(directory), constants.W_OK | constants.X_OK);
-    const subdirectories = entries.filter((entry) => entry.isDirectory() && entry.name !== FOREIGN_DIRECTORY);
-    for (const path of [directory, ...subdirectories.map(({ name }) => join(directory, name))])
-      await ignoreErrorCode('ENOENT', access(path, FULL_ACCESS));
+    await access(await findExistingPath(directory), constants.W_OK | constants.X_OK);
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw new CheckFailedError(
@@ -71,7 +62,7 @@ async function assertWritableDirectory(directory: string): Promise<void> {
   }
 }
 
-async function findExistingParent(path: string): Promise<string> {
-  const parent = dirname(path);
-  return (await ignoreErrorCode('ENOENT', stat(parent))) === undefined ? findExistingParent(parent) : parent;
+/** Returns the path if it exists, and otherwise its nearest parent that does. */
+async function findExistingPath(path: string): Promise<string> {
+  return (await ignoreErrorCode('ENOENT', stat(path))) === undefined ? findExistingPath(dirname(path)) : path;
 }

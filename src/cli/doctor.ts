@@ -41,11 +41,7 @@ async function diagnose(): Promise<readonly CheckResult[]> {
     config = loadConfig();
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    const message = `The check "${CONFIGURATION}" must pass first.`;
-    return [
-      { name: CONFIGURATION, kind: 'failed', message: error.message },
-      ...['Slack', 'Storage', 'OCPs'].map((name) => ({ name, kind: 'skipped', message }) as const),
-    ];
+    return [{ name: CONFIGURATION, kind: 'failed', message: error.message }];
   }
   const maskSecrets = createMasker(config.secrets);
   const results = await runChecks(await createChecks(config), describeFailure);

@@ -83,12 +83,11 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
 /** Rejects a missing directory, and a mistyped database URL, which would otherwise be taken for one. */
 async function assertLocationExists(location: string): Promise<void> {
   if (location.startsWith('mysql://') && isDatabaseUrl(location)) return;
-  const stats = await ignoreErrorCode('ENOENT', stat(location));
+  if ((await ignoreErrorCode('ENOENT', stat(location)))?.isDirectory()) return;
   // The location is not quoted, because a password in an invalid URL cannot be found and masked.
-  if (stats === undefined && /^mysql:|:\/\/|:.*@/i.test(location))
+  if (/^mysql:|:\/\/|:.*@/i.test(location))
     throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
-  if (stats === undefined) throw new SetupError(`${resolve(location)} does not exist. ${LOCATION_FIX}`);
-  if (!stats.isDirectory()) throw new SetupError(`${resolve(location)} is not a directory. ${LOCATION_FIX}`);
+  throw new SetupError(`${resolve(location)} does not exist, or is not a directory. ${LOCATION_FIX}`);
 }
 
 function reportWaiting(reason: string): void {

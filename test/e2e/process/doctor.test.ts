@@ -73,8 +73,8 @@ it('passes for a new installation, and creates nothing', async () => {
     'Users in MOVEOUT_APPROVERS',
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
-    'OCP sh',
     'Takeover permission in OCP hz',
+    'OCP sh',
     'Takeover permission in OCP sh',
   ]);
   expect(report.output).toContain('new installation');
@@ -165,7 +165,7 @@ it('reports several mistakes at once, each with its setting and without secrets'
 
 it('lists every issue of an invalid configuration', async () => {
   const report = await runDoctorInProcess({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
-  expect(report).toMatchObject({ code: 1, failed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
+  expect(report).toMatchObject({ code: 1, failed: ['Configuration'], passed: [] });
   for (const setting of ['MOVEOUT_APPROVALS', 'MOVEOUT_TIMEZONE']) expect(report.output).toContain(setting);
 });
 
@@ -178,7 +178,7 @@ it('skips what the demo simulates', async () => {
   });
 });
 
-it('skips the storage and the takeover in practice mode, and names a setting that it ignores', async () => {
+it('skips the storage in practice mode, and names a setting that it ignores', async () => {
   const report = await runDoctorInProcess({
     ...(await createSetup()).env,
     MOVEOUT_PRACTICE: 'yes',
@@ -187,14 +187,7 @@ it('skips the storage and the takeover in practice mode, and names a setting tha
   expect(report).toMatchObject({
     code: 0,
     warnings: ['Configuration'],
-    skipped: [
-      'Slack connection',
-      'Slack actions',
-      'Storage',
-      'Takeover permission',
-      ...UNTRIED_IN_OCPS,
-      'File access',
-    ],
+    skipped: ['Slack connection', 'Slack actions', 'Storage', ...UNTRIED_IN_OCPS, 'File access'],
   });
 });
 

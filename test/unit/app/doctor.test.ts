@@ -158,11 +158,9 @@ it.each([
   expect(await runCheck(`Users in ${setting}`, setup)).toHaveProperty('kind', kind);
 });
 
-it.each([
-  ['Password command', { passwordCommand: '/bin/false' }],
-  ['Monitoring port', { metricsPort: 9_464 }],
-])('lists "%s" as skipped only if it is configured', async (name, settings) => {
-  const config = { ...loadConfig({}), ...settings };
+it('lists the password command as skipped only if it is configured', async () => {
+  const name = 'Password command';
+  const config = { ...loadConfig({}), passwordCommand: '/bin/false' };
   expect(await runCheck(name, { config })).toHaveProperty('kind', 'skipped');
   expect(await runCheck(name, {})).toBeUndefined();
 });
@@ -260,16 +258,14 @@ it.each([
   expect((await runCheck(name, { backend, leader: {} }))?.message).toContain('MOVEOUT_DATABASE_URL');
 });
 
-it('needs write access to the data directory and its own subdirectories, or to its nearest parent', async () => {
+it('needs write access to the data directory, or to its nearest parent', async () => {
   const directory = await createTempDir();
-  for (const name of ['active', 'lost+found']) await fs.mkdir(`${directory}/${name}`);
   const access = vi.fn(fs.access);
   replaceBuiltin(fs, 'access', access);
   for (const location of [directory, `${directory}/new/data`])
     await runChecks(createChecks({ backend: { ...createMemoryBackend(), location } }), String);
   expect(access.mock.calls).toEqual([
-    [directory, 0o7],
-    [`${directory}/active`, 0o7],
+    [directory, 0o3],
     [directory, 0o3],
   ]);
 });
