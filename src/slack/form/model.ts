@@ -29,7 +29,6 @@ import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpDescription } from '../../ports/ocp-client.ts';
 import type { ViewState } from '../modals/view-state.ts';
 import type { RequestView, ViewContext } from '../text/view-context.ts';
-import type { TakeoverInputs } from './fields/takeover.ts';
 
 const clusterSelectionSchema = z.object({
   ocp: z.string(),
@@ -76,8 +75,6 @@ export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approv
   readonly keepClusterInfo?: boolean;
   /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
-  /** The first target that the modal showed. Absent until the user has changed or submitted it. */
-  readonly firstTarget?: string | undefined;
   readonly retainedHosts?: readonly string[];
 }
 
@@ -125,7 +122,7 @@ export function getFormTakeoverPrompts({
   takeoverRequirements,
   migrations,
   values,
-}: FormModel): TakeoverInputs | undefined {
+}: FormModel): TakeoverPrompts | undefined {
   if (takeoverRequirements === undefined) return undefined;
   const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const unlinked = takeoverRequirements.unlinked.filter((key) => clusters.includes(key));
@@ -136,14 +133,7 @@ export function getFormTakeoverPrompts({
     const isRequired = prompt.isRequired || covered.some((key) => proxied.includes(key));
     return covered.length === 0 ? [] : [{ ...prompt, clusters: covered, isRequired }];
   });
-  return {
-    ...takeoverRequirements,
-    clusters,
-    proxied,
-    unlinked,
-    passwords,
-    isTargetChanged: values.firstTarget !== undefined && values.firstTarget !== takeoverRequirements.ocp,
-  };
+  return { ...takeoverRequirements, clusters, proxied, unlinked, passwords };
 }
 
 /** One field of the request form: how it is rendered, parsed and validated. */

@@ -21,16 +21,13 @@ export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';
 const CREDENTIAL_BLOCK_ID = 'credential';
 const HOST_TYPE_BLOCK_ID = 'host-type';
 
-/** The prompts of a modal, and whether it showed those of another OCP first. */
-export type TakeoverInputs = TakeoverPrompts & { readonly isTargetChanged?: boolean };
-
 /** Returns the block ID of a password input. A shared one keeps its ID, and so its text, when clusters leave it. */
 export function getPasswordBlockId({ account, clusters, isIndividual }: PasswordPrompt): string {
   return `${account} ${isIndividual ? clusters.join() : 'shared'}`;
 }
 
 /** Renders the takeover inputs. A recovery action omits the connection mode, which is part of the spec. */
-export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isRecovery = false): KnownBlock[] {
+export function renderTakeoverFields(prompts: TakeoverPrompts | undefined, isRecovery = false): KnownBlock[] {
   if (prompts === undefined) return [];
   const { passwords, unlinked, newHosts } = prompts;
   const renderPasswords = (account: DatabaseAccount) =>
@@ -94,16 +91,16 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
 
 /**
  * Returns the action ID of an input whose value belongs to one OCP. Slack keeps a value as long as its IDs stay
- * the same, so each further target gets inputs of its own.
+ * the same, so each target gets inputs of its own.
  */
-function getHostActionId(blockId: string, { ocp, isTargetChanged }: TakeoverInputs): string {
-  return isTargetChanged ? `${blockId} ${ocp}` : blockId;
+function getHostActionId(blockId: string, { ocp }: TakeoverPrompts): string {
+  return `${blockId} ${ocp}`;
 }
 
 /**
  * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
  */
-function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
+function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
   const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
@@ -136,7 +133,7 @@ function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
 }
 
 /** Parses the SSH credential and host type. Each is `undefined` unless it is valid for this OCP. */
-function parseHostSettings(prompts: TakeoverInputs, state: ViewState) {
+function parseHostSettings(prompts: TakeoverPrompts, state: ViewState) {
   const { credentials, types } = prompts.hostOptions;
   const getInput = (blockId: string) => state[blockId]?.[getHostActionId(blockId, prompts)];
   const findSelectedId = (blockId: string, offered: readonly NamedResource[]) =>
@@ -151,7 +148,7 @@ function parseHostSettings(prompts: TakeoverInputs, state: ViewState) {
 
 /** Returns the errors of the takeover inputs by block ID, as far as they show without asking the OCP. */
 export function validateTakeoverInputs(
-  prompts: TakeoverInputs | undefined,
+  prompts: TakeoverPrompts | undefined,
   state: ViewState,
 ): Record<string, string> {
   if (prompts === undefined) return {};
@@ -175,7 +172,7 @@ export function validateTakeoverInputs(
 /**
  * Parses the takeover inputs. Empty password fields are omitted, so that they overwrite nothing when merged.
  */
-export function parseTakeoverSecrets(prompts: TakeoverInputs | undefined, state: ViewState): RequestSecrets {
+export function parseTakeoverSecrets(prompts: TakeoverPrompts | undefined, state: ViewState): RequestSecrets {
   if (prompts === undefined) return {};
   const { ocp, passwords } = prompts;
   const enteredPasswords = passwords.map((prompt): RequestSecrets => {

@@ -33,10 +33,7 @@ export const TARGET_OCP_FIELD: FormField = {
       },
     ];
   },
-  parse: (state, { values }) => ({
-    target: getSelectedValue(state, TARGET_OCP_BLOCK_ID),
-    firstTarget: values.firstTarget ?? values.target,
-  }),
+  parse: (state) => ({ target: getSelectedValue(state, TARGET_OCP_BLOCK_ID) }),
   validate: (_, { targetOcpNames, values }) =>
     isOffered(targetOcpNames, values.target) ? undefined : 'Select a target OCP.',
 };

@@ -36,7 +36,6 @@ it('parses a valid form, and trims the reason but no secret', () => {
     rejected: '',
     values: {
       target: 'bj',
-      firstTarget: 'bj',
       connectionMode: 'proxy',
       retainedHosts: [],
       reason: 'Abcdefghijk root-secre',
@@ -81,8 +80,9 @@ it('takes a positive whole number as an unlisted credential, and the only host t
 });
 
 it("rejects the previous target's choices if they are submitted before Slack shows the new fields", () => {
-  const { values } = submit({}, buildForm([], 'sh'));
-  expect(submit({}, { ...form, values }).rejected).toBe('credential,host-type');
+  expect(
+    Object.keys(validateFields(enter(VALID_INPUTS, 'sh'), applyViewState(form, enter(VALID_INPUTS)))),
+  ).toEqual(['credential', 'host-type']);
 });
 
 it('keeps a prefilled target only while it is offered, and never substitutes the only other one', () => {
