@@ -83,7 +83,7 @@ export function deriveRequestStatus(
     pause,
     pauses,
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
-    closed: closed && { outcome: closed.outcome, by: closed.by, reason: closed.reason },
+    closed: closed && { outcome: closed.outcome, by: closed.by },
     progress: {
       done: clusters.filter((cluster) => isAtDestination(cluster, spec)).length,
       total: clusters.length,

@@ -156,12 +156,11 @@ export interface RequestStatus {
   readonly pauses: readonly Pause[];
   /** Whether the request will pause after its first migration. */
   readonly isCanaryPending: boolean;
-  /** Set once it was rejected or canceled, or has expired. `reason` is what the user typed. */
+  /** Set once it was rejected or canceled, or has expired. */
   readonly closed?:
     | {
         readonly outcome: 'rejected' | 'canceled' | 'expired';
         readonly by: string;
-        readonly reason?: string | undefined;
       }
     | undefined;
   /** In clusters. `done` counts those that reached their approved destination. */

@@ -19,7 +19,7 @@ import { loadListedRequest, loadListedRequests } from '../listeners/request-list
 import { reportAccessDenial } from '../listeners/view-access.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { formatFailure } from '../text/failures.ts';
+import { formatFailure, formatUnreadableOcps } from '../text/failures.ts';
 import { formatSkippedClusters } from '../text/findings.ts';
 import { SEVERITY_ICONS } from '../text/icons.ts';
 import { compact, escapeText, formatCode } from '../text/mrkdwn.ts';
@@ -229,12 +229,6 @@ export async function explainExistingRequest(
   query?: string,
 ): Promise<string> {
   return formatExistingRequest(await loadListedRequest(slack, request), query);
-}
-
-function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
-  return listings.flatMap((listing) =>
-    'unreadable' in listing ? [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`] : [],
-  );
 }
 
 /** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move, and the picker if there are too many. */

@@ -43,8 +43,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   approve: { label: 'Approve', report: () => 'approved.' },
   reject: {
     label: 'Reject',
-    report: ({ detail }) =>
-      detail ? `rejected the request: ${escapeText(detail, 500)}` : 'rejected the request.',
+    report: ({ detail = '' }) => `rejected the request: ${escapeText(detail, 500)}`,
   },
   retry: {
     label: (status) => `Retry ${formatRetriedStep(status)}`,

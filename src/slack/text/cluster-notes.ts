@@ -1,9 +1,10 @@
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import { type ClusterStatus, findSetbackIndex, listUnsettledClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
+import { formatDecision } from './decisions.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
-import { compact, escapeText, formatMention } from './mrkdwn.ts';
+import { compact, formatMention } from './mrkdwn.ts';
 import { formatProblem, formatRetryDeadline } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -64,22 +65,13 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 }
 
 /** Says who closed a request, or why it expired; `undefined` if it was not closed. */
-export function formatClosure({
-  status: { closed, approvedBy, startedAt },
-  spec,
-}: RequestView): string | undefined {
+export function formatClosure(view: RequestView): string | undefined {
+  const { closed, approvedBy, decisions } = view.status;
   if (closed === undefined) return undefined;
   if (closed.outcome === 'expired')
-    return approvedBy.length < spec.requiredApprovals
+    return approvedBy.length < view.spec.requiredApprovals
       ? 'The request was not approved in time.'
       : 'The request could not start within 30 days of its approval.';
-  const user = formatMention(closed.by);
-  if (closed.outcome === 'canceled')
-    return startedAt === undefined
-      ? `${user} canceled the request.`
-      : `${user} canceled the migrations that had not started.`;
-  return compact([
-    `${user} rejected the request.`,
-    closed.reason && `> ${escapeText(closed.reason, 500)}`,
-  ]).join('\n');
+  const decision = decisions.findLast(({ action }) => action === 'cancel' || action === 'reject');
+  return decision && formatDecision(decision, view);
 }

@@ -1,6 +1,6 @@
 import type { RequestSpec } from '../../domain/events/events.ts';
 import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
-import type { ClusterStatus } from '../../domain/status/status.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
@@ -56,6 +56,34 @@ export function formatPerCluster(
       .map((group) => `${formatClusters(group, MAX_NAMES_PER_LINE)}: ${format(group[0])}`),
     hiddenCount > 0 && `and ${formatCount(hiddenCount, 'more cluster')}`,
   ]).join('\n');
+}
+
+/** Formats the Database and Managed by lines for these clusters. */
+export function formatFactLines(clusters: readonly ClusterStatus[]): string[] {
+  const format = (label: string, formatValue: (cluster: ClusterStatus) => string) => {
+    const isShared = new Set(clusters.map(formatValue)).size === 1;
+    return `*${label}:*${isShared ? ' ' : '\n'}${formatPerCluster(clusters, formatValue)}`;
+  };
+  return [format('Database', formatDatabase), format('Managed by', formatManagement)];
+}
+
+/** Says what the request is doing, or has done, with a cluster, such as `migrated to OCP sh`. */
+export function formatClusterPhase({ phase }: ClusterStatus, { source, target }: RequestStatus): string {
+  const texts: Readonly<Record<ClusterStatus['phase'], string>> = {
+    queued: 'queued',
+    blocked: 'blocked',
+    'moving-out': `moving out of OCP ${source}`,
+    'taking-over': `being taken over by OCP ${target}`,
+    'setting-up-backups': `setting up backups in OCP ${target}`,
+    'rolling-back': `returning to OCP ${source}`,
+    stalled: 'needs attention',
+    migrated: `migrated to OCP ${target}`,
+    'moved-out': `moved out of OCP ${source}`,
+    'rolled-back': `rolled back to OCP ${source}`,
+    'not-migrated': 'not migrated',
+    'handed-off': 'handed off to be finished manually',
+  };
+  return texts[phase];
 }
 
 /** Formats what a migration means for the databases and their monitoring, for someone who decides on it. */

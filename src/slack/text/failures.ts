@@ -1,6 +1,9 @@
 /** The catalog of failures: why something did not work. `problems.ts` says what failed and what to click. */
+
+import type { OcpListing } from '../../domain/cluster/cluster.ts';
 import type { Failure } from '../../domain/failure/failure.ts';
 import type { FailureCause } from '../../domain/failure/failure-cause.ts';
+import { SEVERITY_ICONS } from './icons.ts';
 import { joinItems, selectPlural } from './lists.ts';
 import { compact, escapeText, formatCode, toSingleLine, truncate } from './mrkdwn.ts';
 
@@ -35,6 +38,13 @@ export function formatTargetRejection(source: string, failure: Failure = {}): st
   const reason = formatPlainFailure(failure);
   if (failure.cause?.code !== 'precheck-failed' || failure.kind !== undefined) return reason;
   return `${reason} If the only cause is that OCP ${source} still manages the cluster, choose None under Target OCP, and take it over in the console afterward.`;
+}
+
+/** Formats a warning line for each OCP whose clusters could not be listed. */
+export function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
+  return listings.flatMap((listing) =>
+    'unreadable' in listing ? [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`] : [],
+  );
 }
 
 const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {

@@ -127,18 +127,17 @@ function formatFinalHeadline(view: RequestView): string {
   const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
   const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
   if (worst === undefined || isRoutine(worst)) return outcome;
-  return `${outcome} · ${formatFollowUpState(worst, status)}`;
+  // The outcome already names the clusters, unless the follow-up concerns only some of them.
+  const isAboutAll = status.clusters.length === 1 || worst.cluster === undefined;
+  return `${outcome} · ${isAboutAll ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
 }
 
 /** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
-function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
-  const affected = listAffectedClusters(
-    status,
-    status.followUps.filter(({ kind }) => kind === worst.kind),
-  );
-  const scope =
-    status.clusters.length > 1 && affected.length > 0 ? ` for ${formatHeadlineNames(affected)}` : '';
-  return `${FOLLOW_UP_STATES[worst.kind]}${scope}`;
+export function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
+  const sameKind = status.followUps.filter(({ kind }) => kind === worst.kind);
+  // The OBProxy takeover belongs to the whole request.
+  const clusters = worst.cluster === undefined ? status.clusters : listAffectedClusters(status, sameKind);
+  return `${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(clusters)}`;
 }
 
 function formatOutcome({ status }: RequestView): string {

@@ -10,21 +10,17 @@ import {
 } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import { findMainProblem } from '../../../domain/status/request-status.ts';
-import type { ClusterPhase } from '../../../domain/status/status.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
-import { sortBy } from '../../../lib/sorting.ts';
 import { naturalCollator } from '../../../lib/text.ts';
 import {
-  buildButton,
-  buildButtonRow,
   buildMessage,
   buildSection,
   buildSections,
   formatLink,
   type MessageContent,
 } from '../../text/blocks.ts';
-import { formatDatabase, formatManagement, formatOcpConstant } from '../../text/facts.ts';
-import { formatFailure } from '../../text/failures.ts';
+import { formatClusterPhase, formatDatabase, formatManagement, formatOcpConstant } from '../../text/facts.ts';
+import { formatUnreadableOcps } from '../../text/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
@@ -111,21 +107,6 @@ export function renderAmbiguousStatus(query: string, requests: readonly ListedRe
   );
 }
 
-const CLUSTER_PHASE_LABELS: Readonly<Record<ClusterPhase, string>> = {
-  queued: 'Queued',
-  blocked: 'Blocked',
-  'moving-out': 'Moving out',
-  'taking-over': 'Being taken over',
-  'setting-up-backups': 'Setting up backups',
-  'rolling-back': 'Rolling back',
-  stalled: 'Needs attention',
-  migrated: 'Migrated',
-  'moved-out': 'Moved out',
-  'rolled-back': 'Rolled back',
-  'not-migrated': 'Not migrated',
-  'handed-off': 'Left to be finished manually',
-};
-
 /** Renders a private copy of a card. A batch's card may omit the cluster that `query` names, so that comes first. */
 export function renderRequestStatus(request: ListedRequest, query: string): MessageContent {
   const {
@@ -147,7 +128,7 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     )
     .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
-      `${formatClusters([cluster])} · *${CLUSTER_PHASE_LABELS[cluster.phase]}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
+      `${formatClusters([cluster])}: *${formatClusterPhase(cluster, status)}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
       `*Database:* ${formatDatabase(cluster)} · *Managed by:* ${formatManagement(cluster)}`,
     ]);
   const { text, blocks } = renderCard(request, { isPrivate: true });
@@ -176,18 +157,14 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
   };
 }
 
-/** The action ID prefix of buttons that show a cluster's status. Their value is its key. */
-export const SHOW_STATUS_ACTION_ID = 'status.show';
 const MAX_SUGGESTIONS = 5;
 
 /** Renders the response to a name that no OCP and no request knows. `explanation` says why, in mrkdwn. */
 export function renderUnknownName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
-  if (similar.length === 0) return buildMessage(explanation, [formatTypoHint([])]);
-  const buttons = similar
+  const commands = similar
     .slice(0, MAX_SUGGESTIONS)
-    .map(getClusterKey)
-    .map((key, index) => buildButton(`Status of ${key}`, `${SHOW_STATUS_ACTION_ID}.${index}`, key));
-  return { text: explanation, blocks: [buildSection(explanation), ...buildButtonRow(buttons)] };
+    .map((cluster) => `/moveout status ${getClusterKey(cluster)}`);
+  return buildMessage(explanation, [formatTypoHint(commands)]);
 }
 
 /** Renders `/moveout history` from one line per request. */
@@ -201,13 +178,12 @@ export function renderHistory(lines: readonly string[]): MessageContent {
 
 /** Renders each OCP's clusters that match `query`, problems first. Empty if there is nothing to show. */
 export function renderClusterListings(listings: readonly OcpListing[], query: string): KnownBlock[] {
-  const unreadableFirst = sortBy(listings, (listing) => Number('clusters' in listing));
-  const lines = unreadableFirst.flatMap((listing) => formatListing(listing, query.toLowerCase()));
-  return buildSections(lines, { maxBlocks: 20 });
+  const lines = listings.flatMap((listing) => formatListing(listing, query.toLowerCase()));
+  return buildSections([...formatUnreadableOcps(listings), ...lines], { maxBlocks: 20 });
 }
 
 function formatListing(listing: OcpListing, query: string): string[] {
-  if ('unreadable' in listing) return [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`];
+  if ('unreadable' in listing) return [];
   const matches = (cluster: ClusterSummary) =>
     !isMovedOut(cluster) && `${cluster.ocp} ${getClusterKey(cluster)}`.toLowerCase().includes(query);
   const rank = ({ status }: ClusterSummary) => Number(status === 'RUNNING');

@@ -9,9 +9,8 @@ import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildButtonRow, buildSections, formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { FOLLOW_UP_STATES } from '../../text/follow-up-names.ts';
 import { formatFollowUpItems, getFollowUpIcon } from '../../text/follow-ups.ts';
-import { formatHeadlineNames } from '../../text/headline.ts';
+import { formatFollowUpState } from '../../text/headline.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatManualOwner } from '../../text/next-step.ts';
 import type { ListedRequest } from './request-list.ts';
@@ -42,13 +41,9 @@ function formatEntry(request: ListedRequest): string[] {
   if (worst === undefined) return [];
   const clusters = listAffectedClusters(status, status.followUps);
   const [oldest] = clusters.flatMap(({ checkedAt }) => checkedAt ?? []).sort();
-  const worstFollowUps = status.followUps.filter(({ kind }) => kind === worst.kind);
-  // The OBProxy takeover belongs to the whole request.
-  const subjects =
-    worst.cluster === undefined ? status.clusters : listAffectedClusters(status, worstFollowUps);
   const heading = compact([
     getFollowUpIcon(status),
-    `*Follow-up: ${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(subjects)}*`,
+    `*Follow-up: ${formatFollowUpState(worst, status)}*`,
     oldest && `· Last checked ${formatTime(oldest, request)}`,
     `· ${formatLink(cardLink, status.id)}`,
   ]);

@@ -11,7 +11,7 @@ import {
 import { sortBy } from '../../../lib/sorting.ts';
 import { formatLink } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
+import { formatClusterPhase, formatFactLines, formatManagement } from '../../text/facts.ts';
 import { getFollowUpIcon } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS } from '../../text/icons.ts';
@@ -46,49 +46,23 @@ export function formatListLine(request: ListedRequest, clusterKey?: string): str
 
 /** Returns `undefined` if the cluster's migration has not ended. */
 function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
-  const outcome = describeOutcome(cluster, status);
-  if (outcome === undefined) return undefined;
+  const icons: Partial<Record<ClusterStatus['phase'], string>> = {
+    migrated: PHASE_ICONS.completed,
+    'moved-out': PHASE_ICONS.completed,
+    'rolled-back': PHASE_ICONS['rolled-back'],
+    'not-migrated': PHASE_ICONS[status.closed?.outcome ?? 'incomplete'],
+    'handed-off': PHASE_ICONS.incomplete,
+  };
+  const resultIcon = icons[cluster.phase];
+  if (resultIcon === undefined) return undefined;
   const icon = getFollowUpIcon(
     status,
     status.followUps.filter((followUp) => followUp.cluster === cluster.key),
   );
   return compact([
-    `${icon ?? outcome.icon} ${outcome.text}`,
+    `${icon ?? resultIcon} ${formatCode(cluster.key)} ${formatClusterPhase(cluster, status)}`,
     isWatchedCluster(cluster) && `Managed by: ${formatManagement(cluster)}`,
   ]).join(' · ');
-}
-
-function describeOutcome(
-  { key, phase }: ClusterStatus,
-  { source, target, closed }: RequestStatus,
-): { icon: string; text: string } | undefined {
-  const name = formatCode(key);
-  switch (phase) {
-    case 'migrated': {
-      const text = `${name} migrated from OCP ${source} to OCP ${target}`;
-      return { icon: PHASE_ICONS.completed, text };
-    }
-    case 'moved-out':
-      return { icon: PHASE_ICONS.completed, text: `${name} moved out of OCP ${source}` };
-    case 'rolled-back': {
-      const text = `Migration of ${name} rolled back to OCP ${source}`;
-      return { icon: PHASE_ICONS['rolled-back'], text };
-    }
-    case 'not-migrated': {
-      const icon = PHASE_ICONS[closed?.outcome ?? 'incomplete'];
-      return { icon, text: `${name} was not migrated` };
-    }
-    case 'handed-off':
-      return { icon: PHASE_ICONS.incomplete, text: `Migration of ${name} was left to be finished manually` };
-    case 'queued':
-    case 'blocked':
-    case 'moving-out':
-    case 'taking-over':
-    case 'setting-up-backups':
-    case 'rolling-back':
-    case 'stalled':
-      return undefined;
-  }
 }
 
 /** Formats an open request's line, followed by its main problem and its progress. */
@@ -103,12 +77,7 @@ function formatMainProblem(request: ListedRequest): string[] {
   if (mainProblem === undefined) return [];
   const clusters = describeProblemClusters(mainProblem, status);
   const { problem, nextStep } = formatProblem(mainProblem, request);
-  return [
-    `*Database:* ${formatPerCluster(clusters, formatDatabase)}`,
-    `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,
-    `*Problem:* ${problem}`,
-    nextStep,
-  ];
+  return [...formatFactLines(clusters), `*Problem:* ${problem}`, nextStep];
 }
 
 function formatProgress({ status }: RequestView): string[] {

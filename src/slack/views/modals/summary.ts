@@ -1,11 +1,11 @@
 /** The summary for a change ticket. It is read much later, so it has full dates and names every cluster. */
 
-import type { ClusterStatus, RequestStatus } from '../../../domain/status/status.ts';
+import type { ClusterStatus } from '../../../domain/status/status.ts';
 import { isWatchedCluster } from '../../../domain/status/status.ts';
 import { formatBackupResult } from '../../text/backups.ts';
 import { formatElapsed, formatFullTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
-import { formatManagement } from '../../text/facts.ts';
+import { formatClusterPhase, formatManagement } from '../../text/facts.ts';
 import { formatFailure } from '../../text/failures.ts';
 import { formatSkippedClusters } from '../../text/findings.ts';
 import { formatAdviceLines, formatChecklistLines } from '../../text/follow-ups.ts';
@@ -43,7 +43,7 @@ function formatSection(title: string, items: readonly string[]): string[] {
 
 function formatCluster(cluster: ClusterStatus, view: RequestView): string {
   const { key, phase, endedAt, reason } = cluster;
-  const result = `${formatCode(key)}: ${formatPhase(cluster, view.status)}`;
+  const result = `${formatCode(key)}: ${formatClusterPhase(cluster, view.status)}`;
   return compact([
     endedAt === undefined || phase === 'not-migrated'
       ? result
@@ -53,24 +53,6 @@ function formatCluster(cluster: ClusterStatus, view: RequestView): string {
     cluster.credentialFile && formatCode(cluster.credentialFile),
     formatFailure(reason),
   ]).join(' · ');
-}
-
-function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus): string {
-  const texts: Readonly<Record<ClusterStatus['phase'], string>> = {
-    queued: 'queued',
-    blocked: 'blocked',
-    'moving-out': `moving out of OCP ${source}`,
-    'taking-over': `being taken over by OCP ${target}`,
-    'setting-up-backups': `setting up backups in OCP ${target}`,
-    'rolling-back': `returning to OCP ${source}`,
-    stalled: 'needs attention',
-    migrated: `migrated to OCP ${target}`,
-    'moved-out': `moved out of OCP ${source}`,
-    'rolled-back': `rolled back to OCP ${source}`,
-    'not-migrated': 'not migrated',
-    'handed-off': 'handed off to be finished manually',
-  };
-  return texts[phase];
 }
 
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {

@@ -10,6 +10,7 @@ import { getProblemSeverity } from '../../../domain/status/request-status.ts';
 import type { ClusterStatus, RequestStatus } from '../../../domain/status/status.ts';
 import { listAffectedClusters, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatDecision } from '../../text/decisions.ts';
+import { formatFactLines } from '../../text/facts.ts';
 import { formatFirstBackup, formatFollowUpSteps } from '../../text/follow-ups.ts';
 import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
@@ -18,7 +19,7 @@ import { compact, toNotificationText } from '../../text/mrkdwn.ts';
 import { formatProblem } from '../../text/problems.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
-import { formatFactLines, formatHeadlineReply, formatOperatorMentions } from './timeline.ts';
+import { formatHeadlineReply, formatOperatorMentions } from './timeline.ts';
 
 /** Formats an alert: the severity icon, `mentions`, a headline, the facts, the problem and the next step. */
 export function formatAlert(view: RequestView, problem: Problem, mentions: string): Reply {

@@ -1,10 +1,8 @@
 import { needsReason } from '../../../domain/follow-up/follow-up.ts';
 import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
-import { listAffectedClusters } from '../../../domain/status/status.ts';
 import { formatButtonReference } from '../../text/actions.ts';
-import { FOLLOW_UP_STATES } from '../../text/follow-up-names.ts';
 import { formatFollowUpSteps, getFollowUpIcon } from '../../text/follow-ups.ts';
-import { formatHeadlineNames } from '../../text/headline.ts';
+import { formatFollowUpState } from '../../text/headline.ts';
 import { compact, toNotificationText } from '../../text/mrkdwn.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
@@ -13,14 +11,7 @@ import type { Reply } from './reply.ts';
 export function formatDailyReminder(view: RequestView, mentions: string): Reply {
   const { followUps } = view.status;
   const [worst] = followUps;
-  const clusters = listAffectedClusters(
-    view.status,
-    followUps.filter(({ kind }) => kind === worst?.kind),
-  );
-  const headline = compact([
-    worst && FOLLOW_UP_STATES[worst.kind],
-    toNotificationText(formatHeadlineNames(clusters)),
-  ]).join(' for ');
+  const headline = worst && toNotificationText(formatFollowUpState(worst, view.status));
   const notification = compact([getFollowUpIcon(view.status), mentions, `Reminder: ${headline}.`]).join(' ');
   const text = compact([
     notification,

@@ -1,7 +1,6 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
 
 import {
-  type ClusterStatus,
   findSetbackIndex,
   isWatchedCluster,
   listClustersInPhase,
@@ -13,7 +12,7 @@ import { formatBackupResult } from '../../text/backups.ts';
 import { formatAbortedMoveOut } from '../../text/cluster-notes.ts';
 import { formatElapsed, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
-import { formatDatabase, formatManagement, formatPerCluster } from '../../text/facts.ts';
+import { formatFactLines } from '../../text/facts.ts';
 import { formatAdviceLines, formatChecklistLines, formatFollowUpSteps } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
@@ -47,15 +46,6 @@ export function formatHeadlineReply(view: RequestView, mentions: string, lines: 
     text: compact([`${prefix} *${headline}*`, ...lines]).join('\n'),
     notification: `${prefix} ${toNotificationText(headline)}`,
   };
-}
-
-/** Formats the Database and Managed by lines for these clusters. */
-export function formatFactLines(clusters: readonly ClusterStatus[]): string[] {
-  const format = (label: string, formatValue: (cluster: ClusterStatus) => string) => {
-    const isShared = new Set(clusters.map(formatValue)).size === 1;
-    return `*${label}:*${isShared ? ' ' : '\n'}${formatPerCluster(clusters, formatValue)}`;
-  };
-  return [format('Database', formatDatabase), format('Managed by', formatManagement)];
 }
 
 /** Asks the named approvers who have not approved yet for their review. */
