@@ -96,7 +96,7 @@ function describeMode({ isPractice, slack }: Config): string | undefined {
 }
 
 function describeFailure(error: unknown): string {
-  if (error instanceof OperationalError || error instanceof ConfigError) return formatError(error);
+  if (error instanceof OperationalError) return formatError(error);
   return `Moveout hit an internal error. Report it with this stack trace:\n${describeError(error).stack}`;
 }
 

@@ -62,11 +62,6 @@ export function isDatabaseUrl(text: string): boolean {
   return protocol === 'mysql:' && hostname !== '' && /^\/[^@]+$/.test(pathname) && hash === '';
 }
 
-/** Rejects a URL, whose password would become part of a directory's name. */
-function isDataLocation(text: string): boolean {
-  return !text.includes('://');
-}
-
 /**
  * Allows only the `ssl` option. The driver ignores unknown options, so another spelling would silently
  * disable TLS.
@@ -93,7 +88,8 @@ export const envSchema = policyEnvSchema.extend({
   SLACK_API_URL: z.string().refine(isSafeUrl, INVALID_API_URL).optional(),
   HTTPS_PROXY: httpProxySchema.optional(),
   NO_PROXY: z.string().optional(),
-  MOVEOUT_DATA_DIR: z.string().refine(isDataLocation, INVALID_DATA_DIRECTORY).default('./data'),
+  // The password in a URL would become part of a directory's name.
+  MOVEOUT_DATA_DIR: createPatternSchema(/^(?!.*:\/\/)/s, INVALID_DATA_DIRECTORY).default('./data'),
   MOVEOUT_DATABASE_URL: z
     .string()
     .refine(isDatabaseUrl, { error: INVALID_DATABASE_URL, abort: true })

@@ -78,11 +78,10 @@ function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
   });
 }
 
-/** Derives a console's address. It has no credentials, and no characters that end a link or format text in Slack. */
+/** Derives a console's address. It has no credentials and no trailing slash. */
 export function toConsoleUrl(address: URL | string): string {
   const { origin, pathname } = new URL(address);
-  const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
-  return `${origin}${pathname.replace(/\/+$/, '')}`.replaceAll(/[|*~`]/g, encode);
+  return `${origin}${pathname.replace(/\/+$/, '')}`;
 }
 
 export function listOcpSettingNames(ocp: string): string[] {

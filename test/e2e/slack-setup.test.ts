@@ -50,7 +50,7 @@ describe('the Slack checks', () => {
       'an uninstalled app',
       (controls) => controls.setApp({ bot_token: 'account_inactive' }),
       'Slack bot token',
-      /SLACK_BOT_TOKEN.*Install it again/,
+      /SLACK_BOT_TOKEN.*app is installed/,
     ],
     [
       'a revoked app token',

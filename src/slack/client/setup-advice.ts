@@ -18,11 +18,9 @@ function formatTokenAdvice(setting: TokenSetting, error: unknown): string {
   const code = getPlatformErrorCode(error);
   const problem = `Slack rejects ${setting} (${code ?? formatError(error)}).`;
   const source = `your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps`;
-  if (code === 'account_inactive')
-    return `${problem} The app was uninstalled or deactivated. Install it again, and copy the token from ${source}.`;
   if (code === 'team_access_not_granted')
     return `${problem} Ask an Enterprise Grid administrator to add the app to the workspace of MOVEOUT_CHANNEL.`;
-  return `${problem} Copy the token again from ${source}. If the app restricts IP addresses, allow this machine's address.`;
+  return `${problem} Make sure that the app is installed, and copy the token again from ${source}. If the app restricts IP addresses, allow this machine's address.`;
 }
 
 /** Whether Slack denied a call because of the app's token, scopes or plan, so that waiting cannot help. */

@@ -1,4 +1,4 @@
-import { getSystemErrorMap } from 'node:util';
+import { formatSystemError } from '../../lib/errors.ts';
 import { isSystemError, StorageError } from '../../ports/errors.ts';
 
 /** Awaits `work`, and returns undefined if it fails with the given system error code, such as `ENOENT`. */
@@ -25,8 +25,7 @@ export async function wrapDiskErrors<T>(
     return await work();
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    const [, reason = 'unknown system error'] = getSystemErrorMap().get(error.errno) ?? [];
-    throw new StorageError(`Moveout's data cannot be ${action}: ${reason} (${path}, ${error.code}).`, {
+    throw new StorageError(`Moveout's data cannot be ${action}: ${path}: ${formatSystemError(error)}.`, {
       cause: error,
     });
   }

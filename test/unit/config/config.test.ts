@@ -55,7 +55,7 @@ it('reads the settings of a workspace, and collects every secret that must be ma
     MOVEOUT_APPROVAL_TTL=90m MOVEOUT_FREEZE=2026-11-11 MOVEOUT_TIMEZONE=Asia/Shanghai
     MOVEOUT_PASSWORD_COMMAND=/bin/sh MOVEOUT_METRICS_PORT=0 MOVEOUT_METRICS_HOST=:: NODE_ENV=production
     https_proxy=invalid HTTPS_PROXY=http://upper:1 no_proxy=lower NO_PROXY=upper OCP_API_URL=of another program
-    OCP_HZ_CA_FILE=${PEM_FILE} OCP_HZ_PROXY=http://me:a%2Fb+c@proxy OCP_HZ_CONSOLE_URL=https://console/a|<b>*~/?#
+    OCP_HZ_CA_FILE=${PEM_FILE} OCP_HZ_PROXY=http://me:a%2Fb+c@proxy OCP_HZ_CONSOLE_URL=https://console/a<b>/?#
     OCP_HZ_CREDENTIAL_EXPORT=/x/{obClusterId}?n={clusterName} all_proxy=me:x:y@z@proxy`);
   expect(config).toMatchObject({
     data: database,
@@ -69,7 +69,7 @@ it('reads the settings of a workspace, and collects every secret that must be ma
     passwordCommand: '/bin/sh',
     hasPlainLog: false,
     slack: { proxy: { url: 'http://upper:1', except: 'upper' } },
-    consoles: { hz: 'https://console/a%7C%3Cb%3E%2A%7E', 'hz-2': 'http://hz2:8080' },
+    consoles: { hz: 'https://console/a%3Cb%3E', 'hz-2': 'http://hz2:8080' },
     ocps: [
       {
         url: new URL('https://hz/ocp'),

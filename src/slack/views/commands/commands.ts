@@ -19,7 +19,7 @@ import {
   formatLink,
   type MessageContent,
 } from '../../text/blocks.ts';
-import { formatClusterPhase, formatDatabase, formatManagement, formatOcpConstant } from '../../text/facts.ts';
+import { formatClusterPhase, formatFactLines, formatOcpConstant } from '../../text/facts.ts';
 import { formatUnreadableOcps } from '../../text/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount } from '../../text/lists.ts';
@@ -129,7 +129,7 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     .map((cluster) => affected.find(({ key }) => key === cluster.key) ?? cluster)
     .flatMap((cluster) => [
       `${formatClusters([cluster])}: *${formatClusterPhase(cluster, status)}* · Migration ${cluster.migrationIndex + 1} of ${migrations.length}`,
-      `*Database:* ${formatDatabase(cluster)} · *Managed by:* ${formatManagement(cluster)}`,
+      ...formatFactLines([cluster]),
     ]);
   const { text, blocks } = renderCard(request, { isPrivate: true });
   const link = cardLink && buildSection(formatLink(cardLink, 'Open this request in the channel'));

@@ -3,8 +3,8 @@ import type { Subtask, Task, TaskReport } from '../../../domain/cluster/task.ts'
 import { listClustersInPhase, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatTaskLink } from '../../text/links.ts';
-import { formatClusters } from '../../text/lists.ts';
-import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
+import { formatClusters, formatOnHost } from '../../text/lists.ts';
+import { compact, escapeText } from '../../text/mrkdwn.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
 /** Formats the View Task modal as lines of mrkdwn. `error` is plain text that says why OCP could not be read. */
@@ -39,7 +39,7 @@ const STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAIL
 /** The status is quoted as OCP reports it, so that it matches the Task Center. */
 function formatStep(step: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
   const { name, status, startTime, finishTime } = step;
-  const host = 'host' in step && step.host !== undefined ? ` on ${formatCode(step.host, 60)}` : '';
+  const host = 'host' in step ? formatOnHost(step.host) : '';
   const duration = startTime === undefined ? '' : ` · ${formatElapsed(startTime, finishTime ?? now)}`;
   return `${STATUS_ICONS[status] ?? '·'} ${escapeText(name, 120)}${host} · ${escapeText(status, 40)}${duration}`;
 }

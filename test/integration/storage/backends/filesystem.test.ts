@@ -100,7 +100,7 @@ it('rejects writes once its lease file is deleted, and does not release the leas
 it('names the path in a disk error, and reads a file back after a failed rename or flush', async () => {
   const { backend } = await openAsLeader(directory);
   await writeFile(join(directory, 'active'), 'in the way');
-  await expect(backend.write('active/a', '')).rejects.toThrow(/cannot be written: .+ \(active\/a, E\w+\)\.$/);
+  await expect(backend.write('active/a', '')).rejects.toThrow(/cannot be written: active\/a: .+ \(E\w+\)\.$/);
   await expect(backend.list('active')).rejects.toThrow(StorageError);
   await mkdir(`${directory}/folder`);
   await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');
