@@ -192,7 +192,7 @@ describe('the checks', () => {
   it('find unknown metrics, missing paths and broken links', () => {
     expect(listUnknownMetrics('`moveout_call_seconds_bucket`, `moveout_moves`')).toEqual(['moveout_moves']);
     expect(listMissingPaths('`src/main.ts`, `npx tsx src/verify.ts`')).toEqual(['src/verify.ts']);
-    expect(isBrokenLink('README.md', 'docs/reliability.md#speed')).toBe(true);
+    expect(isBrokenLink('README.md', 'docs/CONTRIBUTING.md#speed')).toBe(true);
   });
 
   it('tell indented code from the continuation of a list item', () => {
