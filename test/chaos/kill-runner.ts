@@ -1,4 +1,4 @@
-/** Kills the bot repeatedly during migrations, and checks that the guarantees in docs/reliability.md still hold. */
+/** Kills the bot repeatedly during migrations, and checks that the guarantees in docs/specification.md still hold. */
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
