@@ -113,7 +113,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     log,
     internalErrors,
   });
-  const { engine, scheduler } = createEngineContext({
+  const { context, scheduler } = createEngineContext({
     config,
     stores,
     ocpConnections,
@@ -130,7 +130,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     config,
     api,
     channel,
-    engine,
+    engineContext: context,
     backend,
     ocpConnections,
     log,
@@ -139,17 +139,17 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   });
   shutdownHooks.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);
 
-  await deleteStaleSecrets(engine);
-  shutdownHooks.push(await startHeartbeat(engine));
+  await deleteStaleSecrets(context);
+  shutdownHooks.push(await startHeartbeat(context));
   await slackApp.connect(STARTUP_WAIT_MS, onFatalError);
-  void refreshFollowUps(engine);
+  void refreshFollowUps(context);
   shutdownHooks.push(
-    (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone),
+    (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(context), config.calendar.timezone),
   );
-  const active = await engine.requestStore.listActive();
+  const active = await context.requestStore.listActive();
   for (const request of active) scheduler.enqueue(request.id);
-  monitor.serveStatus(engine);
-  monitor.checks.push(...createHealthChecks(engine, api.clients, damagedFiles, slackApp.socketMonitor));
+  monitor.serveStatus(context);
+  monitor.checks.push(...createHealthChecks(context, api.clients, damagedFiles, slackApp.socketMonitor));
   const summary = { version: moveout.version, requests: active.length, data: backend.location };
   logReady(log, summary, slackApp.socketMonitor);
   // Practice mode has already read the real OCPs, and now works on copies.
@@ -157,7 +157,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
   // The checks come last, so that they do not delay the migrations that are waiting to resume.
   await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
-  return { engine: slackApp.engine, context: engine, createPanel: ocpConnections.createPanel };
+  return { engine: slackApp.engine, context, createPanel: ocpConnections.createPanel };
 }
 
 /** Moveout is ready even without Slack, so the log must not suggest that Slack works. */

@@ -32,14 +32,17 @@ export interface EngineOptions {
 }
 
 /** Creates the engine's context and its scheduler. Nothing is reconciled until a request is enqueued. */
-export function createEngineContext(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
+export function createEngineContext(options: EngineOptions): {
+  context: EngineContext;
+  scheduler: Scheduler;
+} {
   const { config, ocpConnections, log, internalErrors, clock } = options;
   const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
     internalErrors.track(queueName, id, () => {
       if (queueName === 'publish') return options.publish(id);
       return queueName === 'request'
-        ? reconcileRequest(engine, id)
-        : reconcileMigrations(engine, id, queueName);
+        ? reconcileRequest(context, id)
+        : reconcileMigrations(context, id, queueName);
     });
   const scheduler = createScheduler({
     reconcile: (queueName, id) => withRequestId(id, () => reconcile(queueName, id)),
@@ -47,7 +50,7 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
     monotonicClock: systemMonotonicClock,
     startTicker: options.ticker,
   });
-  const engine: EngineContext = {
+  const context: EngineContext = {
     ...options.stores,
     ...options.slackPorts,
     log,
@@ -67,7 +70,7 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
     memories: new Map(),
     checkMemories: new Map(),
   };
-  return { engine, scheduler };
+  return { context, scheduler };
 }
 
 /**
@@ -76,10 +79,10 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
  *
  * @returns A function that stops the heartbeats.
  */
-export async function startHeartbeat(engine: EngineContext): Promise<() => void> {
+export async function startHeartbeat(context: EngineContext): Promise<() => void> {
   const checkDowntime = () =>
-    writeHeartbeatAndPauseIfLate(engine).catch((error: unknown) =>
-      engine.internalErrors.report('heartbeat', error),
+    writeHeartbeatAndPauseIfLate(context).catch((error: unknown) =>
+      context.internalErrors.report('heartbeat', error),
     );
   await checkDowntime();
   const timer = setInterval(() => void checkDowntime(), HEARTBEAT_INTERVAL_MS).unref();
@@ -87,8 +90,8 @@ export async function startHeartbeat(engine: EngineContext): Promise<() => void>
 }
 
 /** Checks the open follow-ups, and publishes them. Errors are reported, not thrown. */
-export function refreshFollowUps(engine: EngineContext): Promise<void> {
-  return checkFollowUps(engine).catch((error: unknown) =>
-    engine.internalErrors.report('follow-up check', error),
+export function refreshFollowUps(context: EngineContext): Promise<void> {
+  return checkFollowUps(context).catch((error: unknown) =>
+    context.internalErrors.report('follow-up check', error),
   );
 }

@@ -86,7 +86,7 @@ export interface SlackAppOptions {
   readonly config: Config;
   readonly api: SlackApi;
   readonly channel: string;
-  readonly engine: EngineContext;
+  readonly engineContext: EngineContext;
   /** Checked by `/moveout doctor`. */
   readonly backend: StorageBackend;
   /** Checked by `/moveout doctor`. */
@@ -118,19 +118,19 @@ export interface SlackApp {
 
 /** Creates the Slack app. It receives no events until it is connected. */
 export function createSlackApp(options: SlackAppOptions): SlackApp {
-  const { config, channel, engine, backend, log } = options;
+  const { config, channel, engineContext, backend, log } = options;
   const { access, clients, appClient, identity, shutdown } = options.api;
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
   const slackSetup = { client: clients.interactive, appClient, channel };
   const context: ListenerContext = {
-    engine: createEngine(engine),
-    users: engine.users,
-    cursors: engine.requestStore,
-    clock: engine.clock,
-    errors: engine.internalErrors,
-    admins: engine.admins,
-    schedulePolicy: engine.schedulePolicy,
+    engine: createEngine(engineContext),
+    users: engineContext.users,
+    cursors: engineContext.requestStore,
+    clock: engineContext.clock,
+    errors: engineContext.internalErrors,
+    admins: engineContext.admins,
+    schedulePolicy: engineContext.schedulePolicy,
     consoles: getConsoles(options),
     clients,
     log,
@@ -146,9 +146,9 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     }),
     modalSessions: createModalSessionStore(),
     passwordAttempts: createPasswordAttemptLimiter(),
-    fetchCardLink: createCardLinkFetcher(engine, clients),
+    fetchCardLink: createCardLinkFetcher(engineContext, clients),
   };
-  const publish = createPublisher(context, queue, engine);
+  const publish = createPublisher(context, queue, engineContext);
   registerListeners(app, context);
 
   return {
@@ -186,13 +186,13 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   };
 }
 
-function getConsoles({ config, engine, ocpPanelUrl }: SlackAppOptions): ListenerContext['consoles'] {
+function getConsoles({ config, engineContext, ocpPanelUrl }: SlackAppOptions): ListenerContext['consoles'] {
   if (config.ocps.length > 0 || ocpPanelUrl === undefined) return config.consoles;
-  return Object.fromEntries(engine.ocps.map(({ name }) => [name, toConsoleUrl(ocpPanelUrl)]));
+  return Object.fromEntries(engineContext.ocps.map(({ name }) => [name, toConsoleUrl(ocpPanelUrl)]));
 }
 
 function createCardLinkFetcher(
-  engine: EngineContext,
+  engineContext: EngineContext,
   { interactive }: SlackClients,
 ): ListenerContext['fetchCardLink'] {
   // The cache key includes the card's own channel, because MOVEOUT_CHANNEL may have changed.
@@ -201,9 +201,9 @@ function createCardLinkFetcher(
     return (await interactive.chat.getPermalink({ channel, message_ts })).permalink;
   });
   return async (requestId) => {
-    const { card } = await engine.requestStore.loadCursor(requestId);
+    const { card } = await engineContext.requestStore.loadCursor(requestId);
     const skipLink = (error: unknown) =>
-      void reportError({ errors: engine.internalErrors }, 'card link', error, { request: requestId });
+      void reportError({ errors: engineContext.internalErrors }, 'card link', error, { request: requestId });
     return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
   };
 }

@@ -123,7 +123,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: "The thread shows each step until the cluster has disappeared from OCP's list",
     file: 'domain/migration/state-machine.ts',
-    search: "hasTask('succeeded'), recordSuccess()",
+    search: "hasTask('succeeded'), storeSuccess()",
     replacement: "hasTask('succeeded'), endWithOutcome('moved-out')",
     failure: /expected '\d{4}-.*Z' to be undefined/,
   },
@@ -154,7 +154,7 @@ export const MUTATIONS: readonly Mutation[] = [
     title: 'At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)',
     file: 'app/app.ts',
     search:
-      '(options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',
+      '(options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(context), config.calendar.timezone)',
     replacement: '() => undefined',
     failure: /timed out waiting for .*earlierReplies/,
   },

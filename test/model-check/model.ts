@@ -394,9 +394,9 @@ function decide(migration: MigrationState, observation: Observation): NextStep {
     { ...observation, hasDelayLasted: true },
     transitionTable.transitions,
   );
-  if (step.kind === 'resume') return { kind: 'record', events: [{ type: 'stall-cleared' }] };
+  if (step.kind === 'resume') return { kind: 'store', events: [{ type: 'stall-cleared' }] };
   if (step.kind !== 'report-failed-task') return step;
-  return { kind: 'record', events: [{ type: 'stalled', reason: 'task-failed' }] };
+  return { kind: 'store', events: [{ type: 'stalled', reason: 'task-failed' }] };
 }
 
 /** Yields every possible result of one reconciler tick. The real state machine decides the next step. */
@@ -409,16 +409,16 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   const observation = observeDebounced(state);
   const nextStep = decide(migration, { ...observation, hosts });
   // A host that has reappeared is recorded even while the cluster's location is unconfirmed.
-  const hasHostReappeared = nextStep.kind === 'record' && nextStep.events[0]?.type === 'hosts-reappeared';
+  const hasHostReappeared = nextStep.kind === 'store' && nextStep.events[0]?.type === 'hosts-reappeared';
   if (observation.isUnconfirmed && !hasHostReappeared)
     return yield ['one minute passes', advanceOneMinute(state)];
   const canExpire = migration.stallReason !== undefined && canEndUnmigrated(migration, observation);
   if (canExpire && nextStep.kind === 'wait' && !state.isListStale)
     yield ['ends after two hours', applyEvents(state, { type: 'ended', outcome: 'not-migrated' })];
   // These stalls are recorded only after five minutes, and no list stays stale for that long.
-  if (state.isListStale && nextStep.kind === 'record' && nextStep.events.some(isTimeoutStall))
+  if (state.isListStale && nextStep.kind === 'store' && nextStep.events.some(isTimeoutStall))
     return yield ['five minutes pass', advanceOneMinute(state)];
-  if (nextStep.kind === 'record') {
+  if (nextStep.kind === 'store') {
     const { events } = nextStep;
     checkHostEvents(state, events);
     checkConfirmation(state, observation, events);
@@ -431,7 +431,7 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
     checkHostWait(state, observation, hosts.remaining);
     // Time may run out whenever the state machine waits for hosts.
     const overdue = decide(migration, { ...observation, hosts: { ...hosts, isOverdue: true } });
-    if (overdue.kind === 'record')
+    if (overdue.kind === 'store')
       yield [
         `after ten minutes: ${overdue.events.map(formatEvent).join()}`,
         applyEvents(state, ...overdue.events),

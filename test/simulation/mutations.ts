@@ -82,9 +82,9 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'sends no takeover while its intent cannot be stored',
     invariant: 'storesIntentFirst',
     file: 'engine/migration/executor.ts',
-    search: 'await recordEvents(engine, pass.request, index, command.events);',
+    search: 'await storeEvents(engine, pass.request, index, command.events);',
     replacement:
-      "await recordEvents(engine, pass.request, index, command.events).catch((error) => commands.at(-1)?.kind === 'send' ? pass : Promise.reject(error));",
+      "await storeEvents(engine, pass.request, index, command.events).catch((error) => commands.at(-1)?.kind === 'send' ? pass : Promise.reject(error));",
   },
   {
     title: 'notes a reply as posted before posting it',
@@ -138,7 +138,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     invariant: 'restoresBackups',
     file: 'domain/planner/backups.ts',
     search: "steps.includes('waiting')",
-    replacement: "false; if (true) return record({ type: 'backups-recreated' })",
+    replacement: "false; if (true) return store({ type: 'backups-recreated' })",
   },
   {
     title: 'shows no follow-up for a lost strategy',

@@ -24,7 +24,7 @@ export type NextStep =
   /** Observes again shortly, because the obstacle may pass. */
   | { readonly kind: 'retry'; readonly failure: Failure | undefined }
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
-  | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
+  | { readonly kind: 'store'; readonly events: readonly MigrationEvent[] }
   | { readonly kind: 'send'; readonly intent: Operation };
 
 /** What a transition does. */
@@ -34,7 +34,7 @@ export interface TransitionEffect {
   readonly step: (input: TransitionInput) => NextStep;
 }
 
-const recordEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'record', events });
+const storeEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
 
 /** Does nothing until the next observation. */
 export function wait(): TransitionEffect {
@@ -44,17 +44,17 @@ export function wait(): TransitionEffect {
 /** Lets a stalled migration continue. */
 export function clearStall(): TransitionEffect {
   const step = ({ migration }: TransitionInput): NextStep =>
-    migration.stallReason === 'unreachable' ? { kind: 'resume' } : recordEvents({ type: 'stall-cleared' });
+    migration.stallReason === 'unreachable' ? { kind: 'resume' } : storeEvents({ type: 'stall-cleared' });
   return { description: 'continues', step };
 }
 
-export function recordSuccess(): TransitionEffect {
-  return { description: 'records the success', step: () => recordEvents({ type: 'operation-succeeded' }) };
+export function storeSuccess(): TransitionEffect {
+  return { description: 'records the success', step: () => storeEvents({ type: 'operation-succeeded' }) };
 }
 
 /** Closes an operation whose result the cluster list shows. */
 export function confirmOperation(): TransitionEffect {
-  return { description: 'confirms the operation', step: () => recordEvents({ type: 'operation-confirmed' }) };
+  return { description: 'confirms the operation', step: () => storeEvents({ type: 'operation-confirmed' }) };
 }
 
 /** Asks OCP to retry, skip or roll back the failed task, as an operator chose. */
@@ -66,7 +66,7 @@ export function applyTaskRecovery(): TransitionEffect {
 export function retainHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const event = retainHostsInUse(getRemainingHosts(input));
-    return event === undefined ? { kind: 'wait' } : recordEvents(event);
+    return event === undefined ? { kind: 'wait' } : storeEvents(event);
   };
   return { description: 'retains that host', step };
 }
@@ -75,7 +75,7 @@ export function retainHosts(): TransitionEffect {
 export function awaitHostsAgain(): TransitionEffect {
   return {
     description: 'waits for its deletion again',
-    step: (input) => recordEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
+    step: (input) => storeEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
   };
 }
 
@@ -92,7 +92,7 @@ export function clearHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const remainingHosts = getRemainingHosts(input).map(({ name }) => name);
     const isProvisional = (hasDestination(input) && remainingHosts.length > 0) || undefined;
-    return recordEvents({
+    return storeEvents({
       type: 'hosts-deleted',
       clusters: listClustersForHostCheck(input.migration),
       remainingHosts,
@@ -110,7 +110,7 @@ export function stallOnHosts(): TransitionEffect {
     const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
     const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
     if (stallReason !== undefined && !hasBecomeReadable) return { kind: 'wait' };
-    return recordEvents({
+    return storeEvents({
       type: 'stalled',
       reason: 'hosts-not-deleted',
       hosts: blocking.map(({ name }) => name),
@@ -132,7 +132,7 @@ export function recreateBackups(): TransitionEffect {
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
     description: `ends the migration as "${outcome}"`,
-    step: ({ leftover }) => recordEvents({ type: 'ended', outcome, reason: leftover }),
+    step: ({ leftover }) => storeEvents({ type: 'ended', outcome, reason: leftover }),
   };
 }
 
@@ -152,8 +152,8 @@ export function stallOnMove(): TransitionEffect {
   const step = ({ migration, locations, thirdOcp }: TransitionInput): NextStep => {
     const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
     if (isMovedExternally({ migration, locations }))
-      return recordEvents({ type: 'stalled', reason, locations, failure });
-    return migration.stallReason === reason ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason });
+      return storeEvents({ type: 'stalled', reason, locations, failure });
+    return migration.stallReason === reason ? { kind: 'wait' } : storeEvents({ type: 'stalled', reason });
   };
   return { description: 'stalls and asks an operator', step };
 }
@@ -165,7 +165,7 @@ export function stallOnTwoManagers(): TransitionEffect {
     step: ({ migration, locations }) =>
       migration.stallReason === reason
         ? { kind: 'wait' }
-        : recordEvents({ type: 'stalled', reason, locations }),
+        : storeEvents({ type: 'stalled', reason, locations }),
   };
 }
 
@@ -186,7 +186,7 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
     const keepsReason = reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined;
     if (stallReason === reason || keepsReason) return { kind: 'wait' };
     const failure = reason === 'unreachable' ? explanation : busyState;
-    return hasDelayLasted ? recordEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
+    return hasDelayLasted ? storeEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
   };
   return { description: LASTING_STALLS[reason], step };
 }
@@ -194,7 +194,7 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
 /** Links the open operation to the task that OCP started for it. */
 export function attachTask(): TransitionEffect {
   const step = ({ task }: TransitionInput) =>
-    task === undefined ? ({ kind: 'wait' } as const) : recordEvents(toAcceptedEvent(task));
+    task === undefined ? ({ kind: 'wait' } as const) : storeEvents(toAcceptedEvent(task));
   return { description: 'tracks that task', step };
 }
 
@@ -202,7 +202,7 @@ export function attachTask(): TransitionEffect {
 export function adoptTask(): TransitionEffect {
   const step = ({ task }: TransitionInput): NextStep => {
     if (task === undefined) return { kind: 'wait' };
-    return recordEvents(
+    return storeEvents(
       { type: 'operation-intended', intent: task.intent, lastTaskId: 0 },
       toAcceptedEvent(task),
     );
@@ -218,7 +218,7 @@ function toAcceptedEvent({ id, clusterId }: ObservedTask): MigrationEvent {
 export function abandonOperation(): TransitionEffect {
   const step = ({ migration: { operation }, locations }: TransitionInput): NextStep => {
     const cluster = operation.kind === 'none' ? '' : operation.intent.cluster;
-    return recordEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
+    return storeEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
   };
   return { description: 'closes the operation and records where the cluster is', step };
 }

@@ -13,7 +13,6 @@ import {
   clearStall,
   confirmOperation,
   endWithOutcome,
-  recordSuccess,
   recreateBackups,
   requestDeletion,
   retainHosts,
@@ -23,6 +22,7 @@ import {
   stallOnTask,
   stallOnTwoManagers,
   startOperation,
+  storeSuccess,
   wait,
 } from './effects.ts';
 import type { Guard } from './guards.ts';
@@ -95,10 +95,10 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
 
   ['sent', 'the OCP has a task for the operation', hasTask(), attachTask()],
-  ['sent', 'the cluster list shows the result of the operation', isOperationReflected, recordSuccess()],
+  ['sent', 'the cluster list shows the result of the operation', isOperationReflected, storeSuccess()],
   ['sent', 'the OCP responds but shows no trace of the operation', always, stallIfLasting('outcome-unknown')],
 
-  ['task', 'the task has succeeded', hasTask('succeeded'), recordSuccess()],
+  ['task', 'the task has succeeded', hasTask('succeeded'), storeSuccess()],
   ['task', 'the task was rolled back or aborted', hasTask('rolled-back'), abandonOperation()],
   [
     'task',

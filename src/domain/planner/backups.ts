@@ -16,7 +16,7 @@ import { type ArrivedCluster, type BackupStep, observeBackup, planFirstBackups }
 import type { MigrationMemory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { planNewAttempt, record } from './plan.ts';
+import { planNewAttempt, store } from './plan.ts';
 
 type Attempts = NonNullable<MigrationMemory['backups']>;
 
@@ -50,13 +50,13 @@ export function planBackups(context: PlannerContext, { reports, locations }: Det
   const commands = steps.find((step) => Array.isArray(step));
   if (commands !== undefined) return { commands, memory };
   const isWaiting = steps.includes('waiting');
-  if (isWaiting && backupsAwaitedAt === undefined) return { ...record({ type: 'backups-awaited' }), memory };
+  if (isWaiting && backupsAwaitedAt === undefined) return { ...store({ type: 'backups-awaited' }), memory };
   if (isWaiting && !isOverdue) return { waitMs: timeouts.retryDelayMs, memory };
 
   const missingBackups = readEach(clusters, (cluster) =>
     listMissingBackups(context, cluster, { attempts, isWaiting }),
   ).flat();
-  return record(
+  return store(
     ...clusters.flatMap((cluster) => explainStrategies(cluster, attempts)),
     missingBackups.length === 0
       ? { type: 'backups-recreated' }

@@ -6,7 +6,7 @@ import { hasUnmanagedCluster } from '../migration/migration.ts';
 import { getOcpName } from '../request/request.ts';
 import type { MigrationMemory } from './memory.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record } from './plan.ts';
+import { store } from './plan.ts';
 
 const MAX_BACKOFF_MS = 5 * 60_000;
 
@@ -46,7 +46,7 @@ export function planOutage(context: PlannerContext, cause: Failure, since?: numb
   // A single precheck can hang for longer than the limit.
   const start = since ?? context.memory.delay?.since ?? context.snapshot.startedAt;
   return hasDelayLasted(context, start) && context.migration.stallReason !== 'unreachable'
-    ? record({ type: 'stalled', reason: 'unreachable', failure })
+    ? store({ type: 'stalled', reason: 'unreachable', failure })
     : planRetry(context, failure);
 }
 

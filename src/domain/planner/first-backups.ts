@@ -136,7 +136,7 @@ function createIntentUpdate(
   firstBackup: PreviousStrategy['firstBackup'],
 ): Command {
   return {
-    kind: 'record',
+    kind: 'store',
     events: [{ type: 'strategy-updated', cluster, strategy: { ...previous, firstBackup } }],
   };
 }

@@ -18,7 +18,7 @@ import { shouldKeepClusterInfo } from '../preflight/cluster-plan.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import { isWholeInventory } from './host-deletion.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
-import { isOutdated, REFRESH, record, sendOnce } from './plan.ts';
+import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { planPreparation, readPrecheck } from './preparation.ts';
 import { toReadSource } from './reports.ts';
 
@@ -44,7 +44,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const listings = omitUnreadableThirdOcps(facts.listings, target);
   const hosts = listRemainingHosts(migration, clusterSpec, cluster.hosts, { cluster, listings });
   const retention = retainHostsInUse(hosts);
-  if (retention !== undefined) return record(retention);
+  if (retention !== undefined) return store(retention);
 
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const intent = {
@@ -78,7 +78,7 @@ function saveStrategies(
   const strategies = mergeStrategies(known, report, history.departed.includes(cluster));
   const save: Command = { kind: 'save-backups', cluster, strategies: report.strategies };
   if (JSON.stringify(strategies) === JSON.stringify(known)) return [save];
-  return [save, { kind: 'record', events: [{ type: 'strategies-read', cluster, strategies }] }];
+  return [save, { kind: 'store', events: [{ type: 'strategies-read', cluster, strategies }] }];
 }
 
 /** Plans the takeover of one cluster, if the OCP's precheck passes. */
@@ -90,7 +90,7 @@ export function planTakeover(context: PlannerContext, operation: Operation): Pla
   });
   // During a slow precheck, someone may have taken the cluster over in a console.
   if (isOutdated(context)) return REFRESH;
-  if ('failure' in params) return record({ type: 'stalled', reason: 'rejected', failure: params.failure });
+  if ('failure' in params) return store({ type: 'stalled', reason: 'rejected', failure: params.failure });
   // An earlier takeover may have left a record behind, whose task could be mistaken for that of this takeover.
   const leftover = read(snapshot, { kind: 'clusters', ocp }).find(
     (listed) => getClusterKey(listed) === operation.cluster,

@@ -20,7 +20,7 @@ export type Command =
   /** Begins a new snapshot. */
   | { readonly kind: 'refresh'; readonly keepsPrechecks?: true }
   /** If a concurrent change keeps the events from being stored, the commands that follow are dropped. */
-  | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
+  | { readonly kind: 'store'; readonly events: readonly MigrationEvent[] }
   | SendCommand
   /** Saves the backup strategies that a move-out is about to delete. */
   | {
@@ -76,8 +76,8 @@ export interface Plan {
 }
 
 /** Plans to store events. */
-export function record(...events: readonly MigrationEvent[]): Plan {
-  return { commands: [{ kind: 'record', events }] };
+export function store(...events: readonly MigrationEvent[]): Plan {
+  return { commands: [{ kind: 'store', events }] };
 }
 
 /** Plans a new snapshot that keeps the results of the prechecks. */
@@ -90,7 +90,7 @@ export function isOutdated({ isRefreshed, snapshot, timeouts, now }: PlannerCont
 
 /** Plans to end a stall. That begins a new attempt, which repeats the checks. */
 export function planNewAttempt(): Plan {
-  return { commands: [{ kind: 'record', events: [{ type: 'stall-cleared' }] }, { kind: 'refresh' }] };
+  return { commands: [{ kind: 'store', events: [{ type: 'stall-cleared' }] }, { kind: 'refresh' }] };
 }
 
 /** Adds changes to the memory. Those that the plan already has take precedence. */
@@ -101,7 +101,7 @@ export function remember(memory: MigrationMemory, plan: Plan): Plan {
 /** Plans a write whose intent is stored first, so that a crash cannot hide the call. */
 export function sendOnce(intent: MigrationEvent, write: Write, deferral: MigrationEvent): Command[] {
   return [
-    { kind: 'record', events: [intent] },
+    { kind: 'store', events: [intent] },
     { kind: 'send', write, deferral },
   ];
 }

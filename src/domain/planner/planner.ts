@@ -18,7 +18,7 @@ import type { DetailedObservation } from './observation.ts';
 import { observeMigration } from './observation.ts';
 import { planMoveOut, planTakeover } from './operations.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { planNewAttempt, record, remember } from './plan.ts';
+import { planNewAttempt, remember, store } from './plan.ts';
 import { planRecheck } from './preparation.ts';
 import { needsConfirmation, planReaction } from './reactions.ts';
 import { describeFailedTask, planTaskRecovery } from './task-recovery.ts';
@@ -79,7 +79,7 @@ function planWith(
 
 function planNextStep(context: PlannerContext, observation: DetailedObservation): Plan {
   const { migration, snapshot } = context;
-  if (observation.unstoredEvents.length > 0) return record(...observation.unstoredEvents);
+  if (observation.unstoredEvents.length > 0) return store(...observation.unstoredEvents);
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
   // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
@@ -99,8 +99,8 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
 
 function planStep(context: PlannerContext, step: NextStep, observation: DetailedObservation): Plan {
   switch (step.kind) {
-    case 'record':
-      return record(...step.events);
+    case 'store':
+      return store(...step.events);
     case 'resume':
       return planResumption(context, observation);
     case 'retry':
@@ -110,7 +110,7 @@ function planStep(context: PlannerContext, step: NextStep, observation: Detailed
     case 'delete-hosts':
       return planBackoff(context) ?? planHostDeletion(context, step.hosts);
     case 'report-failed-task':
-      return record(describeFailedTask(context, observation));
+      return store(describeFailedTask(context, observation));
     case 'recover-task':
       return planBackoff(context) ?? planTaskRecovery(context);
     case 'recreate-backups':

@@ -19,7 +19,7 @@ import type { ClusterFacts } from '../preflight/preflight.ts';
 import { runPreflight } from '../preflight/preflight.ts';
 import { getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { planNewAttempt, REFRESH, record } from './plan.ts';
+import { planNewAttempt, REFRESH, store } from './plan.ts';
 
 /**
  * Advances the preparation: preflight checks, precheck, host retention and credential delivery.
@@ -28,17 +28,17 @@ import { planNewAttempt, REFRESH, record } from './plan.ts';
  */
 export function planPreparation(context: PlannerContext): Plan | undefined {
   const { request, migration, isRefreshed } = context;
-  const checked = checkClusters(context);
-  if ('failure' in checked) return record({ type: 'stalled', reason: 'blocked', failure: checked.failure });
+  const checked = runPreparationChecks(context);
+  if ('failure' in checked) return store({ type: 'stalled', reason: 'blocked', failure: checked.failure });
   if (migration.history.startedAt === undefined)
-    return record({ type: 'started', clusters: orderStandbysFirst(migration, checked) });
+    return store({ type: 'started', clusters: orderStandbysFirst(migration, checked) });
 
   const hosts = checked.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
   );
   // A host whose use is unknown may run another cluster. With a target, the preflight checks have waited for it.
   const retention = retainHostsInUse(hosts) ?? retainUnknownHosts(hosts);
-  if (retention !== undefined) return record(retention);
+  if (retention !== undefined) return store(retention);
 
   const undelivered = checked.find(
     ({ clusterSpec }) => !(getClusterKey(clusterSpec) in migration.history.credentialFiles),
@@ -75,7 +75,7 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   const { recheckTimerStartedAt = now } = memory;
   if (now - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
 
-  const result = attempt(() => checkClusters(context));
+  const result = attempt(() => runPreparationChecks(context));
   // After a failed read the migration stays blocked, for the reason that is already on its card.
   if ('failure' in result) return waitFrom(now);
   if (!('failure' in result.value)) return planNewAttempt();
@@ -87,7 +87,7 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   // A failed login is always recorded. Otherwise the checks would repeat it, and could lock the account.
   return isSame && !isFailedLogin(failure)
     ? waitFrom(now)
-    : record({ type: 'stalled', reason: 'blocked', failure });
+    : store({ type: 'stalled', reason: 'blocked', failure });
 }
 
 interface CheckedCluster {
@@ -100,7 +100,7 @@ interface CheckedCluster {
  *
  * @throws {UnknownFactError} If the checks need something that cannot be read.
  */
-function checkClusters(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
+function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
   const { request, migration, snapshot } = context;
   const sources = context.ocps.map((ocp) => ({ ocp }));
   const { source: ocp } = request.spec;

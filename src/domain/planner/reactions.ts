@@ -17,7 +17,7 @@ import { extendBackoff, planOutage } from './delays.ts';
 import { planAfterFirstBackup } from './first-backups.ts';
 import { observeMigration } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record, remember } from './plan.ts';
+import { remember, store } from './plan.ts';
 import type { Receipt, Write, WriteResult } from './write.ts';
 
 /** Returns the events that follow from a write; `undefined` if only an observation can show what became of it. */
@@ -30,7 +30,7 @@ export function planReaction(context: PlannerContext, result: WriteResult): Plan
   switch (result.outcome) {
     case 'not-sent': {
       const backoff = extendBackoff(context, { ocp: write.ocp, ...result.failure }, result.retryAfterMs);
-      return remember({ backoff }, record(deferral));
+      return remember({ backoff }, store(deferral));
     }
     case 'accepted':
       return planAcceptance(context, write, result);
@@ -54,12 +54,12 @@ export function needsConfirmation(result: WriteResult): boolean {
 }
 
 function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt): Plan | undefined {
-  if (write.kind === 'delete-hosts') return record({ type: 'host-deletion-answered' });
+  if (write.kind === 'delete-hosts') return store({ type: 'host-deletion-answered' });
   return (
     task &&
     remember(
       { underControlAt: now },
-      record({ type: 'operation-accepted', taskId: task.id, clusterId: task.clusterId }),
+      store({ type: 'operation-accepted', taskId: task.id, clusterId: task.clusterId }),
     )
   );
 }
@@ -95,11 +95,11 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
   const { migration, snapshot } = context;
   const { operation, history, knownLocations } = migration;
   if (write.kind === 'delete-hosts' || operation.kind === 'none')
-    return record({ type: 'host-deletion-answered', rejection: failure });
+    return store({ type: 'host-deletion-answered', rejection: failure });
   if (write.kind === 'recover-task')
     return remember(
       { recoverySentAt: undefined },
-      record({ type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task }),
+      store({ type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task }),
     );
   const { ocp } = write;
   const { cluster } = operation.intent;
@@ -121,12 +121,12 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
       outcome: 'not-migrated',
       reason: { cause: { code: 'metadata-cluster', ocp, cluster } },
     });
-  if (write.kind !== 'takeover') return record(...events);
+  if (write.kind !== 'takeover') return store(...events);
   const sent = toSentSecrets(cluster, ocp, write.params);
   return {
     commands: [
       { kind: 'discard-secret', sent, failure },
-      { kind: 'record', events },
+      { kind: 'store', events },
     ],
   };
 }
@@ -143,11 +143,11 @@ function toSentSecrets(cluster: string, ocp: string, params: TakeoverParams): Se
 
 function planAfterDelivery(context: PlannerContext, clusterSpec: ClusterSpec, result: WriteResult): Plan {
   if (result.outcome === 'accepted')
-    return record({
+    return store({
       type: 'credentials-delivered',
       cluster: getClusterKey(clusterSpec),
       file: result.file ?? '',
     });
   if (result.outcome !== 'rejected') return planOutage(context, result.failure);
-  return record({ type: 'stalled', reason: 'blocked', failure: getFailureDescription(result.failure) });
+  return store({ type: 'stalled', reason: 'blocked', failure: getFailureDescription(result.failure) });
 }

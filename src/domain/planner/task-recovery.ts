@@ -9,7 +9,7 @@ import type { TaskOperation } from '../migration/migration.ts';
 import { attempt, read } from '../observation/snapshot.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { isOutdated, REFRESH, record, sendOnce } from './plan.ts';
+import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { readPrecheck } from './preparation.ts';
 import { readOperationTask } from './tasks.ts';
 
@@ -78,7 +78,7 @@ export function planTaskRecovery(context: PlannerContext): Plan {
     action === 'abort' && destination === 'source' ? findReturnBlocker(context, intent) : undefined;
   if (isOutdated(context)) return REFRESH;
   if (failure !== undefined)
-    return record(sent, {
+    return store(sent, {
       type: 'stalled',
       reason: 'task-failed',
       failure,

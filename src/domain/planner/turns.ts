@@ -8,7 +8,7 @@ import { getNextStartTime } from '../schedule/start-time.ts';
 import type { Memory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { record } from './plan.ts';
+import { store } from './plan.ts';
 
 /**
  * The groups of migrations. Each has its own queue, so that none delays another.
@@ -59,7 +59,7 @@ export function planSchedule(context: PlannerContext): Plan {
   const until = startTime.toISOString();
   return until === context.migration.history.scheduledFor
     ? { waitMs: startTime.getTime() - context.wallClock.getTime() }
-    : record({ type: 'scheduled', until });
+    : store({ type: 'scheduled', until });
 }
 
 /**
@@ -76,9 +76,9 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
   if (canEndUnmigrated(migration, observation)) {
     const ended = { type: 'ended', outcome: 'not-migrated' } as const;
     if (isPastStartDeadline(migration, wallClock))
-      return record({ ...ended, reason: migration.history.stall?.failure });
+      return store({ ...ended, reason: migration.history.stall?.failure });
     if (findStartTime(context) === 'never')
-      return record({ ...ended, reason: { cause: { code: 'start-missed' } } });
+      return store({ ...ended, reason: { cause: { code: 'start-missed' } } });
   }
   if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
   // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last

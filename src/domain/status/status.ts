@@ -261,7 +261,7 @@ export function listAffectedClusters(
 }
 
 /** Lists the follow-ups of the clusters that someone must still bring into their new OCP, and only that one. */
-export function listUnsettledFollowUps({ followUps, source }: RequestStatus): readonly FollowUp[] {
+export function listPlacementFollowUps({ followUps, source }: RequestStatus): readonly FollowUp[] {
   return followUps.filter(
     (followUp) =>
       isAboutLocation(followUp) || (followUp.kind === 'hand-off' && followUp.ocps.join() === source),
@@ -271,13 +271,13 @@ export function listUnsettledFollowUps({ followUps, source }: RequestStatus): re
 /** Lists the follow-ups that come before any chore. */
 export function listPressingFollowUps(status: RequestStatus): readonly FollowUp[] {
   return [
-    ...listUnsettledFollowUps(status),
+    ...listPlacementFollowUps(status),
     ...status.followUps.filter(({ kind }) => kind === 'obproxy-takeover'),
   ];
 }
 
-export function listUnsettledClusters(status: RequestStatus): readonly ClusterStatus[] {
-  return listAffectedClusters(status, listUnsettledFollowUps(status));
+export function listMisplacedClusters(status: RequestStatus): readonly ClusterStatus[] {
+  return listAffectedClusters(status, listPlacementFollowUps(status));
 }
 
 /** Whether Moveout can say anything about the cluster's present state. */

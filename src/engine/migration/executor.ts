@@ -34,11 +34,11 @@ export async function executeCommands(
 ): Promise<Pass> {
   let pass = initial;
   for (const command of commands) {
-    if (command.kind !== 'record') {
+    if (command.kind !== 'store') {
       pass = await execute(engine, pass, command);
       continue;
     }
-    const { request, denial } = await recordEvents(engine, pass.request, index, command.events);
+    const { request, denial } = await storeEvents(engine, pass.request, index, command.events);
     if (denial !== undefined) break;
     pass = { ...pass, request, result: undefined };
   }
@@ -48,7 +48,7 @@ export async function executeCommands(
 async function execute(
   engine: EngineContext,
   pass: Pass,
-  command: Exclude<Command, { kind: 'record' }>,
+  command: Exclude<Command, { kind: 'store' }>,
 ): Promise<Pass> {
   const { request, snapshot } = pass;
   const report = (error: unknown) => engine.internalErrors.report('step', error, { request: request.id });
@@ -143,7 +143,7 @@ async function recoverTask(
 }
 
 /** Stores a migration's events, unless a concurrent change has affected that migration or ended its turn. */
-async function recordEvents(
+async function storeEvents(
   engine: EngineContext,
   expected: MigrationRequest,
   index: number,

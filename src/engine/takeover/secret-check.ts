@@ -42,7 +42,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const newSecrets = mergeSecrets(provided?.secrets ?? {}, input.secrets);
   const stored = requestId === undefined ? {} : await loadRequestSecrets(secretStore, requestId);
   const secrets = mergeSecrets(stored, newSecrets);
-  const checkCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
+  const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
     const missing = provided?.missing[getClusterKey(clusterSpec)];
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
     const stage = { kind: 'before-move-out', clusterCount } as const;
@@ -54,7 +54,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const queue = new PQueue({ concurrency: 4 });
   const verdicts = await Promise.all(
     migrations.map((migration) =>
-      queue.addAll(migration.map((cluster) => () => checkCluster(cluster, migration.length))),
+      queue.addAll(migration.map((cluster) => () => precheckCluster(cluster, migration.length))),
     ),
   );
   const rejections = verdicts.flat().flatMap((verdict) => toRejection(verdict, prompts, secrets) ?? []);

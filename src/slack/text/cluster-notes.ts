@@ -1,5 +1,5 @@
 import { findMainProblem } from '../../domain/status/request-status.ts';
-import { type ClusterStatus, findSetbackIndex, listUnsettledClusters } from '../../domain/status/status.ts';
+import { type ClusterStatus, findSetbackIndex, listMisplacedClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure } from './failures.ts';
 import { formatClusters, formatCount } from './lists.ts';
@@ -41,8 +41,8 @@ function formatNote(cluster: ClusterStatus, names: string, view: RequestView): s
     if (status.phase === 'rolled-back') return lastProblem && `*Last problem:* ${lastProblem}`;
     return compact([`Rolled back to OCP ${status.source}: ${names}.`, lastProblem]).join(' ');
   }
-  // For an unsettled cluster, the next step already says who is finishing the migration.
-  if (phase !== 'handed-off' || listUnsettledClusters(status).includes(cluster)) return undefined;
+  // For a misplaced cluster, the next step already says who is finishing the migration.
+  if (phase !== 'handed-off' || listMisplacedClusters(status).includes(cluster)) return undefined;
   return `${formatMention(handedOffBy)} chose to finish the migration of ${names} manually.`;
 }
 

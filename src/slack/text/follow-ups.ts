@@ -11,8 +11,8 @@ import { getFollowUpSeverity } from '../../domain/status/request-status.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import {
   listAffectedClusters,
-  listUnsettledClusters,
-  listUnsettledFollowUps,
+  listMisplacedClusters,
+  listPlacementFollowUps,
 } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure } from './failures.ts';
@@ -242,14 +242,14 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
 /** Formats the next step for some follow-ups, by default those of the clusters that are not safely in one OCP. Empty if there are none. */
 export function formatFollowUpSteps(
   view: RequestView,
-  followUps = listUnsettledFollowUps(view.status),
+  followUps = listPlacementFollowUps(view.status),
   severity = view.status.severity,
 ): string[] {
   const [first, ...others] = groupFollowUps(followUps);
   if (first === undefined) return [];
   if (first[0].kind === 'backup-pending')
     return [first, ...others].map((group) => formatFollowUpItem(group, view));
-  const owner = formatManualOwner(listUnsettledClusters({ ...view.status, followUps }), view);
+  const owner = formatManualOwner(listMisplacedClusters({ ...view.status, followUps }), view);
   return [
     formatNextStep(severity, [
       owner &&

@@ -11,7 +11,7 @@ import {
   listAffectedClusters,
   listClustersInPhase,
   listMigrationClusters,
-  listUnsettledClusters,
+  listMisplacedClusters,
   listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
@@ -105,7 +105,7 @@ function formatOpenHeadline(view: RequestView): string {
 function formatPauseHeadline({ status }: RequestView): string {
   const { pause } = status;
   const queued = formatHeadlineNames(listWaitingClusters(status));
-  const unmanaged = listUnsettledClusters(status).filter(isUnmanaged);
+  const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
   if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged)}`;
   if (pause?.reason === 'unapproved-result') {
     const [worst] = status.unapprovedResults;

@@ -3,7 +3,7 @@ import {
   listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
-  listUnsettledFollowUps,
+  listPlacementFollowUps,
   type Pause,
 } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
@@ -27,11 +27,16 @@ export function formatPauseText(view: RequestView): string {
   if (main === undefined) return '';
   const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
   const steps = compact([...texts.map(({ check }) => check), main.decision]);
-  const urgent = listUnsettledFollowUps(view.status);
-  const unsettled = formatFollowUpSteps(view, urgent.length > 0 ? urgent : view.status.unapprovedResults);
+  const urgent = listPlacementFollowUps(view.status);
+  const placementSteps = formatFollowUpSteps(
+    view,
+    urgent.length > 0 ? urgent : view.status.unapprovedResults,
+  );
   const nextStep =
-    unsettled.length > 0 ? `*After that:* ${steps.join(' ')}` : formatNextStep(view.status.severity, steps);
-  return compact([...causes, ...unsettled, nextStep]).join('\n');
+    placementSteps.length > 0
+      ? `*After that:* ${steps.join(' ')}`
+      : formatNextStep(view.status.severity, steps);
+  return compact([...causes, ...placementSteps, nextStep]).join('\n');
 }
 
 /** The wording of one reason for a pause, as whole sentences. */

@@ -12,7 +12,7 @@ import {
   isUnmanaged,
   listActiveClusters,
   listMigrationClusters,
-  listUnsettledClusters,
+  listMisplacedClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
@@ -184,7 +184,7 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
     PROBLEMS[problem.code].recommended.length > 0 &&
     status.recovery?.ocpsInDoubt.some((ocp) => ocp === getProblemOcp(problem)) &&
     `First check that ${phrases.ocpLink} is running, because it no longer gives a clear answer.`;
-  const atRisk = isEndangering(problem, status) ? [] : listUnsettledClusters(status).filter(isAtRisk);
+  const atRisk = isEndangering(problem, status) ? [] : listMisplacedClusters(status).filter(isAtRisk);
   const severity = getProblemSeverity(problem, status);
   const ownSteps =
     isBriefOutage(problem) && severity !== 'critical'

@@ -16,9 +16,9 @@ import {
   listAffectedClusters,
   listClustersInPhase,
   listMigrationClusters,
+  listMisplacedClusters,
+  listPlacementFollowUps,
   listPressingFollowUps,
-  listUnsettledClusters,
-  listUnsettledFollowUps,
   type RequestStatus,
 } from '../../../domain/status/status.ts';
 import { formatBackupForecast } from '../../text/backups.ts';
@@ -98,7 +98,7 @@ function showsChores(status: RequestStatus): boolean {
     status.phase !== 'running' &&
     status.problems.length === 0 &&
     !(status.phase === 'paused' && status.unapprovedResults.length > 0) &&
-    listUnsettledClusters(status).length === 0
+    listMisplacedClusters(status).length === 0
   );
 }
 
@@ -131,8 +131,8 @@ function describeProblem(problem: Problem, view: RequestView): CardBody {
       ...(isOutranked
         ? []
         : [
-            formatManualOwner(listUnsettledClusters(status), view),
-            ...formatTasks(view, listUnsettledFollowUps(status)),
+            formatManualOwner(listMisplacedClusters(status), view),
+            ...formatTasks(view, listPlacementFollowUps(status)),
           ]),
       ...formatOpenNotes(view),
     ],
@@ -243,7 +243,7 @@ function formatTasks(view: RequestView, followUps: RequestStatus['followUps']): 
 function formatTopFollowUps(view: RequestView, format: typeof formatTasks = formatFollowUpSteps): TextParts {
   const { status } = view;
   const candidates =
-    listUnsettledFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
+    listPlacementFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
   const shown = groupFollowUps(candidates).slice(0, MAX_FOLLOW_UPS).flat();
   return [
     ...format(view, shown),
@@ -267,13 +267,13 @@ function describeEnded(view: RequestView): CardBody {
 /** Describes the follow-ups, with the facts about the clusters that need more than routine work. */
 function describeOpenWork(view: RequestView): CardBody {
   const { status } = view;
-  const unsettled = listUnsettledClusters(status);
+  const misplaced = listMisplacedClusters(status);
   const affected = listAffectedClusters(
     status,
     status.followUps.filter((followUp) => !isRoutine(followUp)),
   );
   return {
-    fields: listFacts(unsettled.length > 0 ? unsettled : affected),
+    fields: listFacts(misplaced.length > 0 ? misplaced : affected),
     lines: formatTopFollowUps(view),
   };
 }

@@ -3,7 +3,7 @@
 import type { Button, KnownBlock } from '@slack/types';
 import { FOLLOW_UP_KINDS } from '../../../domain/events/follow-up-ref.ts';
 import type { RequestStatus } from '../../../domain/status/status.ts';
-import { listAffectedClusters, listUnsettledClusters } from '../../../domain/status/status.ts';
+import { listAffectedClusters, listMisplacedClusters } from '../../../domain/status/status.ts';
 import { sortBy } from '../../../lib/sorting.ts';
 import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
@@ -54,7 +54,7 @@ function formatEntry(request: ListedRequest): string[] {
   ]);
   return compact([
     heading.join(' '),
-    formatManualOwner(listUnsettledClusters(status), request),
+    formatManualOwner(listMisplacedClusters(status), request),
     ...formatFollowUpItems(request),
   ]);
 }

@@ -6,8 +6,8 @@ import {
   isWatchedCluster,
   listClustersInPhase,
   listMigrationClusters,
+  listMisplacedClusters,
   listPressingFollowUps,
-  listUnsettledClusters,
 } from '../../../domain/status/status.ts';
 import { formatBackupResult } from '../../text/backups.ts';
 import { formatAbortedMoveOut } from '../../text/cluster-notes.ts';
@@ -130,19 +130,19 @@ export function formatFinalMessage(view: RequestView): Reply {
   const decision = status.decisions.findLast(({ at }) => at === endedAt);
   const notMigrated = listClustersInPhase(status, 'not-migrated');
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
-  const unsettled = listUnsettledClusters(status);
+  const misplaced = listMisplacedClusters(status);
   return formatHeadlineReply(view, formatOperatorMentions(view, [], decision?.by), [
     decision && formatDecision(decision, view),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     formatBackupResult(status),
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
     ...new Set(clusters.map(formatAbortedMoveOut)),
-    ...(unsettled.length === 0
+    ...(misplaced.length === 0
       ? []
       : [
           clusters.length > 1 &&
-            `*${selectPlural(unsettled.length, 'Cluster', 'Clusters')}:* ${formatClusters(unsettled)}`,
-          ...formatFactLines(unsettled),
+            `*${selectPlural(misplaced.length, 'Cluster', 'Clusters')}:* ${formatClusters(misplaced)}`,
+          ...formatFactLines(misplaced),
         ]),
     ...formatFollowUpSteps(view, listPressingFollowUps(status)),
   ]);

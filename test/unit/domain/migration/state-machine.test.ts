@@ -58,20 +58,20 @@ const seenIn = (primary: ClusterLocation, standby?: ClusterLocation) => ({
   locations: located(primary, standby),
 });
 const withTask = (kind: ObservedTask['kind']) => ({ task: buildTask(kind) });
-const record = (...events: MigrationEvent[]): NextStep => ({ kind: 'record', events });
+const store = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
 const send = (intent: Operation): NextStep => ({ kind: 'send', intent });
-const end = (outcome: MigrationOutcome) => record({ type: 'ended', outcome });
-const abandon = (location: ClusterLocation) => record({ type: 'operation-rolled-back', location });
+const end = (outcome: MigrationOutcome) => store({ type: 'ended', outcome });
+const abandon = (location: ClusterLocation) => store({ type: 'operation-rolled-back', location });
 const failure = { message: 'No.' };
 const FAILED = withTask('failed');
 const RUNNING = withTask('running');
 const WAIT: NextStep = { kind: 'wait' };
 const RECHECK: NextStep = { kind: 'retry', failure: undefined };
 const TAKE_OVER = send(TAKEOVER_OPERATION);
-const CLEAR_STALL = record({ type: 'stall-cleared' });
-const SUCCEED = record({ type: 'operation-succeeded' });
+const CLEAR_STALL = store({ type: 'stall-cleared' });
+const SUCCEED = store({ type: 'operation-succeeded' });
 const ACCEPTED: MigrationEvent = { type: 'operation-accepted', taskId: 8 };
-const MANAGED_TWICE = record(stall('managed-twice', seenIn('both')));
+const MANAGED_TWICE = store(stall('managed-twice', seenIn('both')));
 
 it.each<TransitionRow>([
   [
@@ -98,7 +98,7 @@ it.each<TransitionRow>([
     'moves nothing out during a rollback',
     rollingBack(pair('source', 'target')),
     {},
-    record(stall('moved-externally')),
+    store(stall('moved-externally')),
   ],
   ['sends no move-out while it is blocked', stalled(WAITING, 'blocked'), {}, WAIT],
   ['does not repeat a rejected takeover', stalled(UNMANAGED, 'rejected'), {}, WAIT],
@@ -123,7 +123,7 @@ it.each<TransitionRow>([
     'stalls on a cluster that stays busy in the target',
     IN_TARGET,
     { busyState: failure, hasDelayLasted: true },
-    record(stall('listing-mismatch', { failure })),
+    store(stall('listing-mismatch', { failure })),
   ],
   ['rechecks an unknown location', WAITING, seenIn('unknown'), RECHECK],
   ['keeps the reason of its stall during an outage', stalled(UNMANAGED, 'rejected'), seenIn('unknown'), WAIT],
@@ -134,14 +134,14 @@ it.each<TransitionRow>([
     'adopts a failed task from a console',
     WAITING,
     FAILED,
-    record({ type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 0 }, ACCEPTED),
+    store({ type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 0 }, ACCEPTED),
   ],
   ['adopts no task while it is stalled', stalled(WAITING, 'blocked'), FAILED, WAIT],
   [
     'stalls if someone moves one of its clusters',
     pair('source', 'source'),
     seenIn('source', 'none'),
-    record(stall('moved-externally', seenIn('source', 'none'))),
+    store(stall('moved-externally', seenIn('source', 'none'))),
   ],
   ['reports a move only once', stalled(pair('other', 'target'), 'moved-externally'), {}, WAIT],
   ['stalls if both OCPs manage a cluster', WAITING, seenIn('both'), MANAGED_TWICE],
@@ -150,19 +150,19 @@ it.each<TransitionRow>([
 ])('a migration without an open operation %s', checkStep);
 
 it.each<TransitionRow>([
-  ['finds the task after a lost response', MOVE_OUT_SENT, RUNNING, record(ACCEPTED)],
+  ['finds the task after a lost response', MOVE_OUT_SENT, RUNNING, store(ACCEPTED)],
   ['finds the result after a lost response', MOVE_OUT_SENT, { isListed: false }, SUCCEED],
   [
     'asks an operator instead of resending',
     MOVE_OUT_SENT,
     { isListed: true, hasDelayLasted: true },
-    record(stall('outcome-unknown')),
+    store(stall('outcome-unknown')),
   ],
   [
     'reports an outage instead of an unknown outcome',
     stalled(MOVE_OUT_SENT, 'outcome-unknown'),
     { explanation: failure, hasDelayLasted: true },
-    record(stall('unreachable', { failure })),
+    store(stall('unreachable', { failure })),
   ],
   ['stays stalled while its task is unreadable', stalled(MOVING_OUT, 'unreachable'), {}, WAIT],
   [
@@ -183,7 +183,7 @@ it.each<TransitionRow>([
     'confirms a takeover that is listed',
     TAKEOVER_SUCCEEDED,
     { isListed: true },
-    record({ type: 'operation-confirmed' }),
+    store({ type: 'operation-confirmed' }),
   ],
   ['reports a failed task', MOVING_OUT, FAILED, { kind: 'report-failed-task' }],
   ['never retries a failed task by itself', stalled(MOVING_OUT, 'task-failed'), FAILED, WAIT],
@@ -236,7 +236,7 @@ const UNREADABLE = buildHost('unknown', { kind: 'unknown', unreadableOcps: ['hz'
 const REQUESTED = withDeletion({ requests: [HOST] });
 const DELETE: NextStep = { kind: 'delete-hosts', hosts: [ONLINE] };
 const DELETED: MigrationEvent = { type: 'hosts-deleted', clusters, remainingHosts: [] };
-const NOT_DELETED = record(stall('hosts-not-deleted', { hosts }));
+const NOT_DELETED = store(stall('hosts-not-deleted', { hosts }));
 const DENIED: Failure = { kind: 'permission-denied', certainty: 'definite' };
 
 it.each<TransitionRow>([
@@ -253,14 +253,14 @@ it.each<TransitionRow>([
     'retains a host that now runs another service',
     UNMANAGED,
     listing(buildHost('online', { kind: 'retain', reason: 'in-use', usedBy: [] })),
-    record({ type: 'hosts-retained', hosts, reason: { code: 'in-use' } }),
+    store({ type: 'hosts-retained', hosts, reason: { code: 'in-use' } }),
   ],
-  ['records that the hosts are gone', REQUESTED, listing(), record(DELETED)],
+  ['records that the hosts are gone', REQUESTED, listing(), store(DELETED)],
   [
     'does not wait for an offline host',
     REQUESTED,
     listing(buildHost('offline')),
-    record({ ...DELETED, remainingHosts: hosts, isProvisional: true }),
+    store({ ...DELETED, remainingHosts: hosts, isProvisional: true }),
   ],
   ['takes over while that host stays offline', cleared('provisional'), overdue(OFFLINE), TAKE_OVER],
   ['waits if that host may be back online', cleared('provisional'), listing(UNREADABLE), WAIT],
@@ -269,14 +269,14 @@ it.each<TransitionRow>([
     'waits again for a host that reappears',
     cleared('confirmed'),
     listing(ONLINE),
-    record({ type: 'hosts-reappeared', clusters }),
+    store({ type: 'hosts-reappeared', clusters }),
   ],
   ['stalls on the hosts whose deletion is overdue', REQUESTED, overdue(ONLINE, OFFLINE), NOT_DELETED],
   [
     'stalls if the hosts stay unreadable',
     REQUESTED,
     overdue(UNREADABLE),
-    record(stall('hosts-not-deleted', { hosts, isInventoryUnreadable: true })),
+    store(stall('hosts-not-deleted', { hosts, isInventoryUnreadable: true })),
   ],
   ['reports those hosts only once', stalled(REQUESTED, 'hosts-not-deleted'), overdue(ONLINE), WAIT],
   [
@@ -289,13 +289,13 @@ it.each<TransitionRow>([
     'resumes when they are gone',
     stalled(cleared('confirmed'), 'hosts-not-deleted'),
     listing(),
-    record(DELETED),
+    store(DELETED),
   ],
   [
     'lists them instead if there is no target',
     withoutTarget(REQUESTED),
     overdue(ONLINE),
-    record({ ...DELETED, remainingHosts: hosts }),
+    store({ ...DELETED, remainingHosts: hosts }),
   ],
   [
     'waits to repeat a rejected deletion',
@@ -307,19 +307,19 @@ it.each<TransitionRow>([
     'stalls when the last repetition is rejected',
     withDeletion({ requests: Array(4).fill(HOST), rejection: failure }),
     listing(ONLINE),
-    record(stall('hosts-not-deleted', { hosts, failure })),
+    store(stall('hosts-not-deleted', { hosts, failure })),
   ],
   [
     'stalls at once on a definite rejection',
     withDeletion({ requests: [HOST], rejection: DENIED }),
     listing(ONLINE),
-    record(stall('hosts-not-deleted', { hosts, failure: DENIED })),
+    store(stall('hosts-not-deleted', { hosts, failure: DENIED })),
   ],
   [
     'checks no hosts of a cluster that is still in the source',
     { ...pair('source', 'none'), hostDeletion: UNMANAGED.hostDeletion },
     listing(),
-    record({ ...DELETED, clusters: [STANDBY] }),
+    store({ ...DELETED, clusters: [STANDBY] }),
   ],
   [
     'records the hosts of the primary after those of its standby',
@@ -328,6 +328,6 @@ it.each<TransitionRow>([
       hostDeletion: withDeletion({ cleared: { [STANDBY]: 'confirmed' } }).hostDeletion,
     },
     listing(),
-    record({ ...DELETED, clusters: [STANDBY, PAYMENTS] }),
+    store({ ...DELETED, clusters: [STANDBY, PAYMENTS] }),
   ],
 ])('after the move-out, a migration %s', checkStep);

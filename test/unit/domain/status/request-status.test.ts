@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
-import { listClustersWithBackupsOff, listUnsettledClusters } from '../../../../src/domain/status/status.ts';
+import { listClustersWithBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
@@ -111,13 +111,13 @@ testRule(
   (script) => {
     const { status } = playScript(script);
     return [
-      listUnsettledClusters(status).map(({ key }) => `unsettled ${key}`),
+      listMisplacedClusters(status).map(({ key }) => `misplaced ${key}`),
       listClustersWithBackupsOff(status),
     ];
   },
   [
-    'batch: migrate, check none | unsettled payments:1001',
-    'moving-out, ended handed-off, check hz | unsettled payments:1001',
+    'batch: migrate, check none | misplaced payments:1001',
+    'moving-out, ended handed-off, check hz | misplaced payments:1001',
     'moving-out, ended handed-off, check sh |',
     'move-out, ended rolled-back, check hz first-backup | payments:1001',
     'migrate, check sh backups-off, close backups-off pay | payments:1001',

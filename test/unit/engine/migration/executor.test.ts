@@ -30,15 +30,15 @@ it.each<[string, EventBody, string]>([
 ])('%s', async (_, event, skipped) => {
   const { hz, execute } = await arrange(event);
   const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
-  await execute({ kind: 'record', events: [blocked] }, skip);
+  await execute({ kind: 'store', events: [blocked] }, skip);
   expect(skipSubtask.mock.calls.join(' ')).toBe(skipped);
 });
 
 it('logs a stall once', async () => {
   const { log, id, execute } = await arrange();
   await execute(
-    { kind: 'record', events: [blocked] },
-    { kind: 'record', events: [{ type: 'sightings-changed', sightings: [] }] },
+    { kind: 'store', events: [blocked] },
+    { kind: 'store', events: [{ type: 'sightings-changed', sightings: [] }] },
   );
   expect(log.warn).toHaveBeenCalledExactlyOnceWith('migration stalled', {
     request: id,
@@ -82,5 +82,5 @@ it('exports nothing without the key, and does not take a storage error for a fai
 it('starts nothing if the heartbeat is missing', async () => {
   const { heartbeatStore, execute } = await arrange();
   heartbeatStore.read = vi.fn();
-  expect(await execute({ kind: 'record', events: [blocked] }, skip)).not.toHaveProperty('result');
+  expect(await execute({ kind: 'store', events: [blocked] }, skip)).not.toHaveProperty('result');
 });
