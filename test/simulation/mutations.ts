@@ -164,8 +164,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'waits for a source that was taking the cluster back when it stopped responding',
     invariant: 'neverCausesTwoManagers',
     file: 'domain/observation/sightings.ts',
-    search: '!mayHaveCluster(presence) || isOutdated',
-    replacement: "!mayHaveCluster(presence) || isOutdated || presence.kind === 'arriving'",
+    search: '!mayHaveCluster(presence) || isRemovedRecord',
+    replacement: "!mayHaveCluster(presence) || isRemovedRecord || presence.kind === 'arriving'",
   },
   {
     title: "aborts a takeover although the source's precheck failed",

@@ -55,7 +55,7 @@ export function listRecoveryActions(
     hasClusterLocated('other')
   )
     return [];
-  const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+  const isMovingOut = operation.intent?.kind === 'move-out';
   const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
   const actions: RecoveryAction[] = [];
   // A successful operation is repeated only if it was a takeover, and its OCP does not have the cluster after all.

@@ -34,11 +34,13 @@ export interface TransitionEffect {
   readonly step: (input: TransitionInput) => NextStep;
 }
 
+const WAIT: NextStep = { kind: 'wait' };
+
 const storeEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
 
 /** Does nothing until the next observation. */
 export function wait(): TransitionEffect {
-  return { description: 'waits', step: () => ({ kind: 'wait' }) };
+  return { description: 'waits', step: () => WAIT };
 }
 
 /** Lets a stalled migration continue. */
@@ -66,7 +68,7 @@ export function applyTaskRecovery(): TransitionEffect {
 export function retainHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const event = retainHostsInUse(getRemainingHosts(input));
-    return event === undefined ? { kind: 'wait' } : storeEvents(event);
+    return event === undefined ? WAIT : storeEvents(event);
   };
   return { description: 'retains that host', step };
 }
@@ -109,7 +111,7 @@ export function stallOnHosts(): TransitionEffect {
     const blocking = getRemainingHosts(input).filter(isBlockingHost);
     const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
     const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
-    if (stallReason !== undefined && !hasBecomeReadable) return { kind: 'wait' };
+    if (stallReason !== undefined && !hasBecomeReadable) return WAIT;
     return storeEvents({
       type: 'stalled',
       reason: 'hosts-not-deleted',
@@ -153,7 +155,7 @@ export function stallOnMove(): TransitionEffect {
     const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
     if (isMovedExternally({ migration, locations }))
       return storeEvents({ type: 'stalled', reason, locations, failure });
-    return migration.stallReason === reason ? { kind: 'wait' } : storeEvents({ type: 'stalled', reason });
+    return migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason });
   };
   return { description: 'stalls and asks an operator', step };
 }
@@ -163,9 +165,7 @@ export function stallOnTwoManagers(): TransitionEffect {
   return {
     description: 'stalls until someone moves it out of one OCP',
     step: ({ migration, locations }) =>
-      migration.stallReason === reason
-        ? { kind: 'wait' }
-        : storeEvents({ type: 'stalled', reason, locations }),
+      migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason, locations }),
   };
 }
 
@@ -184,7 +184,7 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
   const step = ({ migration, explanation, busyState, hasDelayLasted }: TransitionInput): NextStep => {
     const { stallReason, operation } = migration;
     const keepsReason = reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined;
-    if (stallReason === reason || keepsReason) return { kind: 'wait' };
+    if (stallReason === reason || keepsReason) return WAIT;
     const failure = reason === 'unreachable' ? explanation : busyState;
     return hasDelayLasted ? storeEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
   };
@@ -194,14 +194,14 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
 /** Links the open operation to the task that OCP started for it. */
 export function attachTask(): TransitionEffect {
   const step = ({ task }: TransitionInput) =>
-    task === undefined ? ({ kind: 'wait' } as const) : storeEvents(toAcceptedEvent(task));
+    task === undefined ? WAIT : storeEvents(toAcceptedEvent(task));
   return { description: 'tracks that task', step };
 }
 
 /** Treats a task that someone started in a console as one of Moveout's own. */
 export function adoptTask(): TransitionEffect {
   const step = ({ task }: TransitionInput): NextStep => {
-    if (task === undefined) return { kind: 'wait' };
+    if (task === undefined) return WAIT;
     return storeEvents(
       { type: 'operation-intended', intent: task.intent, lastTaskId: 0 },
       toAcceptedEvent(task),
@@ -217,7 +217,7 @@ function toAcceptedEvent({ id, clusterId }: ObservedTask): MigrationEvent {
 /** Closes an operation that did not take effect, and records where its cluster is. */
 export function abandonOperation(): TransitionEffect {
   const step = ({ migration: { operation }, locations }: TransitionInput): NextStep => {
-    const cluster = operation.kind === 'none' ? '' : operation.intent.cluster;
+    const cluster = operation.intent?.cluster ?? '';
     return storeEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
   };
   return { description: 'closes the operation and records where the cluster is', step };
@@ -229,7 +229,7 @@ export function startOperation(kind: Operation['kind']): TransitionEffect {
     const { destination } = input.migration;
     const cluster =
       kind === 'move-out' ? filterByLocation(input, 'source')[0] : filterByLocation(input, 'none').at(-1);
-    if (cluster === undefined) return { kind: 'wait' };
+    if (cluster === undefined) return WAIT;
     return {
       kind: 'send',
       intent: { kind, cluster, ocp: kind === 'takeover' && destination === 'target' ? 'target' : 'source' },

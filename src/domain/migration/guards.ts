@@ -4,7 +4,7 @@ import type { ClusterLocation } from '../events/events.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
 import { retainHostsInUse } from './approved-hosts.ts';
 import { isOperationDone, isTakenOverByOther, type Observation, type ObservedTask } from './location.ts';
-import { listClustersForHostCheck, type MigrationState } from './migration.ts';
+import { isEveryClusterIn, listClustersForHostCheck, type MigrationState } from './migration.ts';
 
 /** A migration's state, together with what the OCPs currently report about it. */
 export interface TransitionInput extends Observation {
@@ -80,8 +80,7 @@ export function areBackupsRecreated({ migration }: TransitionInput): boolean {
 /** Whether all clusters are in the target, or have returned to the source. */
 export function hasReachedDestination(input: TransitionInput): boolean {
   const { destination, knownLocations } = input.migration;
-  const isReturning =
-    destination === 'source' || Object.values(knownLocations).some((location) => location !== 'source');
+  const isReturning = destination === 'source' || !isEveryClusterIn('source', knownLocations);
   return areAllLocated('target')(input) || (areAllLocated('source')(input) && isReturning);
 }
 
@@ -186,11 +185,12 @@ export function canClearHosts(input: TransitionInput): boolean {
 /** Whether the OCP of the open operation reports too little to tell how far the operation is. */
 export function isOperationUnobservable(input: TransitionInput): boolean {
   const { migration, task, isListed } = input;
-  if (migration.operation.kind === 'none') return false;
+  const { kind } = migration.operation;
+  if (kind === 'none') return false;
   // After a rolled-back task, only the cluster lists show where the cluster is.
-  if (migration.operation.kind === 'task')
+  if (kind === 'task')
     return task === undefined || (task.kind === 'rolled-back' && hasClusterLocated('unknown')(input));
-  return isListed === undefined && !(migration.operation.kind === 'sent' && task !== undefined);
+  return isListed === undefined && !(kind === 'sent' && task !== undefined);
 }
 
 /** Whether the cause of an `unreachable` or `managed-twice` stall has disappeared. */

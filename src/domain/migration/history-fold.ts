@@ -4,10 +4,10 @@ import { addConvertedStrategies } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/spec-hosts.ts';
 import type { Operation, StoredMigrationEvent } from '../events/events.ts';
-import type { MigrationHistory, StallRecord } from './history.ts';
+import type { MigrationHistory, StallDetails } from './history.ts';
 import { listPreviousStrategies } from './history.ts';
 import type { Migration, MigrationState } from './migration.ts';
-import { choosesDestination, hasUnmanagedCluster, mayHaveLeftSource } from './migration.ts';
+import { choosesDestination, hasUnmanagedCluster, isEveryClusterIn, mayHaveLeftSource } from './migration.ts';
 
 /** These events leave a migration at its step, so the step's timers keep running. */
 const SIDE_NOTES: readonly StoredMigrationEvent['type'][] = [
@@ -74,7 +74,7 @@ function foldStallTime(
 function foldFailure(
   { firstFailureAt, firstStallAt }: MigrationHistory,
   migration: MigrationState,
-  stall: StallRecord,
+  stall: StallDetails,
 ): Partial<MigrationHistory> {
   if (mayHaveLeftSource(migration)) return { stall, firstStallAt: firstStallAt ?? stall.at };
   if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
@@ -124,13 +124,15 @@ function foldEventDetails(
   const circumstances = { seq, at, operationBefore: operation, state };
   switch (event.type) {
     case 'scheduled':
-      // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
+      // Passing the preflight checks ends a series of failures to start, unless OCP has rejected the move-out. It
+      // may do so again, and each rejection would otherwise get a new alert and a new deadline.
       return {
         scheduledFor: event.until,
         firstFailureAt: history.stall?.reason === 'rejected' ? history.firstFailureAt : undefined,
       };
     case 'started':
-      // The hosts of a standby that was moved out in a console have already been dealt with.
+      // A new start classifies the hosts again, but only those of clusters in the source. If a standby was moved
+      // out in a console, clearing the list would lose its remaining hosts.
       return {
         startedAt: at,
         remainingHosts: mayHaveLeftSource(before) ? history.remainingHosts : [],
@@ -142,12 +144,11 @@ function foldEventDetails(
     case 'operation-intended': {
       const { intent, lastTaskId, clusterId, status = history.statuses[intent.cluster] } = event;
       const statuses = { ...history.statuses, [intent.cluster]: status };
-      const isFirst = Object.values(before.knownLocations).every((location) => location === 'source');
       return {
         ids: addClusterId(history, intent, clusterId),
         statuses,
         lastTaskId,
-        ...(isFirst && { moveOutSentAt: at }),
+        ...(isEveryClusterIn('source', before.knownLocations) && { moveOutSentAt: at }),
         takeoverSentAt: history.takeoverSentAt ?? (intent.kind === 'takeover' ? at : undefined),
         backupsAwaitedAt: undefined,
       };
@@ -166,12 +167,12 @@ function foldEventDetails(
         backupsFailedAt: event.missingBackups && (history.backupsFailedAt ?? at),
       };
     case 'operation-rolled-back':
-      // Keep the earlier reason: it is more specific.
+      // A rollback that an operator chose is no new stall, and must not replace the failure that led to it.
       return after.stallReason === undefined && history.stall
         ? {}
         : { stall: { ...circumstances, reason: after.stallReason ?? 'task-rolled-back' } };
     case 'operation-confirmed': {
-      const isMoveOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+      const isMoveOut = operation.intent?.kind === 'move-out';
       const removed = isMoveOut && {
         [operation.intent.cluster]: history.ids[operation.intent.cluster]?.source,
       };
@@ -214,10 +215,8 @@ function foldEventDetails(
           : undefined,
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:
-          history.isMoveOutUnconfirmed ||
-          (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
-        ...(operation.kind !== 'none' &&
-          operation.intent.kind === 'takeover' &&
+          history.isMoveOutUnconfirmed || (event.isOcpAbandoned && operation.intent?.kind === 'move-out'),
+        ...(operation.intent?.kind === 'takeover' &&
           after.operation.kind === 'none' && {
             unconfirmedTakeovers: [...(history.unconfirmedTakeovers ?? []), operation.intent.ocp],
           }),

@@ -10,7 +10,7 @@ type OperationRecord =
   | { readonly kind: 'task'; readonly intent: Operation; readonly id: number };
 
 /** Why and when a migration stalled. */
-export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
+export type StallDetails = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
   /** The event's sequence number. Buttons carry it, so a click is denied if a newer failure has occurred. */
   readonly seq: number;
   /** When it failed. For a repeated failure to start, when the first one happened. */
@@ -47,7 +47,7 @@ export interface MigrationHistory {
   /** Why the migration ended, if the event gave a reason. */
   readonly reason?: Failure | undefined;
   /** The most recent stall. It is kept after the migration continues. */
-  readonly stall?: StallRecord;
+  readonly stall?: StallDetails;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
   /** When an operator last repeated a step, unless they have chosen another action or an operation was confirmed since. */

@@ -74,11 +74,10 @@ export function isOcpRequired(
   { destination, knownLocations, operation, stallReason }: MigrationState,
   ocp: OcpRole,
 ): boolean {
-  const hasOperation = operation.kind !== 'none' && operation.intent.ocp === ocp;
   return (
     stallReason === 'managed-twice' ||
     destination === ocp ||
-    hasOperation ||
+    operation.intent?.ocp === ocp ||
     Object.values(knownLocations).includes(ocp)
   );
 }
@@ -100,7 +99,8 @@ export function resolveLocation(
   if (isInSource && isInTarget) return 'both';
   // The source need not respond: someone may have migrated the cluster manually and decommissioned it.
   if (isInTarget && (isInSource === false || migration.stallReason !== 'managed-twice')) return 'target';
-  // A cluster that someone has moved out of the source or a third OCP is reported even if the target is unreachable.
+  // Someone may have moved the cluster out of the source or a third OCP. If an unreachable target made its location
+  // unknown, nobody would be told that it may be unmanaged.
   const known = migration.knownLocations[cluster];
   const hasLeft = (known === 'source' && source === false) || (known === 'other' && !other && !source);
   if (!hasLeft && (isInSource === undefined || isInTarget === undefined)) return 'unknown';
@@ -144,9 +144,8 @@ export function shouldListCluster(
   cluster: string,
   ocp: OcpRole,
 ): boolean {
-  const hasOperation =
-    operation.kind !== 'none' && operation.intent.cluster === cluster && operation.intent.ocp === ocp;
-  // After a move-out the hosts may still name the cluster, which proves nothing.
+  const hasOperation = operation.intent?.cluster === cluster && operation.intent.ocp === ocp;
+  // After a move-out the hosts may still name the cluster, so it would look hidden although it has left.
   if (hasOperation && operation.intent.kind === 'move-out') return false;
   if (hasOperation && operation.kind !== 'sent') return true;
   return knownLocations[cluster] === ocp || (stallReason !== undefined && ocp === 'target');

@@ -12,11 +12,13 @@ import {
 import { isTakenOverByOther } from './location.ts';
 import {
   getRecoveryDestination,
+  isEveryClusterIn,
   leadsToDestination,
   listClustersForHostCheck,
   type MigrationState,
   mayHaveLeftSource,
   type OperationState,
+  type TaskOperation,
 } from './migration.ts';
 
 const NO_OPERATION = { kind: 'none' } as const;
@@ -88,10 +90,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       const { pendingAction, skip } = event;
       if (operation.kind !== 'task' || pendingAction === undefined)
         return { ...unstalled, operation: NO_OPERATION };
-      return {
-        ...unstalled,
-        operation: { ...operation, pendingAction, ...(skip === undefined ? {} : { skip }) },
-      };
+      return { ...unstalled, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
     }
     case 'operation-rejected':
       return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
@@ -122,10 +121,11 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'stalled':
       return {
         ...migration,
-        // A resend that has stalled is an ordinary blocked migration.
+        // If `isResend` stayed set, a blocked resend could be sent later, even while the request is paused.
         operation: operation.kind === 'none' ? NO_OPERATION : operation,
         stallReason: event.reason,
-        // The locations of a `managed-twice` stall are only for the status.
+        // The locations of a `managed-twice` stall are only for the status. As known locations, they would make
+        // the cluster's return to one OCP look like another move in a console.
         knownLocations: {
           ...migration.knownLocations,
           ...(event.reason !== 'managed-twice' && event.locations),
@@ -163,7 +163,7 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   const { operation, destination } = migration;
   if (operation.kind === 'none') throw new Error('no operation was sent');
   const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
-  if (Object.values(knownLocations).every((known) => known === 'source'))
+  if (isEveryClusterIn('source', knownLocations))
     return { ...migration, operation: NO_OPERATION, knownLocations, destination: 'source' };
   const stallReason = isTakenOverByOther(operation.intent, knownLocations)
     ? 'moved-externally'
@@ -186,14 +186,14 @@ function foldRecoveryDecision(
   const destination = getRecoveryDestination(migration, action);
   // While an operation is open, only its result decides where its cluster is.
   const isReliable = ([cluster, location]: [string, ClusterLocation]) =>
-    location !== 'unknown' && !(operation.kind !== 'none' && operation.intent.cluster === cluster);
+    location !== 'unknown' && operation.intent?.cluster !== cluster;
   const knownLocations = {
     ...migration.knownLocations,
     ...Object.fromEntries(Object.entries(locations).filter(isReliable)),
   };
   const sightings = migration.sightings?.filter(({ ocp }) => !waivedOcps?.includes(ocp));
   const next = { ...migration, clusters, destination, knownLocations, sightings, waivedOcps };
-  // With a new destination, the next operation is a different one.
+  // With a new destination, the next operation is a different one, so it must not count as a resend.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? next : { ...next, operation: NO_OPERATION };
   if (isOcpAbandoned && operation.intent.ocp !== destination)
@@ -204,12 +204,12 @@ function foldRecoveryDecision(
     };
   if (operation.kind === 'task') {
     // The OCP has accepted this task, so it is retried or rolled back there first.
-    const pendingAction =
+    const pendingAction: NonNullable<TaskOperation['pendingAction']> =
       action !== 'roll-back' && leadsToDestination(destination, operation.intent) ? 'retry' : 'roll-back';
     // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing.
     if (pendingAction === 'retry' && stallReason !== 'task-failed')
       return { ...next, operation: dropPendingAction(operation, 'roll-back') };
-    return { ...next, operation: { ...operation, pendingAction, ...(skip === undefined ? {} : { skip }) } };
+    return { ...next, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
   }
   // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
   // operator has checked that it was not accepted.

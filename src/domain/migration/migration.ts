@@ -20,7 +20,7 @@ export type OperationState =
    * `isResend`: an operator asked to send the last move-out again, even if the request is paused or
    * canceled.
    */
-  | { readonly kind: 'none'; readonly isResend?: true }
+  | { readonly kind: 'none'; readonly intent?: undefined; readonly isResend?: true }
   /**
    * Stored before the request is sent. Until Moveout finds the task, it does not know whether OCP accepted
    * it.
@@ -103,12 +103,13 @@ export function mayHaveLeftSource({
 }: MigrationState): boolean {
   if (stallReason === 'managed-twice') return true;
   const hasOperation = operation.kind !== 'none' || operation.isResend === true;
-  // A migration that is rolling back counts as having left until it ends.
-  return (
-    hasOperation ||
-    destination === 'source' ||
-    Object.values(knownLocations).some((location) => location !== 'source')
-  );
+  // A rollback counts as having left until it ends. Once its clusters are back, it would otherwise look like a
+  // migration that has yet to start.
+  return hasOperation || destination === 'source' || !isEveryClusterIn('source', knownLocations);
+}
+
+export function isEveryClusterIn(role: OcpRole, locations: ClusterLocations): boolean {
+  return Object.values(locations).every((location) => location === role);
 }
 
 /** Whether the migration has no outcome yet. */
@@ -195,7 +196,8 @@ export function getRecoveryDestination(
 export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
   if (stallReason === undefined) return undefined;
-  // The source may still manage the cluster. Without a target nothing competes with it, and it cannot be waived.
+  // The source may still manage the cluster. Without a target, the operator must not continue without the source,
+  // because only it can confirm the move-out.
   if (action === 'roll-forward' && migration.approvedDestination === 'target') return 'source';
   const destination = getRecoveryDestination(migration, action);
   // Retrying a move-out takes nothing over, and it cannot finish until the source responds.

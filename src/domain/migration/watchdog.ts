@@ -29,7 +29,7 @@ export function isUnderControl(
   const isManaged = (key: string) => !['none', 'unknown'].includes(locations[key] ?? 'unknown');
   const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
   const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
-  // Before the move-out, the source's word is enough, even if the target does not respond.
+  // An unreachable target makes the location unknown, which would raise an alert for a cluster that never left.
   const isWaitingInSource = isPending(migration) && areAllInSource === true;
   return isTaskRunning || isDeletingHost || isWaitingInSource || migration.clusters.every(isManaged);
 }
@@ -43,9 +43,10 @@ export function findIdleSince(
   if (watchedSince === undefined || !isWatched(migration, locations)) return undefined;
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
   const { progressAt = watchedSince, decidedAt = '' } = migration.history;
-  // An event may be stored long after its cause, so it only stands in for what happened before this process looked.
+  // An event may be stored long after its cause, and would then postpone the alert. Its time therefore counts only
+  // if it is older than this process's first look.
   const seenAt = underControlAt ?? (progressAt < watchedSince ? progressAt : watchedSince);
-  // A stored time is in the future if the clock has been set back since.
+  // If the clock has been set back since a decision, its time is in the future and would postpone the alert.
   const since = decidedAt > seenAt && getAgeMs(decidedAt) >= 0 ? decidedAt : seenAt;
   return getAgeMs(since) >= MAX_IDLE_MS + GRACE_MS && getAgeMs(watchedSince) >= GRACE_MS ? since : undefined;
 }
@@ -55,7 +56,7 @@ export function isWatched(
   { approvedDestination, operation, knownLocations, stallReason }: MigrationState,
   observed: ClusterLocations = {},
 ): boolean {
-  const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+  const isMovingOut = operation.intent?.kind === 'move-out';
   const isGone = [knownLocations, observed].some((locations) => Object.values(locations).includes('none'));
   return approvedDestination === 'target' && stallReason === undefined && (isMovingOut || isGone);
 }

@@ -9,7 +9,7 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getTakeoverTime, listPreviousStrategies } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { MigrationRequest } from '../request/request.ts';
-import { attempt, read, type Snapshot } from './snapshot.ts';
+import { deriveIfKnown, read, type Snapshot } from './snapshot.ts';
 
 interface BackupCheckContext {
   readonly snapshot: Snapshot;
@@ -27,8 +27,9 @@ export function checkBackups(context: BackupCheckContext, earlier: BackupCheck |
   const { snapshot, migration, clusterSpec, record } = context;
   const previous = listPreviousStrategies(migration.history, clusterSpec);
   if (previous.length === 0) return { backups: {} };
-  const answer = attempt(() => read(snapshot, { kind: 'first-backups', ocp: record.ocp, id: record.id }));
-  const report = 'value' in answer ? answer.value : undefined;
+  const report = deriveIfKnown(() =>
+    read(snapshot, { kind: 'first-backups', ocp: record.ocp, id: record.id }),
+  );
   const tenants = report?.firstBackups?.map(({ scope }) => scope) ?? [];
   const strategies = addConvertedStrategies(previous, [...Object.keys(earlier?.backups ?? {}), ...tenants]);
   const backups: Record<string, ObservedBackup> = {};
@@ -72,11 +73,13 @@ function readTaskFailure(
   isLogSafe: boolean,
 ): string | undefined {
   if (taskId === undefined) return undefined;
-  const task = attempt(() => read(snapshot, { kind: 'task', ocp, id: taskId }));
-  if (!('value' in task) || task.value?.state !== 'failed') return undefined;
-  const subtask = task.value.subtasks.find(({ status }) => status === 'FAILED');
-  if (subtask === undefined) return task.value.status;
+  const task = deriveIfKnown(() => read(snapshot, { kind: 'task', ocp, id: taskId }));
+  if (task?.state !== 'failed') return undefined;
+  const subtask = task.subtasks.find(({ status }) => status === 'FAILED');
+  if (subtask === undefined) return task.status;
   const query = { ocp, id: subtask.id, taskId, requestId: request.id, cluster: getClusterKey(clusterSpec) };
-  const log = attempt(() => (isLogSafe ? read(snapshot, { kind: 'subtask-failure', ...query }) : undefined));
-  return `${subtask.name}: ${('value' in log && log.value?.detail) || subtask.status}`;
+  const log = deriveIfKnown(() =>
+    isLogSafe ? read(snapshot, { kind: 'subtask-failure', ...query }) : undefined,
+  );
+  return `${subtask.name}: ${log?.detail || subtask.status}`;
 }

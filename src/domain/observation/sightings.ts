@@ -37,7 +37,7 @@ export function updateSightings(
   if (!isThirdOcp && !isCompetitor(migration, report)) return sightings;
   if (isSighting(migration, report))
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
-  // An OCP that is restarting also returns an empty list.
+  // An empty list ends no sighting, because an OCP that is restarting returns one although it has the cluster.
   const hasEnded = isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
   return hasEnded ? others : sightings;
 }
@@ -47,9 +47,9 @@ function isSighting(
   { ocp, role, key, presence }: PresenceReport,
 ): boolean {
   // A list that shows the very record that Moveout's move-out has removed is out of date.
-  const isOutdated =
+  const isRemovedRecord =
     role === 'source' && presence.record !== undefined && presence.record.id === history.removedIds[key];
-  if (!mayHaveCluster(presence) || isOutdated) return false;
+  if (!mayHaveCluster(presence) || isRemovedRecord) return false;
   // An operator's waiver covers doubts, but not an OCP that is seen at work.
   const isAtWork = isManaging(presence) || ('task' in presence && presence.task.state === 'running');
   return isAtWork || !waivedOcps?.includes(ocp);
@@ -62,7 +62,7 @@ export function isSightingUnresolved(
   report: PresenceReport,
 ): boolean {
   const { role, presence } = report;
-  // The table deals with a task in the source or the target.
+  // A takeover in the source or the target needs no wait here, because the transition table follows its task.
   const isExplained = isManaging(presence) || (presence.kind === 'arriving' && role !== undefined);
   return isCompetitor(migration, report) && !isExplained && findSighting(sightings, report) !== undefined;
 }

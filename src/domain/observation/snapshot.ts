@@ -135,6 +135,12 @@ export function attempt<Value>(derive: () => Value): ReadResult<Value> {
   }
 }
 
+/** Runs `derive`, and returns `undefined` if it needs a fact that is unknown. */
+export function deriveIfKnown<Value>(derive: () => Value): Value | undefined {
+  const result = attempt(derive);
+  return 'value' in result ? result.value : undefined;
+}
+
 /** Like `map`, but asks for the missing reads of all items together, so that they run in parallel. */
 export function readEach<Item, Value>(items: readonly Item[], derive: (item: Item) => Value): Value[] {
   const missing: Query[] = [];

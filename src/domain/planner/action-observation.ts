@@ -2,7 +2,7 @@ import { sortBy } from '../../lib/sorting.ts';
 import type { CurrentLocations } from '../actions/actions.ts';
 import type { ActionKind } from '../events/events.ts';
 import { findCompetingOcp } from '../migration/migration.ts';
-import { getOcpName } from '../request/request.ts';
+import { getResponsibleOcp } from './delays.ts';
 import type { MigrationMemory } from './memory.ts';
 import { observeMigration } from './observation.ts';
 import type { PlannerContext } from './plan.ts';
@@ -28,7 +28,7 @@ export function observeForAction(
   const unreachableOcps =
     competingRole === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== receivingOcp);
   const isOperationOcpUnreachable =
-    operation.kind !== 'none' && unreachableOcps.includes(getOcpName(request.spec, operation.intent.ocp));
+    operation.kind !== 'none' && unreachableOcps.includes(getResponsibleOcp(context));
   return {
     current: { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable },
     memory,

@@ -2,7 +2,8 @@
 
 import { sortBy } from '../../lib/sorting.ts';
 import { isClusterScope } from '../backup/backup-scope.ts';
-import { addConvertedStrategies } from '../backup/previous-strategy.ts';
+import type { BackupStrategy } from '../backup/backup-strategy.ts';
+import { addConvertedStrategies, type PreviousStrategy } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { MigrationEvent } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
@@ -10,54 +11,43 @@ import { listPreviousStrategies } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import { isManaging } from '../observation/presence.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
-import { attempt, read, readEach } from '../observation/snapshot.ts';
+import { deriveIfKnown, read, readEach } from '../observation/snapshot.ts';
 import { isBackupWaived } from '../request/unapproved-results.ts';
 import { type ArrivedCluster, type BackupStep, observeBackup, planFirstBackups } from './first-backups.ts';
-import type { MigrationMemory } from './memory.ts';
+import { getAttemptKey, getLastAttempt, type MigrationMemory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, store } from './plan.ts';
 
-type Attempts = NonNullable<MigrationMemory['backups']>;
+type AttemptState = 'due' | 'not-ready' | 'failed' | 'setting-up' | 'set';
 
 /**
  * Sends one missing strategy after another, and then starts their first backups. The migration stalls if an approved
  * one is rejected, or still missing after five minutes. Any other one becomes a follow-up.
  */
-export function planBackups(context: PlannerContext, { reports, locations }: DetailedObservation): Plan {
-  const { migration, timeouts, wallClock } = context;
+export function planBackups(input: PlannerContext, { reports, locations }: DetailedObservation): Plan {
+  const { migration, timeouts } = input;
   const clusters = listArrivedClusters(migration, reports);
   if (migration.stallReason === 'backups-failed')
-    return hasMissingBackupChanged(context, clusters) ? planNewAttempt() : { waitMs: timeouts.stalledPollMs };
+    return hasMissingBackupChanged(input, clusters) ? planNewAttempt() : { waitMs: timeouts.stalledPollMs };
 
-  const { backupsAwaitedAt } = migration.history;
-  const isOverdue =
-    backupsAwaitedAt !== undefined &&
-    Math.abs(wallClock.getTime() - Date.parse(backupsAwaitedAt)) >= timeouts.stallAfterMs;
-  const attempts = listAttempts(context);
-  const memory = { backups: attempts };
-  const steps = readEach(clusters, (cluster): BackupStep[] => {
-    const result = attempt(() => {
-      const step = planStrategies(context, cluster, { attempts, isOverdue });
-      if (Array.isArray(step)) return [step];
-      return [
-        step,
-        ...planFirstBackups(context, cluster, (scope) => attempts[getAttemptKey(cluster.key, scope)]),
-      ];
-    });
-    return 'value' in result ? result.value : ['waiting'];
-  }).flat();
+  const memory = { ...input.memory, backups: listAttempts(input) };
+  const context = { ...input, memory };
+  const steps = readEach(clusters, (cluster) => planSetup(context, cluster)).flat();
   const commands = steps.find((step) => Array.isArray(step));
   if (commands !== undefined) return { commands, memory };
-  const isWaiting = steps.includes('waiting');
-  if (isWaiting && backupsAwaitedAt === undefined) return { ...store({ type: 'backups-awaited' }), memory };
-  if (isWaiting && !isOverdue) return { waitMs: timeouts.retryDelayMs, memory };
+
+  const isUnfinished = steps.includes('waiting');
+  // The start of the wait is stored, so that a restart does not prolong it.
+  if (isUnfinished && migration.history.backupsAwaitedAt === undefined)
+    return { ...store({ type: 'backups-awaited' }), memory };
+  if (isUnfinished && !isSetupOverdue(context)) return { waitMs: timeouts.retryDelayMs, memory };
 
   const missingBackups = readEach(clusters, (cluster) =>
-    listMissingBackups(context, cluster, { attempts, isWaiting }),
+    listMissingBackups(context, cluster, isUnfinished),
   ).flat();
   return store(
-    ...clusters.flatMap((cluster) => explainStrategies(cluster, attempts)),
+    ...clusters.flatMap((cluster) => explainFailedAttempts(context, cluster)),
     missingBackups.length === 0
       ? { type: 'backups-recreated' }
       : { type: 'stalled', reason: 'backups-failed', missingBackups, locations },
@@ -79,27 +69,6 @@ function listArrivedClusters(
   });
 }
 
-/** Lists the approved backups that the target has rejected, or for which Moveout is still waiting. */
-function listMissingBackups(
-  context: PlannerContext,
-  cluster: ArrivedCluster,
-  { attempts, isWaiting }: { readonly attempts: Attempts; readonly isWaiting: boolean },
-): FollowUpRef[] {
-  const { request, migration } = context;
-  if (cluster.listed.ocp !== request.spec.target) return [];
-  return cluster.strategies.flatMap((strategy) => {
-    const { scope, summary, firstBackup } = strategy;
-    const last = attempts[getAttemptKey(cluster.key, scope)];
-    const isRejected = (last !== undefined && !('set' in last)) || firstBackup?.rejection !== undefined;
-    const isHeldBack = isClusterScope(scope) && last === undefined && Object.keys(attempts).length > 0;
-    if (summary === undefined || !(isRejected || isHeldBack || isWaiting)) return [];
-    const kind = observeBackup(context, cluster, strategy);
-    if (kind === 'on' || kind === 'backup-pending') return [];
-    const missing = { kind, cluster: cluster.key, scope };
-    return isBackupWaived(request, migration, missing) ? [] : missing;
-  });
-}
-
 /** Whether one of the backups that the migration stalled on has changed, or someone has returned its cluster. */
 function hasMissingBackupChanged(context: PlannerContext, clusters: readonly ArrivedCluster[]): boolean {
   const { missingBackups = [] } = context.migration.history.stall ?? {};
@@ -116,66 +85,140 @@ function hasMissingBackupChanged(context: PlannerContext, clusters: readonly Arr
   );
 }
 
-const getAttemptKey = (cluster: string, scope: string) => `${cluster} ${scope}`;
-
 /** Adds the result of the last write. Without a response, the strategy is sent again like one that OCP is not ready for. */
-function listAttempts({ memory, result, snapshot }: PlannerContext): Attempts {
-  const attempts = memory.backups ?? {};
-  if (result?.write.kind !== 'create-strategy') return attempts;
+function listAttempts({ memory, result, snapshot }: PlannerContext): MigrationMemory['backups'] {
+  if (result?.write.kind !== 'create-strategy') return memory.backups;
   const outcome = (result.outcome === 'accepted' && result.strategy) || { obstacle: 'not-ready' };
   const key = getAttemptKey(result.write.cluster, result.write.strategy.scope);
-  return { ...attempts, [key]: { ...outcome, at: snapshot.startedAt } };
+  return { ...memory.backups, [key]: { ...outcome, at: snapshot.startedAt } };
 }
 
-function planStrategies(
-  { snapshot, request, migration }: PlannerContext,
+/** Plans a cluster's strategies and, once there is none to send, its first backups. After a failed read, it waits. */
+function planSetup(context: PlannerContext, cluster: ArrivedCluster): BackupStep[] {
+  const steps = deriveIfKnown(() => {
+    const step = planStrategies(context, cluster);
+    return Array.isArray(step) ? [step] : [step, ...planFirstBackups(context, cluster)];
+  });
+  return steps ?? ['waiting'];
+}
+
+/** Plans the next strategy to send. Tenants come first, because they would otherwise inherit the cluster's. */
+function planStrategies(context: PlannerContext, cluster: ArrivedCluster): BackupStep {
+  const {
+    key,
+    listed: { ocp, id },
+  } = cluster;
+  const missing = listMissingStrategies(context, cluster);
+  const tenantStrategies = missing.filter(({ scope }) => !isClusterScope(scope));
+  const mustHoldBack = tenantStrategies.some(({ scope }) => blocksClusterStrategy(context, cluster, scope));
+  const candidates = mustHoldBack
+    ? tenantStrategies
+    : sortBy(missing, ({ scope }) => Number(isClusterScope(scope)));
+
+  const strategy = candidates.find(({ scope }) => classifyAttempt(context, cluster, scope) === 'due');
+  if (strategy !== undefined)
+    return [{ kind: 'send', write: { kind: 'create-strategy', ocp, clusterId: id, cluster: key, strategy } }];
+  return candidates.some(({ scope }) => isAwaited(classifyAttempt(context, cluster, scope)))
+    ? 'waiting'
+    : 'done';
+}
+
+/** Lists the saved strategies that the cluster does not have yet. */
+function listMissingStrategies(
+  { snapshot, request }: PlannerContext,
   { key, strategies, listed: { ocp, id } }: ArrivedCluster,
-  { attempts, isOverdue }: { readonly attempts: Attempts; readonly isOverdue: boolean },
-): BackupStep {
-  const { strategies: existing, unreadable, coversAllTenants } = read(snapshot, { kind: 'backups', ocp, id });
+): BackupStrategy[] {
+  const { strategies: existing, coversAllTenants } = read(snapshot, { kind: 'backups', ocp, id });
+  const existingScopes = existing.map(({ scope }) => scope);
   const saved = read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key] ?? [];
   // Sending the cluster's strategy again could overwrite the tenant strategies that OCP has made of it.
   const isConverted =
     coversAllTenants &&
-    addConvertedStrategies(
-      strategies,
-      existing.map(({ scope }) => scope),
-    ).some((strategy) => strategy.isConverted);
+    addConvertedStrategies(strategies, existingScopes).some((strategy) => strategy.isConverted);
   // Only settings that match the signed events are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
-  const missing = saved.filter(
+  return saved.filter(
     ({ scope, summary }) =>
       strategies.some((strategy) => strategy.scope === scope && strategy.summary === summary) &&
       !(isConverted && isClusterScope(scope)) &&
-      !existing.some((strategy) => strategy.scope === scope),
+      !existingScopes.includes(scope),
   );
-  let isWaiting = false;
-  let lacksApproved = false;
-  // Tenant strategies come first, because the tenants would otherwise inherit the cluster's.
-  for (const strategy of sortBy(missing, ({ scope }) => Number(isClusterScope(scope)))) {
-    if (isClusterScope(strategy.scope) && (lacksApproved || (isWaiting && !isOverdue))) break;
-    const last = attempts[getAttemptKey(key, strategy.scope)];
-    const isNotReady = last !== undefined && 'obstacle' in last && last.obstacle === 'not-ready';
-    if (last === undefined || (isNotReady && last.at < snapshot.startedAt))
-      return [
-        {
-          kind: 'send',
-          write: { kind: 'create-strategy', ocp, clusterId: id, cluster: key, strategy },
-        },
-      ];
-    lacksApproved ||=
-      !('set' in last) &&
-      ocp === request.spec.target &&
-      !isBackupWaived(request, migration, { kind: 'backups-off', cluster: key, scope: strategy.scope });
-    // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
-    isWaiting ||= isNotReady || ('set' in last && last.set.taskId !== undefined && unreadable.length === 0);
-  }
-  return isWaiting ? 'waiting' : 'done';
 }
 
-function explainStrategies({ key, strategies }: ArrivedCluster, attempts: Attempts): MigrationEvent[] {
+/** Returns how far a missing strategy has come. One that OCP was not ready for is due again in the next snapshot. */
+function classifyAttempt(
+  { memory, snapshot }: PlannerContext,
+  { key, listed: { ocp, id } }: ArrivedCluster,
+  scope: string,
+): AttemptState {
+  const last = getLastAttempt(memory, key, scope);
+  if (last === undefined) return 'due';
+  if ('obstacle' in last && last.obstacle === 'not-ready')
+    return last.at < snapshot.startedAt ? 'due' : 'not-ready';
+  if (!('set' in last)) return 'failed';
+  // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
+  const { unreadable } = read(snapshot, { kind: 'backups', ocp, id });
+  return last.set.taskId !== undefined && unreadable.length === 0 ? 'setting-up' : 'set';
+}
+
+function isAwaited(state: AttemptState): boolean {
+  return state === 'not-ready' || state === 'setting-up';
+}
+
+/** Whether the cluster's strategy must wait for a tenant's, which is still awaited, or was approved and not set. */
+function blocksClusterStrategy(context: PlannerContext, cluster: ArrivedCluster, scope: string): boolean {
+  const { request, migration } = context;
+  const state = classifyAttempt(context, cluster, scope);
+  if (isAwaited(state) && !isSetupOverdue(context)) return true;
+  return (
+    (state === 'failed' || state === 'not-ready') &&
+    cluster.listed.ocp === request.spec.target &&
+    !isBackupWaived(request, migration, { kind: 'backups-off', cluster: cluster.key, scope })
+  );
+}
+
+function isSetupOverdue({ migration, timeouts, wallClock }: PlannerContext): boolean {
+  const { backupsAwaitedAt } = migration.history;
+  if (backupsAwaitedAt === undefined) return false;
+  return Math.abs(wallClock.getTime() - Date.parse(backupsAwaitedAt)) >= timeouts.stallAfterMs;
+}
+
+/** Lists the approved backups that have failed in the target. If the setup is unfinished, any that is not on counts. */
+function listMissingBackups(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  isUnfinished: boolean,
+): FollowUpRef[] {
+  const { request, migration } = context;
+  if (cluster.listed.ocp !== request.spec.target) return [];
+  return cluster.strategies.flatMap((strategy) => {
+    const { scope, summary } = strategy;
+    if (summary === undefined || !(isUnfinished || hasSetupFailed(context, cluster, strategy))) return [];
+    const kind = observeBackup(context, cluster, strategy);
+    if (kind === 'on' || kind === 'backup-pending') return [];
+    const missing = { kind, cluster: cluster.key, scope };
+    return isBackupWaived(request, migration, missing) ? [] : missing;
+  });
+}
+
+/** Whether a strategy or its first backup has failed, or it is the cluster's strategy and only others were sent. */
+function hasSetupFailed(
+  { memory }: PlannerContext,
+  { key }: ArrivedCluster,
+  { scope, firstBackup }: PreviousStrategy,
+): boolean {
+  if (firstBackup?.rejection !== undefined) return true;
+  const last = getLastAttempt(memory, key, scope);
+  return last === undefined ? isClusterScope(scope) && memory.backups !== undefined : !('set' in last);
+}
+
+/** Builds the events that store why strategies were not recreated. */
+function explainFailedAttempts(
+  { memory }: PlannerContext,
+  { key, strategies }: ArrivedCluster,
+): MigrationEvent[] {
   return strategies.flatMap((strategy) => {
-    const last = attempts[getAttemptKey(key, strategy.scope)];
+    const last = getLastAttempt(memory, key, strategy.scope);
     if (last === undefined || 'set' in last) return [];
     const reason = 'rejected' in last ? { rejection: last.rejected } : { obstacle: last.obstacle };
     return { type: 'strategy-updated', cluster: key, strategy: { ...strategy, ...reason } };

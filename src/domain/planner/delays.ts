@@ -23,8 +23,8 @@ export function hasDelayLasted(context: PlannerContext, since = context.memory.d
  */
 export function isOverdue({ memory, timeouts }: PlannerContext, waitedMs: number, limitMs: number): boolean {
   const { waitBeforeRestartMs = 0, surprises = [] } = memory;
-  const isConfirmed = waitedMs >= timeouts.debounceMs && surprises.length === 0;
-  return waitedMs + (isConfirmed ? waitBeforeRestartMs : 0) >= limitMs;
+  const countsEarlierWait = waitedMs >= timeouts.debounceMs && surprises.length === 0;
+  return waitedMs + (countsEarlierWait ? waitBeforeRestartMs : 0) >= limitMs;
 }
 
 /** Notes a failure for the card, and tries again shortly. */
@@ -43,7 +43,7 @@ export function planRetry({ migration, memory, timeouts, now }: PlannerContext, 
 export function planOutage(context: PlannerContext, cause: Failure, since?: number): Plan {
   const { ocp = getResponsibleOcp(context), origin } = cause;
   const failure = { ...getFailureDescription(cause), ocp, ...(origin && { origin }) };
-  // A single precheck can hang for longer than the limit.
+  // A single precheck can hang for longer than the limit. Counting from its failure would double the time to the stall.
   const start = since ?? context.memory.delay?.since ?? context.snapshot.startedAt;
   return hasDelayLasted(context, start) && context.migration.stallReason !== 'unreachable'
     ? store({ type: 'stalled', reason: 'unreachable', failure })
@@ -52,7 +52,7 @@ export function planOutage(context: PlannerContext, cause: Failure, since?: numb
 
 /** Returns the name of the open operation's OCP, or else of the source. */
 export function getResponsibleOcp({ request, migration: { operation } }: PlannerContext): string {
-  return getOcpName(request.spec, operation.kind === 'none' ? 'source' : operation.intent.ocp);
+  return getOcpName(request.spec, operation.intent?.ocp ?? 'source');
 }
 
 /** Returns the backoff after one more write that was not sent. It doubles, because each attempt stores events. */

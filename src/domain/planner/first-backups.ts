@@ -1,14 +1,14 @@
 /** Starts the first backups that a target needs before it runs the recreated strategies of tenants. */
 
 import { CLUSTER_SCOPE } from '../backup/backup-scope.ts';
-import type { BackupOutcome } from '../backup/backup-strategy.ts';
 import { classifyBackup, type ObservedBackup } from '../backup/observed-backup.ts';
 import { addConvertedStrategies, type PreviousStrategy } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getFailureDescription } from '../failure/failure.ts';
 import { getTakeoverTime } from '../migration/history.ts';
-import { attempt, read } from '../observation/snapshot.ts';
+import { deriveIfKnown, read } from '../observation/snapshot.ts';
+import { getLastAttempt } from './memory.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import type { Write, WriteResult } from './write.ts';
 
@@ -28,14 +28,8 @@ type BackupWrite = Extract<Write, { kind: 'start-backup' }>;
 /**
  * Plans each approved first backup that Moveout has not asked for yet. The approval covers only the target, so a
  * rollback starts none.
- *
- * @param getOutcome Returns what became of the last attempt to recreate a strategy, if that is remembered.
  */
-export function planFirstBackups(
-  context: PlannerContext,
-  cluster: ArrivedCluster,
-  getOutcome: (scope: string) => BackupOutcome | undefined,
-): BackupStep[] {
+export function planFirstBackups(context: PlannerContext, cluster: ArrivedCluster): BackupStep[] {
   const { startsFirstBackups, target } = context.request.spec;
   const { clusterSpec, strategies, listed } = cluster;
   if (!startsFirstBackups || listed.ocp !== target || clusterSpec.backups.firstBackups.length === 0)
@@ -47,7 +41,7 @@ export function planFirstBackups(
     report.strategies.map(({ scope }) => scope),
   )
     .filter(({ scope, firstBackup }) => !firstBackup && clusterSpec.backups.firstBackups.includes(scope))
-    .map((strategy) => planFirstBackup(context, cluster, strategy, getOutcome(getSavedScope(strategy))));
+    .map((strategy) => planFirstBackup(context, cluster, strategy));
 }
 
 /** Returns the scope of the source's strategy from which this one was made. */
@@ -61,24 +55,22 @@ export function observeBackup(
   { listed: { ocp, id } }: ArrivedCluster,
   strategy: PreviousStrategy,
 ): ObservedBackup {
-  const report = attempt(() => read(snapshot, { kind: 'first-backups', ocp, id }));
+  const report = deriveIfKnown(() => read(snapshot, { kind: 'first-backups', ocp, id }));
   const takeoverAt = getTakeoverTime(migration.history, request.requestedAt);
-  return 'value' in report
-    ? classifyBackup(strategy, report.value, { takeoverAt, now: wallClock })
-    : 'backups-unknown';
+  return report ? classifyBackup(strategy, report, { takeoverAt, now: wallClock }) : 'backups-unknown';
 }
 
 function planFirstBackup(
   context: PlannerContext,
   cluster: ArrivedCluster,
   previous: PreviousStrategy,
-  outcome: BackupOutcome | undefined,
 ): BackupStep {
   const { request, snapshot, memory, now, wallClock } = context;
   const { key, listed } = cluster;
   const { ocp, id } = listed;
   if (memory.backoff !== undefined && now <= memory.backoff.until) return 'waiting';
-  const setup = outcome !== undefined && 'set' in outcome ? outcome.set : undefined;
+  const last = getLastAttempt(memory, key, getSavedScope(previous));
+  const setup = last !== undefined && 'set' in last ? last.set : undefined;
   if (setup?.taskId && read(snapshot, { kind: 'task', ocp, id: setup.taskId })?.state === 'running')
     return 'waiting';
 
@@ -88,7 +80,8 @@ function planFirstBackup(
   const hasScope = (item: { readonly scope: string }) => item.scope === previous.scope;
   const tenant = report.firstBackups?.find(hasScope);
   const current = report.strategies.find(hasScope);
-  // If the target masks the storage key, the saved settings stand in, but only for the strategy that was made from them.
+  // If the target masks the storage key, the saved settings are sent instead. That is safe only for the strategy that
+  // was made from them: any other may use another storage.
   const withKeys = current?.isKeyMissing
     ? read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
         ({ scope, summary }) => scope === getSavedScope(previous) && (setup || summary === current.summary),
@@ -115,7 +108,7 @@ export function planAfterFirstBackup(
   result: WriteResult,
 ): Plan | undefined {
   if (result.outcome === 'not-sent') {
-    // The interval does not grow, because the migration waits for only five minutes.
+    // The interval does not grow, because the migration would stall after five minutes with too few attempts made.
     const {
       now,
       timeouts: { stalledPollMs: intervalMs },

@@ -64,7 +64,7 @@ export interface MigrationMemory extends LastObservation {
   readonly backups?: Readonly<Record<string, BackupOutcome & { readonly at: number }>> | undefined;
   /** Since when the watchdog has covered the migration, and when it was last seen under control; see watchdog.ts. */
   readonly watchedSince?: number | undefined;
-  readonly underControlAt?: number;
+  readonly underControlAt?: number | undefined;
   /** The last transition other than a wait. It is logged only when it changes. */
   readonly transition?: string | undefined;
   /** When a waiting migration is to be observed again. */
@@ -73,6 +73,16 @@ export interface MigrationMemory extends LastObservation {
 
 /** The memory of a request, by migration index. */
 export type Memory = Readonly<Record<number, MigrationMemory>>;
+
+/** Returns a strategy's key in {@link MigrationMemory.backups}. */
+export function getAttemptKey(cluster: string, scope: string): string {
+  return `${cluster} ${scope}`;
+}
+
+/** Returns what became of the last attempt to recreate a strategy, if that is remembered. */
+export function getLastAttempt({ backups }: MigrationMemory, cluster: string, scope: string) {
+  return backups?.[getAttemptKey(cluster, scope)];
+}
 
 /** Returns `previous` if it times the same condition, and otherwise starts a new timer. */
 export function trackCondition(condition: string, now: number, previous?: Timer): Timer {

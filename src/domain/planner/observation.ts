@@ -23,6 +23,7 @@ import {
   findBusyState,
   findLeftover,
   getDatabaseStates,
+  hasJustMovedOut,
   isRecordListed,
   listMissingClusters,
   listReturns,
@@ -101,7 +102,8 @@ function observeTask(
       ? skipLists(context)
       : observeListsWithTask(context, operation, task);
   return {
-    // A surprise in the lists delays decisions about a task that has stopped, but does not hide its progress.
+    // Debouncing removes the task while the lists show a surprise. A task that is progressing would then look
+    // unobservable, so it is put back.
     observation: isProgressing ? { ...observation, task } : observation,
     memory: { ...memory, task: ocpTask },
   };
@@ -170,18 +172,11 @@ function trackSurprises({ migration, memory, now }: PlannerContext, observation:
   );
 }
 
-function hasUnexpectedEmptyList(
-  { knownLocations, operation }: Migration,
-  { task, reports }: DetailedObservation,
-): boolean {
+function hasUnexpectedEmptyList(migration: Migration, { task, reports }: DetailedObservation): boolean {
   // A move-out that has succeeded explains an empty list, unless its success was inferred from that very list.
-  const releasedCluster =
-    operation.kind === 'succeeded' && operation.intent.kind === 'move-out'
-      ? operation.intent.cluster
-      : undefined;
   const shouldList = ({ key, role }: PresenceReport) =>
     (task?.isInferred && task.intent.ocp === role) ||
-    (knownLocations[key] === (role ?? 'other') && key !== releasedCluster);
+    (migration.knownLocations[key] === (role ?? 'other') && !hasJustMovedOut(migration, key));
   return reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
 }
 
@@ -220,6 +215,7 @@ function locateClusters(context: PlannerContext): ObservationResult {
   const locations = resolveLocations(migration, reports, contested);
   const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
   const managedElsewhere = thirdOcpReports.filter(({ presence }) => isManaging(presence));
+  const [firstElsewhere] = managedElsewhere;
   const tasks = sourceAndTarget.flatMap((report) => toListedTask(report) ?? []);
   return {
     observation: {
@@ -231,7 +227,7 @@ function locateClusters(context: PlannerContext): ObservationResult {
       isListed: isRecordListed(migration, sourceAndTarget),
       busyState: findBusyState(migration, sourceAndTarget),
       areAllInSource: reports.every(({ role, presence }) => role !== 'source' || isManaging(presence)),
-      thirdOcp: managedElsewhere[0] && { ocp: managedElsewhere[0].ocp, cluster: managedElsewhere[0].key },
+      thirdOcp: firstElsewhere && { ocp: firstElsewhere.ocp, cluster: firstElsewhere.key },
       leftover: findLeftover(sourceAndTarget),
       isUnconfirmed: hasCompetingTask(migration, tasks),
       unstoredEvents: [...events, ...listReturns(migration, sourceAndTarget)],

@@ -78,23 +78,30 @@ function planWith(
 }
 
 function planNextStep(context: PlannerContext, observation: DetailedObservation): Plan {
-  const { migration, snapshot } = context;
+  const { migration } = context;
   if (observation.unstoredEvents.length > 0) return store(...observation.unstoredEvents);
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
-  // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
-  const isFirstLook = isPending(migration) && context.memory.underControlAt === undefined;
-  const progress =
-    isFirstLook || isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
+  const underControlAt = getUnderControlTime(context, input);
   const waiting = planWaiting(context, observation);
-  if (waiting !== undefined) return { ...remember(progress, waiting), basis: observation };
+  if (waiting !== undefined) return { ...remember({ underControlAt }, waiting), basis: observation };
 
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  const plan = planWith(context, { hostWait, transition, ...progress }, (updatedContext) =>
+  const plan = planWith(context, { hostWait, transition, underControlAt }, (updatedContext) =>
     planStep(updatedContext, step, input),
   );
   return { ...plan, basis: { ...observation, transition: step.transition } };
+}
+
+/** Returns when the watchdog last saw the migration under control. */
+function getUnderControlTime(
+  { migration, memory, snapshot }: PlannerContext,
+  observation: DetailedObservation,
+) {
+  if (isUnderControl(migration, observation)) return snapshot.startedAt;
+  // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
+  return memory.underControlAt ?? (isPending(migration) ? snapshot.startedAt : undefined);
 }
 
 function planStep(context: PlannerContext, step: NextStep, observation: DetailedObservation): Plan {

@@ -13,7 +13,7 @@ import { listSpecsInSource, mayHaveLeftSource } from '../migration/migration.ts'
 import { readClusterFacts } from '../observation/cluster-facts.ts';
 import type { PrecheckStage } from '../observation/precheck.ts';
 import { findRecord } from '../observation/presence.ts';
-import { attempt, read, UnknownFactError } from '../observation/snapshot.ts';
+import { deriveIfKnown, read, UnknownFactError } from '../observation/snapshot.ts';
 import { isUnreadBackupApproved, listAddedHosts, listLinkedProxies } from '../preflight/cluster-plan.ts';
 import type { ClusterFacts } from '../preflight/preflight.ts';
 import { runPreflight } from '../preflight/preflight.ts';
@@ -75,11 +75,11 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
   const { recheckTimerStartedAt = now } = memory;
   if (now - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
 
-  const result = attempt(() => runPreparationChecks(context));
+  const checked = deriveIfKnown(() => runPreparationChecks(context));
   // After a failed read the migration stays blocked, for the reason that is already on its card.
-  if ('failure' in result) return waitFrom(now);
-  if (!('failure' in result.value)) return planNewAttempt();
-  const { failure } = result.value;
+  if (checked === undefined) return waitFrom(now);
+  if (!('failure' in checked)) return planNewAttempt();
+  const { failure } = checked;
   // A rejected SSH credential is deleted and then reported as missing. Comparing the causes would report it twice.
   const isSame =
     failure.kind === previous?.kind &&

@@ -7,10 +7,11 @@ import type { MigrationEvent } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 import { getFailureDescription } from '../failure/failure.ts';
 import { isOperationDone } from '../migration/location.ts';
+import { isEveryClusterIn } from '../migration/migration.ts';
 import type { TakeoverParams } from '../observation/precheck.ts';
 import { explainStaleRecord } from '../observation/precheck.ts';
-import { isUnresponsive, readListing } from '../observation/presence.ts';
-import { attempt, read } from '../observation/snapshot.ts';
+import { isUnresponsive } from '../observation/presence.ts';
+import { deriveIfKnown, read } from '../observation/snapshot.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { SentSecrets } from '../request/secrets.ts';
 import { extendBackoff, planOutage } from './delays.ts';
@@ -68,7 +69,7 @@ function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt
 function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean | undefined {
   const { snapshot, migration } = context;
   const { ocp } = write;
-  const result = attempt(() => {
+  return deriveIfKnown(() => {
     if (write.kind === 'recover-task') {
       const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
       return state !== undefined && state !== 'failed' && state !== 'unknown';
@@ -88,7 +89,6 @@ function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean | un
     const { task, isListed } = observation;
     return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
   });
-  return 'value' in result ? result.value : undefined;
 }
 
 function planRejection(context: PlannerContext, write: Write, failure: Failure): Plan {
@@ -103,8 +103,7 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
     );
   const { ocp } = write;
   const { cluster } = operation.intent;
-  const listing = readListing(snapshot, { ocp });
-  const records = 'clusters' in listing ? listing.clusters : [];
+  const records = deriveIfKnown(() => read(snapshot, { kind: 'clusters', ocp })) ?? [];
   const events: MigrationEvent[] = [
     {
       type: 'operation-rejected',
@@ -112,10 +111,7 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
     },
   ];
   // A metadata cluster can never move out. If its standby already has, ending would leave that one unmanaged.
-  if (
-    failure.kind === 'metadata-cluster' &&
-    Object.values(knownLocations).every((location) => location === 'source')
-  )
+  if (failure.kind === 'metadata-cluster' && isEveryClusterIn('source', knownLocations))
     events.push({
       type: 'ended',
       outcome: 'not-migrated',

@@ -13,7 +13,7 @@ import type { Expectation } from '../observation/presence.ts';
 import { classifyPresence, isManaging, mayHaveCluster } from '../observation/presence.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import type { ReadSource } from '../observation/snapshot.ts';
-import { attempt, read, readEach } from '../observation/snapshot.ts';
+import { deriveIfKnown, read, readEach } from '../observation/snapshot.ts';
 import { getClusterSpec, getOcpName } from '../request/request.ts';
 import type { PlannerContext } from './plan.ts';
 
@@ -54,7 +54,7 @@ function getExpectation(
 ): Expectation {
   const { migration } = context;
   const { operation, knownLocations, history } = migration;
-  const isOperating = operation.kind !== 'none' && operation.intent.ocp === role;
+  const isOperating = operation.intent?.ocp === role;
   const isDone = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
   const isHere = isDone ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
   const otherwise = role === 'target' && canTrustTargetHosts(context, source, key) ? 'elsewhere' : 'released';
@@ -78,11 +78,12 @@ function canTrustTargetHosts(
 ): boolean {
   const { operation, history, stallReason, destination } = migration;
   if (operation.kind === 'task' && operation.intent.ocp === 'target') {
-    const task = attempt(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
-    return !('value' in task && task.value?.state === 'rolled-back');
+    const task = deriveIfKnown(() => read(snapshot, { kind: 'task', ...target, id: operation.id }));
+    return task?.state !== 'rolled-back';
   }
   const hasHadTakeover = history.ids[key]?.target !== undefined;
-  // On the way to the target, its own precheck rejects a cluster that it already has.
+  // On the way to the target, outdated hosts would hold up the takeover. Ignoring them is safe, because the
+  // target's precheck rejects a cluster that it already has.
   const isOnItsWay = stallReason === undefined && destination === 'target';
   return mayHaveLeftSource(migration) && !hasHadTakeover && !isOnItsWay;
 }
@@ -110,33 +111,35 @@ export function resolveReports(
   reports: readonly PresenceReport[],
   key: string,
 ): ClusterLocation {
-  const own = reports.filter((report) => report.key === key);
+  const clusterReports = reports.filter((report) => report.key === key);
   // An OCP that shows a trace of the cluster may manage it. Treating it as decommissioned would allow a second manager.
   const isDoubtful = ({ ocp, role, presence }: PresenceReport) =>
     role !== undefined &&
     presence.kind === 'unknown' &&
     mayHaveCluster(presence) &&
     !migration.waivedOcps?.includes(ocp);
-  if (own.some(isDoubtful)) return 'unknown';
+  if (clusterReports.some(isDoubtful)) return 'unknown';
   const isManagedBy = (role: OcpRole) => {
-    const report = own.find((candidate) => candidate.role === role);
+    const report = clusterReports.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   };
   // After a move-out, the source may still list the record that it removed, which would pass for a managed cluster.
-  const { operation } = migration;
-  const isLagging =
-    operation.kind === 'succeeded' &&
-    operation.intent.kind === 'move-out' &&
-    operation.intent.cluster === key &&
-    isRecordListed(migration, own) === true;
+  const isLagging = hasJustMovedOut(migration, key) && isRecordListed(migration, clusterReports) === true;
   return resolveLocation(migration, key, {
     source: isLagging ? undefined : isManagedBy('source'),
     target: isManagedBy('target'),
     // Without a target, a takeover elsewhere is what the requester intends.
     other:
       migration.destination !== 'none' &&
-      own.some(({ role, presence }) => role === undefined && isManaging(presence)),
+      clusterReports.some(({ role, presence }) => role === undefined && isManaging(presence)),
   });
+}
+
+/** Whether this cluster's move-out has succeeded, and the source's list has yet to confirm that. */
+export function hasJustMovedOut({ operation }: Migration, key: string): boolean {
+  return (
+    operation.kind === 'succeeded' && operation.intent.kind === 'move-out' && operation.intent.cluster === key
+  );
 }
 
 /** Returns {@link Observation.isListed}. */

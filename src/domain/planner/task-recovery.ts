@@ -6,8 +6,9 @@ import type { MigrationEvent, Operation } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { Observation } from '../migration/location.ts';
 import type { TaskOperation } from '../migration/migration.ts';
-import { attempt, read } from '../observation/snapshot.ts';
-import { getClusterSpec, getOcpName } from '../request/request.ts';
+import { attempt, deriveIfKnown, read } from '../observation/snapshot.ts';
+import { getClusterSpec } from '../request/request.ts';
+import { getResponsibleOcp } from './delays.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { readPrecheck } from './preparation.ts';
@@ -15,13 +16,13 @@ import { readOperationTask } from './tasks.ts';
 
 /** Builds the `stalled` event for a failed task. The failure is reported even if its details cannot be read. */
 export function describeFailedTask(context: PlannerContext, { locations }: Observation): MigrationEvent {
-  const { request, migration, snapshot, memory } = context;
+  const { migration, snapshot, memory } = context;
   const { operation } = migration;
   const { task } = memory;
   const stalled = { type: 'stalled', reason: 'task-failed' } as const;
   if (operation.kind !== 'task' || task?.id !== operation.id) return stalled;
   const { kind, cluster: key, ocp: role } = operation.intent;
-  const ocp = getOcpName(request.spec, role);
+  const ocp = getResponsibleOcp(context);
   const id = task.clusterId ?? migration.history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
   const cluster = attempt(() => read(snapshot, { kind: 'cluster', ocp, id }));
   const hosts = ('value' in cluster && cluster.value?.hosts) || [];
@@ -48,17 +49,17 @@ export function describeFailedTask(context: PlannerContext, { locations }: Obser
 
 /** Returns the reason in a failed subtask's log, as far as it can be shown safely, and what that suggests. */
 function readCause(
-  { request, snapshot }: PlannerContext,
+  context: PlannerContext,
   { intent, id: taskId }: TaskOperation,
   subtask: Subtask,
 ): Failure {
   const isHostCheck = subtask.failureKind === 'host-check-failed';
   // A takeover's log may contain its passwords in any form. The host check runs before they are used.
   if (intent.kind === 'takeover' && !isHostCheck) return {};
-  const ocp = getOcpName(request.spec, intent.ocp);
-  const query = { ocp, id: subtask.id, taskId, requestId: request.id, cluster: intent.cluster };
-  const log = attempt(() => read(snapshot, { kind: 'subtask-failure', ...query }));
-  const { detail, kind } = ('value' in log && log.value) || {};
+  const ocp = getResponsibleOcp(context);
+  const query = { ocp, id: subtask.id, taskId, requestId: context.request.id, cluster: intent.cluster };
+  const { detail, kind } =
+    deriveIfKnown(() => read(context.snapshot, { kind: 'subtask-failure', ...query })) ?? {};
   if (!isHostCheck) return { detail };
   // The host check fails for many reasons, so the clocks are blamed only if its log names them.
   return { detail, kind: kind === 'clock-skew' ? kind : 'host-check-failed', certainty: 'probable' };
@@ -66,7 +67,7 @@ function readCause(
 
 /** Plans the pending recovery action. It is sent at most once. */
 export function planTaskRecovery(context: PlannerContext): Plan {
-  const { request, migration, timeouts, now } = context;
+  const { migration, timeouts, now } = context;
   const { operation, destination } = migration;
   if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
   const task = readOperationTask(context, operation) ?? readListedTask(context, operation);
@@ -86,7 +87,7 @@ export function planTaskRecovery(context: PlannerContext): Plan {
     });
   const failedIds = listFailedSubtasks(task).map(({ id }) => id);
   const subtaskIds = skip?.filter((id) => failedIds.includes(id)) ?? [];
-  const ocp = getOcpName(request.spec, intent.ocp);
+  const ocp = getResponsibleOcp(context);
   return {
     commands: sendOnce(
       sent,
@@ -98,13 +99,10 @@ export function planTaskRecovery(context: PlannerContext): Plan {
 }
 
 /** OCP may list a task whose details Moveout cannot read. That is enough to retry it or roll it back. */
-function readListedTask(
-  { request, migration, snapshot }: PlannerContext,
-  { intent, id }: TaskOperation,
-): Task | undefined {
-  const clusterId = migration.history.ids[intent.cluster]?.[intent.ocp];
+function readListedTask(context: PlannerContext, { intent, id }: TaskOperation): Task | undefined {
+  const clusterId = context.migration.history.ids[intent.cluster]?.[intent.ocp];
   if (clusterId === undefined) return undefined;
-  const tasks = read(snapshot, { kind: 'tasks', ocp: getOcpName(request.spec, intent.ocp), id: clusterId });
+  const tasks = read(context.snapshot, { kind: 'tasks', ocp: getResponsibleOcp(context), id: clusterId });
   return tasks.find((task) => task.id === id);
 }
 

@@ -9,7 +9,12 @@ import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { listPreviousStrategies } from '../migration/history.ts';
 import { listOcpsAt } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
-import { hasEndedByAbort, hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
+import {
+  hasEndedByAbort,
+  hasSucceeded,
+  isEveryClusterIn,
+  mayHaveLeftSource,
+} from '../migration/migration.ts';
 import type { CheckSubject } from '../observation/check-reading.ts';
 import { listExpectedOcps } from '../observation/check-reading.ts';
 import type { MigrationRequest } from '../request/request.ts';
@@ -123,7 +128,7 @@ function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
   if (!mayHaveLeftSource(migration)) return stallReason === undefined ? 'queued' : 'blocked';
   if (stallReason !== undefined) return 'stalled';
   if (destination === 'source') return 'rolling-back';
-  if (Object.values(knownLocations).every((location) => location === 'target')) return 'setting-up-backups';
+  if (isEveryClusterIn('target', knownLocations)) return 'setting-up-backups';
   return knownLocations[key] === 'source' || destination === 'none' ? 'moving-out' : 'taking-over';
 }
 
@@ -167,7 +172,7 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
   if (observed !== 'unknown') return confirmLocation(request.spec, observed, observation);
   if (stallReason === 'managed-twice')
     return confirmLocation(request.spec, history.stall?.locations?.[key] ?? 'both', observation);
-  if (operation.kind !== 'none' && operation.intent.cluster === key) {
+  if (operation.intent?.cluster === key) {
     const { kind, ocp } = operation.intent;
     // The task's success counts even if its event could not be stored.
     const { task } = observation;

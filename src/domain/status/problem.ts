@@ -3,7 +3,7 @@ import { findCurrentSubtask, findSlowSince } from '../cluster/task.ts';
 import type { OcpRole, Operation, RequestSpec } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../failure/failure.ts';
-import type { StallRecord } from '../migration/history.ts';
+import type { StallDetails } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import { isPending, listClustersForHostCheck, mayHaveLeftSource } from '../migration/migration.ts';
 import { findIdleSince } from '../migration/watchdog.ts';
@@ -100,7 +100,7 @@ export function describeLastStall(
 
 function findTask(
   route: Route,
-  operation: StallRecord['operationBefore'],
+  operation: StallDetails['operationBefore'],
   { cause }: Failure = {},
 ): Problem['task'] {
   if (cause?.code === 'other-task-failed') return { ocp: cause.ocp, id: cause.taskId };
@@ -109,7 +109,7 @@ function findTask(
     : undefined;
 }
 
-function classifyStall(route: Route, stall: StallRecord): ProblemCause {
+function classifyStall(route: Route, stall: StallDetails): ProblemCause {
   const { reason, failure, task, state, hosts = [] } = stall;
   const intent = stall.operationBefore.kind === 'none' ? undefined : stall.operationBefore.intent;
   const { kind, ocp: role } = getAttemptedOperation(state, intent?.ocp);
@@ -150,7 +150,7 @@ function classifyStall(route: Route, stall: StallRecord): ProblemCause {
 
 /** Returns the operation in progress, or else the one that was attempted in the OCP with this role. */
 function getAttemptedOperation(
-  { operation, knownLocations, destination }: StallRecord['state'],
+  { operation, knownLocations, destination }: StallDetails['state'],
   role: OcpRole | undefined,
 ): Pick<Operation, 'kind' | 'ocp'> {
   if (operation.kind !== 'none') return operation.intent;

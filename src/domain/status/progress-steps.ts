@@ -9,6 +9,7 @@ import type { Migration } from '../migration/migration.ts';
 import {
   hasEndedByAbort,
   hasSucceeded,
+  isEveryClusterIn,
   listSpecsInSource,
   mayHaveLeftSource,
   needsPreparation,
@@ -77,8 +78,7 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
   if (destination === 'none') return results;
-  const hasArrived =
-    outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
+  const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
   results.push({ kind: 'takeover', isDone: hasArrived });
   // Once the migration has ended, its checks tell what has become of the backups.
   const hasBackups = migration.clusterSpecs.some(({ backups }) => backups.recreated.length > 0);
@@ -111,7 +111,7 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
   // Someone has taken a cluster over in a console, and no event shows that it has left the source.
   if (hasSucceeded(migration) && !hasMovedOut) return [];
   const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
-  const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
+  const isTakingOver = operation.intent?.kind === 'takeover';
   const isDone =
     hasMovedOut &&
     migration.stallReason !== 'hosts-not-deleted' &&

@@ -26,7 +26,7 @@ export async function checkFollowUps(
   const toEvents = await readChecks(engine, requests);
   const store = (request: MigrationRequest) =>
     appendEvents(engine, request, { decide: (current) => ({ events: toEvents(current) }) })
-      // The morning's report is due even if nothing was stored.
+      // Only a stored event enqueues the request by itself, so the daily reminder would otherwise not be posted.
       .finally(() => engine.scheduler.enqueue(request.id));
   await Promise.all(requests.map(store));
 }
@@ -97,7 +97,7 @@ async function readChecks(
     engine,
     (snapshot) =>
       readEach(subjects, (subject) => checkCluster(snapshot, sources, subject, engine.clock.now())),
-    // A migration must be able to end even so. Its cluster is then unknown.
+    // An error here must not keep a migration from ending. Its cluster is then reported as unknown.
   ).catch((error: unknown) => void engine.internalErrors.report('follow-up check', error));
   const changes = subjects.flatMap(({ request, key }, index) => {
     const check = noteReading(engine, request, key, readings?.[index]);
@@ -105,7 +105,7 @@ async function readChecks(
   });
   return (current) =>
     changes
-      // Another check may have stored a newer result meanwhile.
+      // Another check may have stored a newer result meanwhile, which this one would overwrite.
       .filter(
         ({ request, key }) =>
           request.id === current.id && isDeepStrictEqual(request.checks[key], current.checks[key]),
@@ -133,7 +133,7 @@ function noteReading(
       : undefined;
   const isNew = !isUnchanged && isConfirmed(unconfirmed, readAt, { ...reading, timeouts });
   const checkedAt = isUnchanged ? clock.now().toISOString() : before?.checkedAt;
-  // A new result gets the time of its event.
+  // A new result gets the time of its event. An older `checkedAt` belongs to the result that it replaces.
   memories.set(key, { readAt, unconfirmed, checkedAt: isNew ? undefined : checkedAt });
   return isNew ? reading.check : undefined;
 }

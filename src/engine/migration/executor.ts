@@ -57,8 +57,8 @@ async function execute(
       return { ...pass, snapshot: await observe(engine, snapshot, command.queries, report) };
     case 'refresh': {
       const { keepsPrechecks } = command;
-      const kept = keepsPrechecks && { reads: getPrechecks(snapshot) };
-      return { request, snapshot: { ...startSnapshot(engine), ...kept }, isRefreshed: keepsPrechecks };
+      const prechecks = keepsPrechecks && { reads: getPrechecks(snapshot) };
+      return { request, snapshot: { ...startSnapshot(engine), ...prechecks }, isRefreshed: keepsPrechecks };
     }
     case 'send': {
       const result = await send(engine, request, command, report);
@@ -150,7 +150,7 @@ async function storeEvents(
   events: readonly MigrationEvent[],
 ) {
   const migration = getMigration(expected, index);
-  // Downtime pauses the request, which counts as such a change.
+  // Downtime must pause the request before a migration can start. The pause then supersedes these events.
   if (isPending(migration)) await writeHeartbeatAndPauseIfLate(engine);
   const bodies = events.map((event) => ({ ...event, migration: index }));
   const toChecks = await checkBeforeEnd(engine, expected, bodies);

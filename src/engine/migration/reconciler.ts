@@ -43,8 +43,8 @@ export async function reconcileMigrations(
   for (const index of request.migrations.keys()) {
     try {
       const { pass, plan } = await runMigration(engine, shared, index, lane);
-      const isOutdated = getPrechecks(pass.snapshot).size > 0;
-      shared = { request: pass.request, snapshot: isOutdated ? startSnapshot(engine) : pass.snapshot };
+      const hasRunPrecheck = getPrechecks(pass.snapshot).size > 0;
+      shared = { request: pass.request, snapshot: hasRunPrecheck ? startSnapshot(engine) : pass.snapshot };
       waitMs = Math.min(waitMs, plan.waitMs ?? waitMs);
     } catch (error) {
       noteStorageError(engine, request, index, error);
@@ -59,7 +59,7 @@ export async function reconcileMigrations(
 
 async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
   let pass = initial;
-  let hasNews = false;
+  let needsPublishing = false;
   for (;;) {
     const context = createPlannerContext(engine, pass, index);
     const { request } = context;
@@ -67,9 +67,9 @@ async function runMigration(engine: EngineContext, initial: Pass, index: number,
     logObservation(engine, context, plan);
     saveMemory(engine, request, index, plan.memory ?? {});
     // The publisher may run between two plans, so a change counts even if a later plan reverses it.
-    hasNews ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
+    needsPublishing ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
     if (plan.commands === undefined) {
-      if (hasNews) engine.scheduler.enqueuePublish(request.id);
+      if (needsPublishing) engine.scheduler.enqueuePublish(request.id);
       return { pass, plan };
     }
     pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
@@ -82,7 +82,7 @@ function logObservation(
   { request, migration }: PlannerContext,
   { basis, commands }: Plan,
 ): void {
-  // A plan that needs more reads is made again.
+  // A plan that needs more reads is made again, so its observation would be logged twice.
   if (basis === undefined || commands?.[0]?.kind === 'observe') return;
   const { reports, task, transition } = basis;
   const classifications = reports.map(({ key, ocp, presence }) => {

@@ -13,11 +13,9 @@ export async function fetchTaskReport(engine: EngineContext, request: MigrationR
   const migration = migrations[migrationIndex];
   const operation = migration?.history.task;
   if (migration === undefined || operation === undefined) return { migrationIndex };
-  const ocp = spec[operation.intent.ocp];
+  const ocp = getOcpName(spec, operation.intent.ocp);
   try {
-    const task = await getOcpByName(engine, getOcpName(request.spec, operation.intent.ocp)).fetchTask(
-      operation.id,
-    );
+    const task = await getOcpByName(engine, ocp).fetchTask(operation.id);
     return { migrationIndex, ocp, task: task && toOperationTask(migration, operation.intent, task) };
   } catch (error) {
     const { task } = getMemory(engine, id, migrationIndex);

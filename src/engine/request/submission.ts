@@ -18,7 +18,7 @@ export async function submitRequest(engine: EngineContext, { viewId, spec, secre
   const event: RequestEvent = { type: 'requested', at, actor: spec.requester, spec };
   // The error is rethrown below, unless the request was stored after all.
   const result = await engine.requestStore.open(id, event).catch((error: unknown) => ({ error }));
-  // The request is enqueued even if the outcome of the write is unknown.
+  // A write that has failed may still have stored the request, which would get no card unless it is enqueued.
   engine.scheduler.enqueue(id);
   // If the form was submitted twice, the first submission has opened the request and still needs the secrets.
   const opened = 'opened' in result ? result.opened : await engine.requestStore.read(id);

@@ -43,7 +43,7 @@ async function fetchTakeoverRequirements(
     newHosts: [...new Set(hosts.map(({ address }) => address))].filter(
       (address) => !knownHosts.includes(address),
     ),
-    // The list may contain the OCP's own metadata cluster.
+    // An OCP that manages nothing else may still list its own metadata cluster.
     isOcpEmpty: (await ocp.listClusters()).length < 2,
   };
 }

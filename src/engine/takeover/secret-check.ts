@@ -44,7 +44,8 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const secrets = mergeSecrets(stored, newSecrets);
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
     const missing = provided?.missing[getClusterKey(clusterSpec)];
-    // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
+    // This stage waives objections that the move-out resolves. That is safe for a recovery action too, which uses
+    // only the wrong passwords of this result.
     const stage = { kind: 'before-move-out', clusterCount } as const;
     const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
     if ('failure' in check) return { clusterSpec, ...check };
