@@ -1,8 +1,10 @@
 /** Clicks on an alert, through Bolt. */
+
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
-import { rejectWith } from '../support/fault-injector.ts';
+import { NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
@@ -35,7 +37,11 @@ it('rolls a failed takeover back from its alert, which then loses its buttons', 
   expect(alert.broadcast).toBe(true);
   expect(JSON.stringify(alert.blocks)).toContain(`<${app.slack.ocpPanelUrl}|`);
   await clickAndReadDenial(guest, alert, 'roll-back');
+  faults.inject('sh.listClusters', NO_RESPONSE, 99);
   const confirmation = await openCardModal(grace, alert, 'roll-back');
+  // The modal warns that someone may have taken the cluster over in the unreachable target's console.
+  expect(confirmation.text()).toMatch(new RegExp(`${SEVERITY_ICONS.warning}.*OCP sh`));
+  faults.clear();
   await confirmation.select(FIELDS.credential, /ops-ssh/);
   await confirmation.submit();
   await waitForClosingMessage(ada, card);

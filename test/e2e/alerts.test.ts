@@ -1,30 +1,19 @@
-/** Users stay informed when the channel changes or an OCP is unavailable. */
+/** Users stay informed when the channel changes. */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, expect, it } from 'vitest';
-import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
-import {
-  type AppHarness,
-  CHANNEL,
-  captureEphemeralReply,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app-harness.ts';
-import { NO_RESPONSE } from '../support/fault-injector.ts';
+import { expect, it } from 'vitest';
+import { CHANNEL, captureEphemeralReply, submitMoveOutForm } from '../support/app-harness.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
   listCardActions,
   waitForCardAction,
-  waitForCardIcon,
 } from '../support/slack/card-driver.ts';
-
-let app: AppHarness;
-afterEach(() => app.stop());
+import { startApp } from '../support/test-app.ts';
 
 it('reposts open cards after the channel changes, and denies access to users outside the new channel', async () => {
-  app = await startAppHarness();
+  const app = await startApp();
   const { ada, grace, linus } = app;
   await submitMoveOutForm(ada, 'payments');
   await clickCardAction(ada, await submitMoveOutForm(ada, 'coupons'), 'cancel');
@@ -41,27 +30,4 @@ it('reposts open cards after the channel changes, and denies access to users out
   expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'close-follow-ups', card);
-});
-
-it('shows on the card and in the thread that an unreachable OCP delays the start', async () => {
-  app = await startAppHarness();
-  const { ada, grace, faults } = app;
-  const card = await submitMoveOutForm(ada, 'payments');
-  faults.inject('hz.fetchCluster', NO_RESPONSE, 999);
-  await clickCardAction(grace, card, 'approve');
-  const { problems } = await app.waitForStatus(card, 'needs-attention');
-  expect(problems).toMatchObject([{ code: 'ocp-unreachable', ocp: 'hz' }]);
-  await waitForCardIcon(ada, SEVERITY_ICONS.error, card);
-  await ada.waitForReply(card, /@U0ADA @U0GRACE .*OCP hz/s);
-  faults.clear();
-  faults.inject('hz.listClusters', NO_RESPONSE, 99);
-  expect(await captureEphemeralReply(ada, () => ada.runCommand('/moveout list'))).toMatch(
-    new RegExp(`^${SEVERITY_ICONS.warning}`),
-  );
-  faults.clear();
-  const finishedCard = await waitForCardAction(ada, 'close-follow-ups', card);
-  // The modal warns that it shows the last known state of the task.
-  faults.inject('hz.fetchTask', NO_RESPONSE, 99);
-  await clickCardAction(ada, finishedCard, 'task');
-  await ada.waitForView(new RegExp(`^${SEVERITY_ICONS.warning} `, 'm'));
 });

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   openForm,
@@ -126,22 +125,4 @@ it('shows a password field for each of up to five clusters that reject the share
   const reopenedForm = await waitForForm(ada);
   for (const name of listNamePrefixes(customPasswordCount)) expect(reopenedForm.text()).toContain(name);
   await reopenedForm.close();
-});
-
-it('excludes the clusters that reject the shared password when there are more than five, after one attempt each', async () => {
-  [customPasswordCount, failedLogins] = [12, 0];
-  await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
-  const emptyForm = await waitForForm(ada);
-  // The form suggests the password command before any password is entered.
-  expect(emptyForm.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
-  const form = await submitMigrationForm(ada, { password: 'own-1' });
-  // The form now says which clusters it skips, and a second submission accepts that.
-  await form.waitForText(new RegExp(`^${SEVERITY_ICONS.error} .*02-x`, 'ms'));
-  await form.submit();
-  const card = await waitForCardAction(ada, 'approve', '01-');
-  expect((await app.getStatus(card)).clusters).toHaveLength(1);
-  expect(failedLogins).toBe(11 * HOSTS_TRIED);
-  // These failures do not count as password guessing.
-  expect(app.log()).not.toContain('a wrong password');
-  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

@@ -2,26 +2,22 @@
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
 import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import {
   type AppHarness,
-  type AppHarnessOptions,
   CHANNEL,
   captureEphemeralReply,
   openForm,
-  startAppHarness,
   submitMigrationForm,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
-  confirmCredentialImport,
   getRequestId,
   openCardModal,
   waitForCardAction,
@@ -30,14 +26,9 @@ import {
 } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
+import { serveExampleOcps, startApp } from '../support/test-app.ts';
 
 const CLOSE = 'close-follow-ups';
-
-async function startApp(options?: AppHarnessOptions) {
-  const app = await startAppHarness(options);
-  onTestFinished(app.stop);
-  return app;
-}
 
 /** Migrates clusters to OCP sh, where the backups of the tenant `ledger` of `billing` cannot be recreated. */
 async function migrate(app: AppHarness, clusters: string) {
@@ -66,44 +57,6 @@ async function submitKinds(modal: ModalDriver, ...kinds: string[]) {
 const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text().includes(FOLLOW_UPS_CLOSED));
 const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
   listActionIds(blocks).includes(BUTTONS.closeFollowUps);
-
-it('closes the OBProxy takeover from the status of the old OCP, without a reason', async () => {
-  const app = await startApp();
-  await (await openForm(app.ada, 'orders:1002')).click(BUTTONS.withStandbys);
-  await submitMigrationForm(app.ada);
-  const card = await approveAndFinish(app, await waitForCardAction(app.ada, 'approve', 'OCP sh'));
-  const modal = await openCardModal(app.ada, await runSubcommand(app, 'status hz'), CLOSE);
-  await submitKinds(modal, 'obproxy-takeover');
-  await waitUntilClosed(modal);
-  expect((await app.getStatus(card)).closedFollowUps).toEqual([{ kind: 'obproxy-takeover' }]);
-});
-
-it('needs a reason for an override, and reports who closed what in the thread and the audit log', async () => {
-  const app = await startApp();
-  const card = await migrate(app, 'billing');
-  const modal = await openCardModal(app.linus, card, CLOSE);
-  expect(modal.listFieldIds()).toEqual([FIELDS.followUpKinds, FIELDS.reason]);
-  expect(modal.listChecked(FIELDS.followUpKinds)).toEqual([]);
-  await modal.type(FIELDS.reason, '  ');
-  await submitKinds(modal, 'backups-off', 'credential-import');
-  expect(Object.keys(modal.errors)).toEqual([FIELDS.reason]);
-
-  await modal.type(FIELDS.reason, 'The tenant is retired');
-  await modal.submit();
-  await app.ada.waitForReply(card, /Linus(?=.*ledger)(?=.*The tenant is retired)/s);
-  const auditLines = app
-    .log()
-    .split('\n')
-    .filter((line) => line.includes('"decision"') && line.includes(CLOSE));
-  expect(auditLines.map((line) => JSON.parse(line))).toMatchObject([
-    {
-      request: getRequestId(card),
-      user: 'U0LINUS',
-      clusters: 'billing:1010',
-      followUps: 'backups-off billing:1010 ledger, credential-import billing:1010',
-    },
-  ]);
-});
 
 it('offers closing in every list after a restart, and archives the request once nothing is open', async () => {
   const app = await startApp();
@@ -136,27 +89,9 @@ it('updates App Home after a member has closed the follow-ups there, and denies 
   await ada.waitForHome(({ view }) => !offersClosing(view));
 });
 
-it('posts a closure after a restart, if Slack did not accept it before', async () => {
-  const app = await startApp();
-  const card = await migrate(app, 'payments');
-  await app.controls.injectFault({
-    method: 'chat.postMessage',
-    kind: 'fail',
-    error: 'internal_error',
-    times: 1_000,
-  });
-  await confirmCredentialImport(app.linus, card);
-  await app.restart(CHANNEL, () => app.controls.clearFaults());
-  await app.ada.waitForReply(card, /Linus/);
-});
-
 it('confirms the takeover without an override if only one OCP is configured', async () => {
-  const ocps = await openInProcessOcps();
-  onTestFinished(ocps.stop);
-  const server = await serveOcp(ocps.simulators.hz, { username: 'admin', password: 'pass-of-the-admin' });
-  onTestFinished(server.stop);
   const app = await startApp({
-    env: { MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', OCP_NAMES: 'hz', ...server.settings },
+    env: { MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', ...(await serveExampleOcps(['hz'])) },
   });
   const card = await approveAndFinish(app, await submitMoveOutForm(app.ada, 'payments'));
 

@@ -6,35 +6,22 @@
 import { afterAll, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/domain/observation/precheck.ts';
 import {
-  captureEphemeralReply,
+  fillRequestForm,
   openForm,
+  selectClusters,
+  selectNoTarget,
   startAppHarness,
   submitMigrationForm,
+  submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
+import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
-const { ada, faults } = app;
-
-it('requires all online hosts to be deleted, and retains an offline host', async () => {
-  await app.setHostStatus(5002, 'OFFLINE');
-  const form = await openForm(ada, 'billing');
-  expect(form.listChecked(FIELDS.hosts)).toEqual([
-    expect.stringMatching(/^billing-a1 /),
-    expect.stringMatching(/^billing-b1 /),
-  ]);
-  await form.uncheck(FIELDS.hosts, /^billing-a1 /);
-  await submitMigrationForm(ada);
-  expect(Object.keys(form.errors)).toEqual([FIELDS.hosts]);
-  await form.check(FIELDS.hosts, /^billing-a1 /);
-  await form.submit();
-  const cardText = getMessageText(await waitForCardAction(ada, 'approve', 'billing'));
-  expect(cardText).toMatch(/billing-a1.*billing-b1(?!.*billing-c1)/);
-});
+const { ada, linus, faults } = app;
 
 it('shows the warnings of a successful precheck before approval', async () => {
   const conflicts = ['pay-service'];
@@ -65,9 +52,20 @@ it('never falls back to a move-out without a target while a target is selected',
   await form.close();
 });
 
-it('doctor reports a missing takeover permission', async () => {
-  faults.inject('sh.precheckTakeover', rejectWith('No permission.', 'permission-denied'), 9);
-  const report = await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'));
-  expect(report).toMatch(/❌ .*OCP sh.*No permission/s);
-  faults.clear();
+it('rejects the form when another user has requested one of its clusters, and Check Again excludes that cluster', async () => {
+  await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
+  const form = await selectNoTarget(await ada.waitForView((modal) => modal.hasField(FIELDS.target)));
+  await submitMoveOutForm(linus, 'coupons');
+  await fillRequestForm(form);
+  await form.submit();
+  await form.click(BUTTONS.checkAgain);
+  await form.waitForField(FIELDS.phrase);
+  await fillRequestForm(form);
+  await form.submit();
+  const card = await waitForCardAction(ada, 'approve', 'billing');
+  expect(getMessageText(card)).toContain('coupons');
+  expect((await app.getStatus(card)).clusters.map(({ key }) => key)).toEqual([
+    'archive_2024:1004',
+    'billing:1010',
+  ]);
 });

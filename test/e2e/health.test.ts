@@ -1,14 +1,13 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { CheckFailedError } from '../../src/ports/errors.ts';
-import { startAppHarness } from '../support/app-harness.ts';
+import { startApp } from '../support/test-app.ts';
 
 it('is degraded by an OCP, and fails on a revoked token, a recent bug and a lost socket', async () => {
   const listClusters = vi.fn(async () => []);
-  const { log, controls, stop } = await startAppHarness({
+  const { log, controls } = await startApp({
     env: { MOVEOUT_METRICS_PORT: '0' },
     wrapOcp: (ocp) => ({ ...ocp, recent: { ...ocp, listClusters } }),
   });
-  onTestFinished(stop);
   const url = /"url":"(http:[^"]+)/.exec(log())?.[1];
   const fetchText = async (path: string) => (await fetch(url + path)).text();
   const expectHealth = (pattern: RegExp) => expect.poll(() => fetchText('/healthz')).toMatch(pattern);

@@ -2,8 +2,9 @@
  * A bug in a command or modal is logged with its stack, and users see only that there was an internal
  * error.
  */
-import { expect, it, onTestFinished } from 'vitest';
-import { startAppHarness } from '../support/app-harness.ts';
+
+import { expect, it } from 'vitest';
+import { startApp } from '../support/test-app.ts';
 
 it.each([
   ['a command', '/moveout list'],
@@ -12,8 +13,7 @@ it.each([
   ['the form', '/moveout payments'],
 ])('reports a TypeError in %s as an internal error', async (_, command) => {
   const listClusters = () => Promise.reject(new TypeError('injected bug'));
-  const app = await startAppHarness({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
-  onTestFinished(app.stop);
+  const app = await startApp({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
   const { ada } = app;
   const fetchVisibleContent = async () =>
     JSON.stringify([

@@ -1,17 +1,12 @@
 /** An older OCP that exports credentials only in its console and has no move-out options. */
 
 import { expect, it } from 'vitest';
-import {
-  fillRequestForm,
-  openForm,
-  selectNoTarget,
-  startAppHarness,
-  waitForForm,
-} from '../support/app-harness.ts';
+import { fillRequestForm, openForm, selectNoTarget, waitForForm } from '../support/app-harness.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { startApp } from '../support/test-app.ts';
 
 it('requires the user to confirm the manual credential export and the impact on OBProxies', async () => {
-  const { ada, stop } = await startAppHarness({
+  const { ada } = await startApp({
     wrapOcp: (ocp) => ({ ...ocp, needsManualExport: true, hasMoveOutOptions: async () => false }),
   });
   await (await openForm(ada, 'orders:1002')).click(BUTTONS.withStandbys);
@@ -21,5 +16,4 @@ it('requires the user to confirm the manual credential export and the impact on 
   await fillRequestForm(form);
   await form.submit();
   expect(Object.keys(form.errors).sort()).toEqual([FIELDS.exported, FIELDS.proxies]);
-  await stop();
 });

@@ -1,15 +1,11 @@
 /** One night in which a single request migrates 40 generated clusters, which have three OBProxies. */
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { ocpSimulatorStateSchema } from '../../src/simulators/ocp/state/state.ts';
 import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
-import {
-  captureEphemeralReply,
-  openForm,
-  startAppHarness,
-  submitMigrationForm,
-} from '../support/app-harness.ts';
+import { captureEphemeralReply, openForm, submitMigrationForm } from '../support/app-harness.ts';
 import {
   clickCardAction,
   confirmCredentialImport,
@@ -18,6 +14,7 @@ import {
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
 import { createTempDir } from '../support/temp-directory.ts';
+import { startApp } from '../support/test-app.ts';
 
 const INVENTORY = buildRehearsalInventory(40);
 const PATIENT = { timeoutMs: 300_000 };
@@ -26,11 +23,10 @@ const PATIENT = { timeoutMs: 300_000 };
 async function startNight(inventory: string) {
   const file = join(await createTempDir(), 'rehearsal.json');
   await writeFile(file, inventory);
-  const app = await startAppHarness({
+  const app = await startApp({
     env: { MOVEOUT_INVENTORY: file, MOVEOUT_METRICS_PORT: '0' },
     timeouts: { stallAfterMs: 60_000, unmanagedStallAfterMs: 60_000 },
   });
-  onTestFinished(app.stop);
   const { ada, grace } = app;
   await openForm(ada, INVENTORY.clusters.map(({ name }) => name).join(' '));
   await (await submitMigrationForm(ada)).close();

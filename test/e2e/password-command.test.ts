@@ -2,13 +2,7 @@
 
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import {
-  fillRequestForm,
-  openForm,
-  selectClusters,
-  startAppHarness,
-  waitForForm,
-} from '../support/app-harness.ts';
+import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
@@ -30,14 +24,6 @@ async function fillAndSubmit(form: ModalDriver) {
   await form.submit();
   return form;
 }
-
-it('reports a failing password command in the form, before approval', async () => {
-  const form = await fillAndSubmit(await openForm(ada, 'loyalty'));
-  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
-  for (const expected of ['root@sys', 'loyalty:1007', 'code 3'])
-    expect(form.getError(FIELDS.target)).toContain(expected);
-  await form.close();
-});
 
 it('excludes a cluster whose password command fails, and migrates the other without logging its password', async () => {
   await selectClusters(ada, 'payments', 'loyalty');

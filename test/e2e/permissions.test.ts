@@ -4,8 +4,6 @@ import { afterAll, expect, it } from 'vitest';
 import {
   CHANNEL,
   captureEphemeralReply,
-  fillRequestForm,
-  openMoveOutForm,
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
@@ -15,11 +13,10 @@ import {
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
-const { ada, grace, linus, guest, olga, controls } = app;
+const { ada, linus, guest, olga, controls } = app;
 const card = await submitMoveOutForm(ada, 'payments');
 
 it('opens a modal immediately even when the user lookup is slow', async () => {
@@ -53,20 +50,6 @@ it('runs doctor for full members but not for guests', async () => {
     captureEphemeralReply(user, () => user.runCommand('/moveout doctor'));
   expect(await runDoctor(olga)).toContain('OCP sh');
   expect(await runDoctor(guest)).not.toContain('OCP sh');
-});
-
-it('names a selected approver who is not allowed to approve', async () => {
-  const form = await openMoveOutForm(ada, 'logistics');
-  // The cases are a guest and a deactivated user.
-  for (const [id, name] of [
-    ['U0GUEST', 'Priya'],
-    ['U0GONE', 'Barbara'],
-  ] as const) {
-    await fillRequestForm(form, { approvers: [grace.id, id] });
-    await form.submit();
-    expect(form.errors).toEqual({ [FIELDS.approvers]: expect.stringContaining(name) });
-  }
-  await form.close();
 });
 
 it('offers Cancel but not Approve on the ephemeral status card', async () => {

@@ -1,33 +1,18 @@
 /** "Select all" fills a list that the requester can edit. */
-import { afterAll, afterEach, expect, it } from 'vitest';
-import type { ClusterSummary } from '../../src/domain/cluster/cluster.ts';
-import { type OcpClient, OcpError } from '../../src/ports/ocp-client.ts';
+
+import { afterAll, expect, it } from 'vitest';
 import { formatSelectionLimit } from '../../src/slack/form/preselection.ts';
 import { formatClusterWarning } from '../../src/slack/text/findings.ts';
 import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { openFilledPicker, selectAllClusters, submitFilledPicker } from '../support/slack/picker-driver.ts';
+import { startApp } from '../support/test-app.ts';
 
-/** Replaces calls to OCP hz for one test. */
-let overrides: Partial<Pick<OcpClient, 'listClusters' | 'listTenantNames'>> = {};
-function wrapOcp(ocp: OcpClient): OcpClient {
-  if (ocp.name !== 'hz') return ocp;
-  const { recent: _, ...uncached } = ocp;
-  return {
-    ...uncached,
-    listClusters: () => (overrides.listClusters ?? ocp.listClusters)(),
-    listTenantNames: (id) => (overrides.listTenantNames ?? ocp.listTenantNames)(id),
-  };
-}
-
-const app = await startAppHarness({ wrapOcp });
+const app = await startAppHarness();
 afterAll(() => app.stop());
-afterEach(() => {
-  overrides = {};
-});
 const { ada } = app;
 
 /** Submits the form as a move-out and cancels the request. Returns its card and its clusters in order. */
@@ -79,46 +64,18 @@ it('warns on the form and the card if the requester adds a suspected metadata cl
   expect(getMessageText((await submitAndCancel(form, '4 clusters')).card)).toContain(warning);
 });
 
-/** Builds primaries that each have a standby. */
-async function buildPairs(count: number): Promise<ClusterSummary[]> {
-  const base = { ocp: 'hz', status: 'RUNNING', standbys: [], addresses: [] };
-  return Array.from({ length: count }, (_, index) => {
-    const standby = { ...base, id: 100 + index, name: `s${index}`, obClusterId: 2, type: 'STANDBY' };
-    return [
-      standby,
-      { ...base, id: index, name: `p${index}`, obClusterId: 1, type: 'PRIMARY', standbys: [standby] },
-    ];
-  }).flat();
-}
-
-it('fills up to 50 with standbys, passing over clusters whose tenants are suspicious or unreadable', async () => {
-  overrides = {
-    listClusters: () => buildPairs(28),
-    async listTenantNames(id) {
-      if (id === 1) throw new OcpError({ message: 'Timed out.' }, { outcome: 'unknown' });
-      return id === 0 ? ['sys', 'ocp_meta'] : ['sys'];
-    },
-  };
-  const picker = await openForm(ada);
-  await picker.click(BUTTONS.selectAll);
-  await picker.waitForField(FIELDS.selection);
-  const selected = picker.listChecked(FIELDS.selection);
-  expect(selected).toHaveLength(50);
-  expect(picker.listOptionValues(FIELDS.selection).filter((key) => !selected.includes(key))).toEqual([
-    'p0:1',
-    'p1:1',
-    'p27:1',
-    's0:2',
-    's1:2',
-    's27:2',
-  ]);
-  await picker.close();
-});
-
 it('opens no form if standbys take a selection above 50 clusters', async () => {
-  overrides = { listClusters: () => buildPairs(26) };
-  const modal = await openForm(ada, Array.from({ length: 26 }, (_, index) => `p${index}`).join(' '));
+  const base = { ocp: 'hz', status: 'RUNNING', standbys: [], addresses: [] };
+  const names = Array.from({ length: 26 }, (_, index) => `p${index}`);
+  const pairs = names.flatMap((name, id) => {
+    const standby = { ...base, id: 100 + id, name: `s${id}`, obClusterId: 2, type: 'STANDBY' };
+    return [standby, { ...base, id, name, obClusterId: 1, type: 'PRIMARY', standbys: [standby] }];
+  });
+  const { ada } = await startApp({
+    wrapOcp: ({ recent: _, ...ocp }) =>
+      ocp.name === 'hz' ? { ...ocp, listClusters: async () => pairs } : ocp,
+  });
+  const modal = await openForm(ada, names.join(' '));
   expect(modal.text()).toContain(formatSelectionLimit(52));
   expect(modal.listFieldIds()).toEqual([FIELDS.picker]);
-  await modal.close();
 });

@@ -1,15 +1,15 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands/commands.ts';
-import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { captureEphemeralReply, submitMoveOutForm } from '../support/app-harness.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
+import { startApp } from '../support/test-app.ts';
 
 const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
 
 it.each(['active', 'archive'])('warns in every list if a record in %s/ was skipped', async (folder) => {
-  const { ada, dataDir, restart, stop } = await startAppHarness();
-  onTestFinished(stop);
+  const { ada, dataDir, restart } = await startApp();
   const run = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${command}`));
   expect(await run('status')).not.toContain(HEADLINE);
   await restart(undefined, async () => {
@@ -22,8 +22,7 @@ it.each(['active', 'archive'])('warns in every list if a record in %s/ was skipp
 });
 
 it('warns in the summary of a request if another record was skipped', async () => {
-  const { ada, grace, dataDir, restart, stop } = await startAppHarness();
-  onTestFinished(stop);
+  const { ada, grace, dataDir, restart } = await startApp();
   await clickCardAction(grace, await submitMoveOutForm(ada, 'payments'), 'approve');
   const card = await waitForCardAction(ada, 'summary', 'payments');
   expect((await openCardModal(grace, card, 'summary')).text()).not.toContain(HEADLINE);

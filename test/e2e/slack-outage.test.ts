@@ -1,40 +1,11 @@
-/** Slack rejects messages, uploads or connections: Moveout reports the failure and recovers. */
+/** Slack rejects connections or tokens: Moveout reports the failure and recovers. */
 
 import { afterAll, expect, it } from 'vitest';
-import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { startAppHarness } from '../support/app-harness.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
-const { ada, grace, controls } = app;
-
-it('blocks the migration when Slack rejects the credential file, and Retry uploads it', async () => {
-  await controls.setApp({ uploads: false });
-  const card = await submitMoveOutForm(ada, 'coupons');
-  await clickCardAction(grace, card, 'approve');
-  const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
-  await controls.setApp({ uploads: true });
-  await clickCardAction(ada, blockedCard, 'retry-blocked');
-  await waitForCardAction(ada, 'close-follow-ups', card);
-});
-
-it('posts at most three cards for a migration when Slack rejects all edits', async () => {
-  const card = await submitMoveOutForm(ada, 'payments');
-  const updateFault = { method: 'chat.update', kind: 'fail' } as const;
-  await controls.injectFault({ ...updateFault, error: 'edit_window_closed' });
-  await controls.injectFault({ ...updateFault, error: 'cant_update_message', times: 1_000 });
-  // The first attempt to post a replacement card fails too.
-  await controls.injectFault({ method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1 });
-  await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'close-follow-ups', 'payments');
-  // Each refresh is a chance to replace the card once more.
-  for (let refresh = 0; refresh < 3; refresh += 1) await app.reconcile(card);
-  const cards = (await ada.fetchMessages()).filter(
-    ({ text, thread_ts, ephemeral }) => !thread_ts && !ephemeral && text.includes('payments'),
-  );
-  expect(cards.length).toBeLessThanOrEqual(3);
-  await controls.clearFaults();
-});
+const { controls } = app;
 
 it('shuts down without a fatal error while Slack cannot open a socket', async () => {
   await controls.injectFault({

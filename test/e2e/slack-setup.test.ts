@@ -10,20 +10,13 @@ import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';
 import type { SlackConnectionConfig } from '../../src/slack/client/web-client.ts';
 import { RawSocketClient } from '../simulators/slack/harness.ts';
-import {
-  type AppHarnessOptions,
-  CHANNEL,
-  captureEphemeralReply,
-  openForm,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app-harness.ts';
+import { CHANNEL, captureEphemeralReply, openForm, submitMoveOutForm } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
-import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { startStubOcpServer } from '../support/stub-server.ts';
+import { serveExampleOcps, startApp } from '../support/test-app.ts';
 import { createGate, watchTimeouts } from '../support/timeout-control.ts';
 
 const MANIFEST = await readFile('manifest.yml', 'utf8');
@@ -126,12 +119,6 @@ describe('the Slack checks', () => {
 });
 
 describe('a running bot', () => {
-  async function startApp(options: AppHarnessOptions) {
-    const app = await startAppHarness(options);
-    onTestFinished(app.stop);
-    return app;
-  }
-
   it.each([
     ['a mistyped channel ID', 'C0TYPO'],
     ['a private channel without the bot', 'G0SECRET'],
@@ -156,18 +143,10 @@ describe('a running bot', () => {
   });
 
   it('logs each OCP that it cannot read, after it is ready', async () => {
-    const { simulators, stop } = await openInProcessOcps();
-    onTestFinished(stop);
-    const login = { username: 'mover', password: 'Sesame-Open-42' };
-    const [hz, sh] = [await serveOcp(simulators.hz, login), await serveOcp(simulators.sh, login)];
-    onTestFinished(hz.stop);
-    onTestFinished(sh.stop);
     const tokens = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
     const env = {
       ...tokens,
-      OCP_NAMES: 'hz,sh',
-      ...hz.settings,
-      ...sh.settings,
+      ...(await serveExampleOcps()),
       OCP_SH_PASSWORD: 'Wrong-Secret-7',
     };
     const app = await startApp({ env });
@@ -181,7 +160,7 @@ describe('a running bot', () => {
   ] as const)(
     'starts without Slack, and reports its late response to an app token that is %s',
     async (app_token, outcome) => {
-      const app = await startApp({});
+      const app = await startApp();
       expect(app.log()).toMatch(/"ready".*"slack":"connected"/);
       expect(app.log()).not.toContain('connected to Slack');
       // Slack answers the first call for a connection only after startup has given up waiting for it.
@@ -206,7 +185,7 @@ describe('a running bot', () => {
   );
 
   it('warns about another process on the same Slack app, in the log and in doctor', async () => {
-    const app = await startApp({});
+    const app = await startApp();
     expect(app.log()).not.toContain('another process');
     const otherInstance = await RawSocketClient.connect(app.slack);
     await app.restart();
@@ -225,7 +204,7 @@ describe('a running bot', () => {
   });
 
   it('links to a card in its own channel after MOVEOUT_CHANNEL has changed, once Slack returns the link', async () => {
-    const { ada, restart, controls } = await startApp({});
+    const { ada, restart, controls } = await startApp();
     await submitMoveOutForm(ada, 'payments');
     await restart('G0DBA');
     await controls.injectFault({

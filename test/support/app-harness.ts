@@ -57,8 +57,6 @@ export interface AppHarnessOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Wraps each simulated OCP client to change its behavior for the whole test. */
   readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
-  /** OCP clients to configure in addition to the simulators. */
-  readonly otherOcps?: readonly OcpClient[];
   /** Lets node-cron schedule the hourly check. By default, the test triggers it. */
   readonly useRealCron?: true;
   /** Overrides for the shortened test timeouts. */
@@ -78,7 +76,6 @@ export type AppHarness = Awaited<ReturnType<typeof startAppHarness>>;
 export async function startAppHarness({
   env = {},
   wrapOcp = (ocp) => ocp,
-  otherOcps = [],
   useRealCron,
   timeouts,
   proxy,
@@ -146,9 +143,10 @@ export async function startAppHarness({
         hz.start();
         sh.start();
         return {
-          ocps: [...[hz, sh].map(memoizeOcpReads).map(wrapOcp), ...otherOcps].map((client) =>
-            faults.wrap(client.name, client),
-          ),
+          ocps: [hz, sh]
+            .map(memoizeOcpReads)
+            .map(wrapOcp)
+            .map((client) => faults.wrap(client.name, client)),
           createPanel: createDemoPanelFactory({ hz, sh }, config.inventory),
           stop: async () => {
             await hz.stop();
@@ -185,11 +183,6 @@ export async function startAppHarness({
     dataDir,
     /** Returns the status of a request, given its card or ID. The card in Slack may lag behind it. */
     getStatus,
-    /** Lists the warnings that are stored with a request's clusters, given its card. */
-    async listWarnings(card: MessageSnapshot) {
-      const stored = await engine?.requestStore.read(getRequestId(card));
-      return stored?.request.spec.migrations.flat().flatMap(({ warnings }) => warnings);
-    },
     /** Waits until a request is in a phase, or its status satisfies a predicate. */
     waitForStatus(
       request: MessageSnapshot | string,

@@ -59,13 +59,12 @@ export function createFaultInjector() {
     clear(): void {
       pendingFaults.clear();
     },
-    /** Returns a proxy of `port` that intercepts the given methods, or all of them by default. */
-    wrap<P extends object>(name: string, port: P, methods?: readonly (keyof P & string)[]): P {
+    /** Returns a proxy of `port` that intercepts its methods. */
+    wrap<P extends object>(name: string, port: P): P {
       return new Proxy(port, {
         get(target, key) {
           const value: unknown = Reflect.get(target, key);
           if (typeof value !== 'function') return value;
-          if (methods?.every((method) => method !== key) === true) return value.bind(target);
           return (...args: unknown[]) =>
             intercept({ name: `${name}.${String(key)}`, args }, async () =>
               Reflect.apply(value, target, args),

@@ -1,17 +1,11 @@
 /** Migrations in the demo's page: a newcomer's first one, one among 40 clusters, and one in practice mode. */
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+
 import { Memory } from 'lowdb';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
-import {
-  type AppHarness,
-  type AppHarnessOptions,
-  startAppHarness,
-  submitMigrationForm,
-} from '../../support/app-harness.ts';
+import { type AppHarness, submitMigrationForm } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { test } from '../../support/browser-test.ts';
 import {
@@ -26,13 +20,7 @@ import {
 import { rejectWith } from '../../support/fault-injector.ts';
 import { serveOcp } from '../../support/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
-
-async function startApp(options: AppHarnessOptions): Promise<AppHarness> {
-  const app = await startAppHarness(options);
-  onTestFinished(() => app.stop());
-  return app;
-}
+import { startApp, writeInventory } from '../../support/test-app.ts';
 
 async function startMigration({ ada, grace }: AppHarness, cluster: string) {
   await ada.runCommand(`/moveout ${cluster}`);
@@ -107,9 +95,8 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
 test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async ({
   browser,
 }) => {
-  const inventory = join(await createTempDir(), 'inventory.json');
   const names = Array.from({ length: 40 }, (_, index) => `bank-${index + 10}`);
-  await writeFile(inventory, JSON.stringify(buildInventory(names)));
+  const inventory = await writeInventory(buildInventory(names));
   const app = await startApp({ env: { MOVEOUT_INVENTORY: inventory } });
   const laptop = await openDemoPage(browser, app.slack.url, 'laptop');
   const phone = await openDemoPage(browser, `${app.slack.url}?as=U0LINUS`, 'phone');
@@ -188,15 +175,6 @@ for (const [names, groups] of [
     await page.getByRole('dialog').getByText('crm:1').first().waitFor();
   });
 
-test('shows a cluster arriving in practice mode', async ({ browser }) => {
-  const app = await startPractice(['east', 'west']);
-  const page = await openDemoPage(browser, app.slack.url, 'desktop');
-  await locateCluster(page, 'OCP practice-east', 'crm:1').waitFor();
-  await startMigration(app, 'crm');
-  await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
-  expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
-});
-
 test('rehearses a host failure in practice mode', async ({ browser }) => {
   const app = await startPractice(['east', 'west']);
   const page = await openDemoPage(browser, app.slack.url, 'desktop');
@@ -209,10 +187,11 @@ test('rehearses a host failure in practice mode', async ({ browser }) => {
   await hostButton.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Retry' }).first().click();
   await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
+  expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
 });
 
 test('rolls a failed takeover back from its alert on a phone, without scrolling', async ({ browser }) => {
-  const app = await startApp({});
+  const app = await startApp();
   app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
   const card = await startMigration(app, 'payments');
   const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);

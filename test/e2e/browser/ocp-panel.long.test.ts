@@ -1,7 +1,6 @@
 /** The demo's welcome and OCP panel, in a browser. */
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { afterAll, expect, onTestFinished } from 'vitest';
+
+import { afterAll, expect } from 'vitest';
 import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { callApi } from '../../simulators/slack/harness.ts';
 import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../../support/app-harness.ts';
@@ -15,7 +14,7 @@ import {
   tabTo,
 } from '../../support/demo-page.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { startApp, writeInventory } from '../../support/test-app.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -84,11 +83,8 @@ test('shows long cluster and host names in full, as text', async ({ browser }) =
   const name = `<b>${'a'.repeat(57)}`;
   const { hosts, ...rest } = buildInventory([name]);
   const offlineHosts = hosts.map((host, index) => (index === 0 ? { ...host, status: 'OFFLINE' } : host));
-  const inventory = join(await createTempDir(), 'inventory.json');
-  await writeFile(inventory, JSON.stringify({ ...rest, hosts: offlineHosts }));
-  const longApp = await startAppHarness({ env: { MOVEOUT_INVENTORY: inventory } });
-  onTestFinished(() => longApp.stop());
-
+  const inventory = await writeInventory({ ...rest, hosts: offlineHosts });
+  const longApp = await startApp({ env: { MOVEOUT_INVENTORY: inventory } });
   for (const device of ['laptop', 'phone'] as const) {
     const page = await openDemoPage(browser, longApp.slack.url, device);
     if (device === 'phone') await page.getByRole('button', { name: 'Show OCPs' }).click();

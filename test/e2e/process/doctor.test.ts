@@ -9,27 +9,17 @@ import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
 import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { snapshotDirectory } from '../../support/directory-snapshot.ts';
-import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
+import { serveExampleOcps } from '../../support/test-app.ts';
 import { preload, startCommand } from './command.ts';
 
 const UNTRIED_IN_OCPS = ['Other clusters', 'Access from OCP to the hosts', 'Other OCP operations'];
-const LOGIN = { username: 'mover', password: 'Sesame-Open-42' };
 
 async function startSlack(): Promise<SlackSimulator> {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   onTestFinished(slack.stop);
   return slack;
-}
-
-async function serveOcps() {
-  const { simulators, stop } = await openInProcessOcps();
-  onTestFinished(stop);
-  const [hz, sh] = [await serveOcp(simulators.hz, LOGIN), await serveOcp(simulators.sh, LOGIN)];
-  onTestFinished(hz.stop);
-  onTestFinished(sh.stop);
-  return { OCP_NAMES: 'hz,sh', ...hz.settings, ...sh.settings };
 }
 
 /** Returns a working setup whose data directory, inside `parent`, does not exist yet. */
@@ -42,7 +32,7 @@ async function createSetup() {
     MOVEOUT_CHANNEL: CHANNEL,
     MOVEOUT_APPROVERS: 'S0DBA,U0ADA',
     MOVEOUT_DATA_DIR: join(parent, 'moveout', 'data'),
-    ...(await serveOcps()),
+    ...(await serveExampleOcps()),
   };
   return { env, parent };
 }

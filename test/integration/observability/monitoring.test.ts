@@ -135,17 +135,6 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   expect(await fetchHealth()).toHaveProperty('code', 200);
 });
 
-it('counts a credential import as a follow-up, not as an alert', async () => {
-  const id = await serveAfter(requestAndWait());
-  expect(JSON.parse(await fetchText('/status')).followUps).toContainEqual({
-    kind: 'credential-import',
-    cluster: 'payments:1001',
-    request: id,
-  });
-  expect(await fetchGauges()).toContain('moveout_follow_ups{kind="credential-import"} 1');
-  expect(await fetchHealth()).toHaveProperty('code', 200);
-});
-
 it('fails while a restored source manages a migrated cluster too', async () => {
   const id = await serveAfter(async (story) => {
     const backup = story.hz.state();

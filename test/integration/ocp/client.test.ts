@@ -12,15 +12,14 @@ const { hz, sh, simulators, stop } = await openOcpsOverHttp();
 afterAll(stop);
 
 const KEEP_ALL = { deleteHostIds: [], skipHostIds: [], keepClusterInfo: true };
-const newHosts = { credentialId: 7, typeId: 1, sshPort: 22 };
 
-const takeOver = (ocp: OcpClient, address: string) =>
+const takeOver = (ocp: OcpClient, address: string, credentialId = 7) =>
   ocp.takeOver({
     address,
     port: 2881,
     rootSysPassword: 'example-sys',
     proxyroPassword: 'example-sys',
-    newHosts,
+    newHosts: { credentialId, typeId: 1, sshPort: 22 },
   });
 const expectRejection = (call: Promise<unknown>, code: string) =>
   expect(call).rejects.toMatchObject({ outcome: 'rejected', failure: { code } });
@@ -56,6 +55,7 @@ it('migrates a primary and its standby, and deletes hosts, only in the order tha
   expect(await hz.listHosts()).toEqual(otherHosts);
 
   await expectRejection(takeOver(sh, '10.20.3.11'), 'OBE11032');
+  await expectRejection(takeOver(sh, '10.20.2.11', 17), 'CRD08003');
   for (const address of ['10.20.2.11', '10.20.3.11']) await waitForTask(sh, await takeOver(sh, address));
   expect(await fetchCluster(sh, 1002)).toMatchObject({
     status: 'RUNNING',

@@ -102,7 +102,7 @@ function joinLines(...parts: readonly string[]): string {
 /**
  * Converts mrkdwn to plain text: links become their text, dates their fallback, and mentions `@U…` or `#C…`.
  */
-export function stripMrkdwn(mrkdwn: string): string {
+function stripMrkdwn(mrkdwn: string): string {
   const linked = mrkdwn
     .replace(/<!date\^[^|>]*\|([^>]*)>/g, '$1')
     .replace(/<([@#])([A-Z0-9]+)(?:\|[^>]*)?>/g, '$1$2')

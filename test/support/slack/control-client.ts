@@ -44,10 +44,6 @@ export class SlackSimulatorControls {
     return (await this.#http.post<{ sockets: number }>('socket-refresh', { reason })).sockets;
   }
 
-  async deleteMessage(channel: string, ts: string): Promise<void> {
-    await this.#http.post('delete-message', { channel, ts });
-  }
-
   /** Discards all queued faults. */
   async clearFaults(): Promise<void> {
     await this.#http.post('clear-faults', {});

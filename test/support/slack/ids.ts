@@ -14,7 +14,6 @@ export const FIELDS = {
   proxyroPassword: /^proxyro@sys /,
   connectionMode: 'connection-mode',
   credential: 'credential',
-  hostType: 'host-type',
   hosts: 'hosts',
   proxies: 'proxies',
   exported: 'exported',

@@ -11,10 +11,10 @@ export interface PickerEdits {
   readonly first?: string;
 }
 
-/** Runs `/moveout status <ocp>` and clicks Select All. Returns the filled picker. */
-export async function openFilledPicker(user: UserDriver, ocp = 'hz'): Promise<ModalDriver> {
+/** Runs `/moveout status hz` and clicks Select All. Returns the filled picker. */
+export async function openFilledPicker(user: UserDriver): Promise<ModalDriver> {
   const earlier = (await user.fetchMessages()).map(({ ts }) => ts);
-  await user.runCommand(`/moveout status ${ocp}`);
+  await user.runCommand('/moveout status hz');
   const status = await user.waitForMessage(
     'C0ONCALL',
     ({ ts, blocks }) => !earlier.includes(ts) && listActionIds(blocks).includes(BUTTONS.selectAll),
@@ -38,13 +38,9 @@ export async function submitFilledPicker(
   return picker;
 }
 
-/** Selects all eligible clusters of an OCP, applies the edits, and returns the request form. */
-export async function selectAllClusters(
-  user: UserDriver,
-  edits: PickerEdits = {},
-  ocp = 'hz',
-): Promise<ModalDriver> {
-  const modal = await submitFilledPicker(await openFilledPicker(user, ocp), edits);
+/** Selects all eligible clusters of OCP hz, applies the edits, and returns the request form. */
+export async function selectAllClusters(user: UserDriver, edits: PickerEdits = {}): Promise<ModalDriver> {
+  const modal = await submitFilledPicker(await openFilledPicker(user), edits);
   if (Object.keys(modal.errors).length > 0)
     throw new Error(`The selection was rejected: ${JSON.stringify(modal.errors)}`);
   return modal.waitForField(FIELDS.phrase);

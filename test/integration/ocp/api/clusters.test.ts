@@ -151,6 +151,11 @@ it.each<[string, StubRoutes, object]>([
     shopWith({ standbyClusters: [{ id: 7 }, { id: 6 }, { name: 'far', obClusterId: 2 }] }),
     { standbys: [{ name: 'crm' }, { name: 'far' }] },
   ],
+  [
+    'shared storage',
+    shopWith({ startupParameters: { ob_startup_mode: 'shared_storage' } }),
+    { usesSharedStorage: true },
+  ],
   ['an arbitration service', shopWith({ arbitrationServiceInfo: {} }), { hasArbitration: true }],
   ['an arbitration group', shopWith({ arbitrationServiceGroup: 'g' }), { hasArbitration: true }],
   ['active arbitration', shopWith({ obArbitrationStatus: 'ACTIVE' }), { hasArbitration: true }],
