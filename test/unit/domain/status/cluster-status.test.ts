@@ -3,54 +3,56 @@ import { parseClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import { getClusterLabel, listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import { atMinute, PAYMENTS } from '../../../fixtures/requests.ts';
-import { splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { labelFields, splitList, testRule } from '../../../fixtures/rule-table.ts';
 
+// Columns: a title, a script for `playScript`, and the status of each cluster, with a standby before its primary.
 // The database was RUNNING at the request, and STOPPED when an operation was sent.
 testRule(
   'derives the phase, the manager and the database from the latest evidence',
-  (script) =>
-    playScript(script).status.clusters.map(({ phase, management, databaseState }) => [
-      phase,
-      management,
-      databaseState,
-    ]),
+  (_, script) =>
+    playScript(script)
+      .status.clusters.map(({ phase, management, databaseState }) =>
+        labelFields({ phase, management, databaseState }),
+      )
+      .join('; '),
   [
-    'see missing | queued, unknown, RUNNING',
-    'stall unreachable | blocked, managed hz, RUNNING',
-    'stall-at none | stalled, unmanaged 10:01',
-    'stall-at other, see in-bj | stalled, elsewhere bj, RUNNING',
-    'pair: stall-at both source | stalled, managed hz, RUNNING, stalled, managed hz, sh, RUNNING',
-    'stall-at both | stalled, managed hz, sh, RUNNING',
-    'stall-at both, see sh-silent | stalled, unknown, RUNNING',
-    'started, send move-out source | moving-out, unknown, STOPPED',
-    'moving-out, see unavailable in-bj | moving-out, managed hz, UNAVAILABLE',
-    'moving-out, see task-1 | moving-out, unmanaged, STOPPED',
-    'moving-out, operation-succeeded, stall listing-mismatch | stalled, unmanaged 10:02, STOPPED',
-    'moving-out, fail-task gone | stalled, unmanaged 10:02, STOPPED',
-    'moving-out, stall unreachable | stalled, unknown, STOPPED',
-    'moving-out, stall unreachable empty, see unavailable | stalled, unknown, UNAVAILABLE',
-    'moving-out, stall unreachable, see in-source | stalled, managed hz, STOPPED',
-    'moving-out, stall unreachable, see sh-silent | stalled, managed hz, STOPPED',
-    'moving-out, sight bj, see gone bj-silent | moving-out, unknown, STOPPED',
-    'moving-out, sight bj, see gone sh-silent | moving-out, unmanaged, STOPPED',
-    'moving-out, confirm, sight bj, see bj-silent | taking-over, unmanaged 10:02, STOPPED',
-    'move-out, see in-bj | taking-over, elsewhere bj, STOPPED',
-    'move-out, stall-at none | stalled, unmanaged 10:01, STOPPED',
-    'move-out, taking-over, stall unreachable, see task-1 | stalled, unmanaged 10:01, STOPPED',
-    'move-out, taking-over, operation-succeeded | taking-over, managed sh, STOPPED',
-    'move-out, taking-over, operation-succeeded, confirm | setting-up-backups, managed sh, STOPPED',
-    'move-out, taking-over, operation-succeeded, stall unreachable | stalled, unknown, STOPPED',
-    'pair: moving-out, sight bj, see gone bj-silent | moving-out, unmanaged, RUNNING, moving-out, managed hz, STOPPED',
-    'reversed: next, next, see missing | queued, managed hz, RUNNING, queued, managed hz, RUNNING, queued, unknown, RUNNING',
-    'pair: move-out, see in-bj unavailable missing | moving-out, unknown, UNAVAILABLE, taking-over, unmanaged 10:01, STOPPED',
-    'see in-source hz-silent | queued, unknown, RUNNING',
-    'move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded | rolling-back, managed hz, STOPPED',
-    'migrate, check sh, see gone | migrated, managed sh, STOPPED',
-    'no target: move-out | moving-out, unmanaged 10:01, STOPPED',
-    'pair: move-out, ended rolled-back aborted, check hz, primary, check hz | not-migrated, unwatched hz, RUNNING, rolled-back, managed hz, STOPPED',
+    'the source does not list a queued cluster | see missing | databaseState=RUNNING management=unknown phase=queued',
+    'an outage blocks the start | stall unreachable | databaseState=RUNNING management=managed hz phase=blocked',
+    'someone moves it out before the start | stall-at none | management=unmanaged 10:01 phase=stalled',
+    'someone moves it to a third OCP | stall-at other, see in-bj | databaseState=RUNNING management=elsewhere bj phase=stalled',
+    'only the primary is in two OCPs | pair: stall-at both source | databaseState=RUNNING management=managed hz phase=stalled; databaseState=RUNNING management=managed hz, sh phase=stalled',
+    'two OCPs list it | stall-at both | databaseState=RUNNING management=managed hz, sh phase=stalled',
+    'one of its two OCPs stops responding | stall-at both, see sh-silent | databaseState=RUNNING management=unknown phase=stalled',
+    'the move-out has no response yet | started, send move-out source | databaseState=STOPPED management=unknown phase=moving-out',
+    'the database becomes unavailable during the move-out | moving-out, see unavailable in-bj | databaseState=UNAVAILABLE management=managed hz phase=moving-out',
+    'the move-out task is seen to have succeeded | moving-out, see task-1 | databaseState=STOPPED management=unmanaged phase=moving-out',
+    'the lists do not confirm a successful move-out | moving-out, operation-succeeded, stall listing-mismatch | databaseState=STOPPED management=unmanaged 10:02 phase=stalled',
+    'the move-out task has failed, and the cluster is gone | moving-out, fail-task gone | databaseState=STOPPED management=unmanaged 10:02 phase=stalled',
+    'an outage interrupts the move-out | moving-out, stall unreachable | databaseState=STOPPED management=unknown phase=stalled',
+    'the source lists nothing during the move-out | moving-out, stall unreachable empty, see unavailable | databaseState=UNAVAILABLE management=unknown phase=stalled',
+    'the source is seen with it after an outage | moving-out, stall unreachable, see in-source | databaseState=STOPPED management=managed hz phase=stalled',
+    'only the target is silent during the move-out | moving-out, stall unreachable, see sh-silent | databaseState=STOPPED management=managed hz phase=stalled',
+    'a third OCP that had it is silent | moving-out, sight bj, see gone bj-silent | databaseState=STOPPED management=unknown phase=moving-out',
+    'a third OCP that had it no longer lists it | moving-out, sight bj, see gone sh-silent | databaseState=STOPPED management=unmanaged phase=moving-out',
+    'a third OCP that had it is silent after the move-out | moving-out, confirm, sight bj, see bj-silent | databaseState=STOPPED management=unmanaged 10:02 phase=taking-over',
+    'a third OCP takes it over after the move-out | move-out, see in-bj | databaseState=STOPPED management=elsewhere bj phase=taking-over',
+    'no OCP lists it after the move-out | move-out, stall-at none | databaseState=STOPPED management=unmanaged 10:01 phase=stalled',
+    'the observed task is not that of the takeover | move-out, taking-over, stall unreachable, see task-1 | databaseState=STOPPED management=unmanaged 10:01 phase=stalled',
+    'the takeover has succeeded | move-out, taking-over, operation-succeeded | databaseState=STOPPED management=managed sh phase=taking-over',
+    'the takeover is confirmed | move-out, taking-over, operation-succeeded, confirm | databaseState=STOPPED management=managed sh phase=setting-up-backups',
+    'an outage follows a successful takeover | move-out, taking-over, operation-succeeded, stall unreachable | databaseState=STOPPED management=unknown phase=stalled',
+    'a sighting concerns only the standby | pair: moving-out, sight bj, see gone bj-silent | databaseState=RUNNING management=unmanaged phase=moving-out; databaseState=STOPPED management=managed hz phase=moving-out',
+    'only the last cluster of a batch is missing | reversed: next, next, see missing | databaseState=RUNNING management=managed hz phase=queued; databaseState=RUNNING management=managed hz phase=queued; databaseState=RUNNING management=unknown phase=queued',
+    'an observation concerns only the primary | pair: move-out, see in-bj unavailable missing | databaseState=UNAVAILABLE management=unknown phase=moving-out; databaseState=STOPPED management=unmanaged 10:01 phase=taking-over',
+    'the source stops responding before the start | see in-source hz-silent | databaseState=RUNNING management=unknown phase=queued',
+    'the source has taken it back | move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded | databaseState=STOPPED management=managed hz phase=rolling-back',
+    'an observation is older than the end of the migration | migrate, check sh, see gone | databaseState=STOPPED management=managed sh phase=migrated',
+    'it has moved out without a target | no target: move-out | databaseState=STOPPED management=unmanaged 10:01 phase=moving-out',
+    'a rollback returns the standby of a primary that never left | pair: move-out, ended rolled-back aborted, check hz, primary, check hz | databaseState=RUNNING management=unwatched hz phase=not-migrated; databaseState=STOPPED management=managed hz phase=rolled-back',
   ],
 );
 
+// Columns: the excluded clusters, and the label.
 testRule(
   'labels a:1 by its name only if that is unique, even among the excluded clusters',
   (excluded) => {
@@ -63,6 +65,7 @@ testRule(
   ['b:1 | a', 'b:1, a:2 | a:1'],
 );
 
+// Columns: a script, and the kind of management with its OCPs or its start.
 testRule(
   'says who manages a cluster after its migration, only while it has a follow-up',
   (script) => playScript(script).status.clusters.map(({ management }) => management),
