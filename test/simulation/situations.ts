@@ -1,5 +1,10 @@
 /** Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about. */
-import type { Scenario, Step } from './scenario.ts';
+import type { Scenario, Setup, Step } from './scenario.ts';
+
+const ONE_CLUSTER: Setup = { requests: [{ migrations: ['payments'] }] };
+const BATCH: Setup = { requests: [{ migrations: ['payments', 'billing'] }] };
+const SCHEDULED: Setup = { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] };
+const AWAITING_APPROVAL: Setup = { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] };
 
 const CHANGE_PASSWORD: Step = { on: 'approved', do: 'change', change: 'password' };
 const FAIL_MOVE_OUT: Step = { on: 'approved', do: 'fail-task', ocp: 'hz' };
@@ -18,29 +23,29 @@ const REJECT_TAKEOVER: Step = {
 export const SITUATIONS = {
   // Guarantee 1: nothing is sent twice.
   'does not repeat an operation whose response is lost': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
       { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'lost-response', scope: 'writes', seconds: 3 },
     ],
   },
   'does not repeat an operation that arrives late': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'late', scope: 'writes', seconds: 3 },
       { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'late', scope: 'writes', seconds: 3 },
     ],
   },
   'asks an operator before it resends a takeover that left no trace': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'writes', seconds: 3 }],
   },
   'follows a move-out whose duplicate OCP has rejected': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 }],
   },
   'follows a rollback whose duplicate OCP has rejected': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_MOVE_OUT,
       { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 },
@@ -48,7 +53,7 @@ export const SITUATIONS = {
     ],
   },
   'accepts only one of two simultaneous decisions': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_TAKEOVER,
       { on: 'stalled', after: 5, do: 'click', button: 'retry' },
@@ -70,7 +75,7 @@ export const SITUATIONS = {
 
   // Guarantee 2: nothing counts as complete before it is.
   'waits for cluster lists that lag behind their tasks': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'stale', scope: 'clusters', seconds: 50 },
       { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'stale', scope: 'clusters', seconds: 50 },
@@ -84,7 +89,7 @@ export const SITUATIONS = {
     ],
   },
   'follows the cluster lists while the source reports an error for its tasks': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'tasks', seconds: 900 },
     ],
@@ -100,7 +105,7 @@ export const SITUATIONS = {
 
   // Guarantees 3 and 4: credentials and secrets.
   'waits with the move-out while Slack rejects the credential file': {
-    setup: { requests: [{ migrations: ['payments'] }], isExportedInConsole: false },
+    setup: { ...ONE_CLUSTER, isExportedInConsole: false },
     steps: [{ on: 'approved', do: 'slack', mode: 'upload-rejected', seconds: 100 }],
   },
   'prepares the move-out of a primary whose standby was moved out in the console': {
@@ -119,13 +124,13 @@ export const SITUATIONS = {
     steps: [],
   },
   'deletes the secrets of a rejected request': {
-    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    setup: AWAITING_APPROVAL,
     steps: [{ on: 'requested', after: 5, do: 'click', button: 'reject' }],
   },
 
   // Guarantee 5: nothing that was accepted is lost.
   'sends no takeover while its intent cannot be stored': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'hosts-deleted', do: 'storage', mode: 'full', seconds: 20 }],
   },
   'follows up on an event whose write was not acknowledged': {
@@ -133,14 +138,14 @@ export const SITUATIONS = {
     steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
   },
   'continues after a restart during each task': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-accepted', do: 'restart', seconds: 5 },
       { on: 'takeover-accepted', do: 'restart', seconds: 5 },
     ],
   },
   'reports an approval although Slack goes down between the card and the reply': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'approved', after: 0.18, do: 'slack', mode: 'down', seconds: 100 }],
   },
 
@@ -150,11 +155,11 @@ export const SITUATIONS = {
     steps: [FAIL_TAKEOVER, { on: 'stalled', do: 'wait', seconds: 1_400 }],
   },
   'alerts in direct messages while the channel rejects replies': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [FAIL_TAKEOVER, { on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 400 }],
   },
   'alerts although the card was deleted': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_TAKEOVER,
       { on: 'move-out-accepted', do: 'delete-card' },
@@ -162,7 +167,7 @@ export const SITUATIONS = {
     ],
   },
   'shows and alerts that a cluster has moved out although the disk is full': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
   },
   'alerts in time when one delay follows another': {
@@ -203,15 +208,15 @@ export const SITUATIONS = {
     ],
   },
   'continues once the target responds again': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 400 }],
   },
   'continues after an internal error': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'move-out-accepted', do: 'bug', mode: 'engine', seconds: 100 }],
   },
   'ends a migration whose failed rollback has left a record in the source': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_TAKEOVER,
       { on: 'stalled', do: 'fail-clock-check', ocp: 'hz' },
@@ -221,7 +226,7 @@ export const SITUATIONS = {
     ],
   },
   'takes a cluster over after its source was removed from the settings': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
       { on: 'stalled', after: 5, do: 'remove-ocp', ocp: 'hz' },
@@ -233,7 +238,7 @@ export const SITUATIONS = {
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 }],
   },
   'retries a rollback that has failed': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_MOVE_OUT,
       { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
@@ -241,7 +246,7 @@ export const SITUATIONS = {
     ],
   },
   'ends a migration whose move-out was aborted in the console': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       FAIL_MOVE_OUT,
       { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'abort' },
@@ -255,15 +260,15 @@ export const SITUATIONS = {
 
   // Guarantee 7: a cluster gets back what it had.
   'waits with the move-out while a backup strategy cannot be read': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 400 }],
   },
   'does not recreate a backup strategy that was deleted after the approval': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', after: 20, do: 'change', change: 'backup-deleted' }],
   },
   'recreates the backup strategies after a brief outage': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'takeover-succeeded', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'backups', seconds: 200 },
     ],
@@ -279,7 +284,7 @@ export const SITUATIONS = {
     steps: [{ on: 'ended', after: 30, do: 'click', button: 'close-follow-ups' }],
   },
   'recreates the backup strategies after a takeover in the console': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       REJECT_TAKEOVER,
       { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
@@ -325,14 +330,14 @@ export const SITUATIONS = {
     ],
   },
   'asks the other OCPs again after a slow precheck': {
-    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    setup: { ...ONE_CLUSTER, hasThirdOcp: true, isPermissive: true },
     steps: [
       { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 40 },
       { on: 'moved-out', after: 3, do: 'console', ocp: 'bj', action: 'takeover' },
     ],
   },
   'notices a takeover in a third OCP while the task is unreadable': {
-    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    setup: { ...ONE_CLUSTER, hasThirdOcp: true, isPermissive: true },
     steps: [
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
       { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
@@ -340,7 +345,7 @@ export const SITUATIONS = {
     ],
   },
   'sees that a source still has the cluster after an operator continued without it': {
-    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    setup: { ...ONE_CLUSTER, isPermissive: true },
     steps: [
       FAIL_MOVE_OUT,
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
@@ -350,22 +355,22 @@ export const SITUATIONS = {
     ],
   },
   'reports a second manager while a move-out has failed': {
-    setup: { isPermissive: true, requests: [{ migrations: ['payments'] }] },
+    setup: { ...ONE_CLUSTER, isPermissive: true },
     steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' }],
   },
   'does not take a namesake for the cluster': {
-    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, hasNamesakes: true },
+    setup: { ...ONE_CLUSTER, hasThirdOcp: true, hasNamesakes: true },
     steps: [],
   },
   'does not take empty lists for the proof of a move-out': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
       { on: 'move-out-sent', do: 'ocp', ocp: 'hz', mode: 'empty', seconds: 700 },
     ],
   },
   'does not believe a source that hides its clusters': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       CHANGE_PASSWORD,
       { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'clusters', seconds: 700 },
@@ -379,19 +384,19 @@ export const SITUATIONS = {
     ],
   },
   'does not start while the cluster is busy': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'busy', seconds: 200 }],
   },
   'does not start while all hosts are offline': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'hosts-offline', seconds: 200 }],
   },
   'does not start while the cluster has an OBProxy that was not approved': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', after: 20, do: 'ocp', ocp: 'hz', mode: 'proxy-linked', seconds: 200 }],
   },
   'checks a cluster again before it resends its move-out': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       { on: 'move-out-sent', do: 'restart', seconds: 1 },
       { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'host-added', seconds: 100 },
@@ -399,15 +404,15 @@ export const SITUATIONS = {
     ],
   },
   'does not start while the OBProxies are unreadable': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'proxies', seconds: 220 }],
   },
   'does not start while a third OCP may be using the hosts': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }], hasThirdOcp: true },
+    setup: { ...SCHEDULED, hasThirdOcp: true },
     steps: [{ on: 'approved', do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 220 }],
   },
   'does not start while the precheck objects': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'wrong-idc', scope: 'precheck', seconds: 100 }],
   },
   'aborts no takeover while the precheck of the source fails': {
@@ -429,11 +434,11 @@ export const SITUATIONS = {
     steps: [],
   },
   'keeps a host that gains a service before the move-out': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', do: 'change', change: 'host-shared' }],
   },
   'keeps a host that the target begins to use during the move-out': {
-    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    setup: { ...ONE_CLUSTER, sourceVersion: '4.3.3' },
     steps: [{ on: 'move-out-accepted', after: 1, do: 'change', change: 'host-shared-in-target' }],
   },
   'deletes an offline host that comes back before the takeover': {
@@ -441,11 +446,11 @@ export const SITUATIONS = {
     steps: [{ on: 'move-out-succeeded', do: 'repair', ocp: 'hz' }],
   },
   'waits with the takeover while the source refuses to delete the hosts': {
-    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    setup: { ...ONE_CLUSTER, sourceVersion: '4.3.3' },
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'delete-hosts', seconds: 100 }],
   },
   'does not take an empty host list for the proof of a deletion': {
-    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    setup: { ...ONE_CLUSTER, sourceVersion: '4.3.3' },
     steps: [
       { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
       { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 100 },
@@ -463,7 +468,7 @@ export const SITUATIONS = {
 
   // Requirement 13: only what was approved or chosen.
   'accepts no approval from the requester or from outside the channel': {
-    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    setup: AWAITING_APPROVAL,
     steps: [
       { on: 'requested', after: 5, do: 'click', button: 'approve', user: 'requester' },
       { on: 'requested', after: 5, do: 'click', button: 'approve', user: 'stranger' },
@@ -471,11 +476,11 @@ export const SITUATIONS = {
     ],
   },
   'accepts no approval once the requester has left': {
-    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] },
+    setup: AWAITING_APPROVAL,
     steps: [{ on: 'requested', do: 'slack', mode: 'requester-deactivated', seconds: 100 }],
   },
   'lets an administrator retry, but not a stranger': {
-    setup: { requests: [{ migrations: ['payments'] }] },
+    setup: ONE_CLUSTER,
     steps: [
       REJECT_TAKEOVER,
       { on: 'stalled', after: 5, do: 'click', button: 'retry', user: 'stranger' },
@@ -489,7 +494,7 @@ export const SITUATIONS = {
 
   // Scheduling: nothing starts at a time that no one intended.
   'sends no move-out if the request is canceled during the last checks': {
-    setup: { requests: [{ migrations: ['payments'] }], isExportedInConsole: true },
+    setup: { ...ONE_CLUSTER, isExportedInConsole: true },
     steps: [
       { on: 'started', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 3 },
       { on: 'started', after: 1, do: 'click', button: 'cancel' },
@@ -500,11 +505,11 @@ export const SITUATIONS = {
     steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 100 }],
   },
   'waits for the off-peak hours': {
-    setup: { requests: [{ migrations: ['payments'] }], calendar: 'off-peak-begins' },
+    setup: { ...ONE_CLUSTER, calendar: 'off-peak-begins' },
     steps: [],
   },
   'starts nothing while the request is paused': {
-    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    setup: BATCH,
     steps: [{ on: 'move-out-accepted', do: 'click', button: 'pause' }],
   },
   'pauses after the canary': {
@@ -512,23 +517,23 @@ export const SITUATIONS = {
     steps: [{ on: 'ended', do: 'wait', seconds: 200 }],
   },
   'pauses after a rollback': {
-    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    setup: BATCH,
     steps: [FAIL_TAKEOVER, { on: 'stalled', after: 20, do: 'click', button: 'roll-back' }],
   },
   'pauses after a hand-off': {
-    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    setup: BATCH,
     steps: [FAIL_TAKEOVER, { on: 'stalled', after: 20, do: 'click', button: 'hand-off' }],
   },
   'pauses after downtime': {
-    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    setup: BATCH,
     steps: [{ on: 'move-out-accepted', do: 'restart', seconds: 1_000 }],
   },
   'pauses if the heartbeat is missing': {
-    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    setup: SCHEDULED,
     steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 5, losesHeartbeat: true }],
   },
   'pauses if the clock is set back': {
-    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    setup: BATCH,
     steps: [{ on: 'move-out-accepted', do: 'set-clock', bySeconds: -7_200 }],
   },
 } satisfies Record<string, Scenario>;

@@ -5,12 +5,12 @@ import type {
   BackupReport,
   BackupStrategy,
 } from '../../../../src/domain/backup/backup-strategy.ts';
+import { choose } from '../../../fixtures/migration-states.ts';
 import {
   accepted,
   approving,
   buildTask,
   CLUSTER,
-  chosen,
   FAILURE,
   managing,
   NOT_SENT,
@@ -176,7 +176,7 @@ describe('a first backup', () => {
     ['needs the approval for its tenant', { ...arrivedWith(CRM), spec, sh: listing(CRM) }, FINISHES],
     [
       'is not started after a rollback',
-      { ...DUE, events: [chosen('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
+      { ...DUE, events: [choose('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
       FINISHES,
     ],
     ['is never requested twice', [DUE, { atSecond: 900 }], FINISHES],

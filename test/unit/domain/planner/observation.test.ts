@@ -4,13 +4,13 @@ import type { ActionKind } from '../../../../src/domain/events/events.ts';
 import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
+import { choose } from '../../../fixtures/migration-states.ts';
 import {
   APPROVED,
   answer,
   buildContext,
   buildTask,
   CLUSTER,
-  chosen,
   DOWN,
   EMPTY,
   FAILURE,
@@ -205,12 +205,12 @@ describe('an unmanaged cluster', () => {
     ['is taken over once that OCP is seen without it', [SIGHTED, { bj: {} }, {}], ...TAKES_OVER],
     [
       'is taken over if an operator waives that OCP',
-      [SIGHTED, { bj: DOWN, events: [chosen('retry', { waivedOcps: ['bj'] })] }],
+      [SIGHTED, { bj: DOWN, events: [choose('retry', { waivedOcps: ['bj'] })] }],
       ...TAKES_OVER,
     ],
     [
       'still waits after a decision without a waiver',
-      [SIGHTED, { bj: DOWN, events: [chosen('retry')] }],
+      [SIGHTED, { bj: DOWN, events: [choose('retry')] }],
       RETRIES,
     ],
     [
@@ -238,7 +238,7 @@ describe('an unmanaged cluster', () => {
     ['may be hidden in the target after a stall', withEvents(HIDDEN, stalled('unreachable')), STAYS_STALLED],
     [
       'is not taken back while the target may hide it',
-      [withEvents({ ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } }, chosen('roll-back')), {}],
+      [withEvents({ ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } }, choose('roll-back')), {}],
       RETRIES,
     ],
     [
@@ -251,7 +251,7 @@ describe('an unmanaged cluster', () => {
       withEvents(
         { ...TAKING_OVER, sh: { ...EMPTY, hosts: [HOST] } },
         { type: 'operation-rolled-back', location: 'none' },
-        chosen('roll-back'),
+        choose('roll-back'),
       ),
       ...TAKES_OVER,
     ],
@@ -265,7 +265,7 @@ describe('an unmanaged cluster', () => {
 });
 
 describe('a change in a console', () => {
-  const RETURNED = withEvents(APPROVED, chosen('roll-back'), { type: 'backups-recreated' });
+  const RETURNED = withEvents(APPROVED, choose('roll-back'), { type: 'backups-recreated' });
   testPlans([
     ['does not count within a minute', [{ hz: {}, readSeconds: 5 }, { atSecond: 64 }], RETRIES],
     ['counts after a minute', [{ ...APPROVED, sh: managing() }, { atSecond: 60 }], stalled('managed-twice')],

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { choose } from '../../../fixtures/migration-states.ts';
 import {
   APPROVED,
   accepted,
   approving,
   buildTask,
-  chosen,
   DOWN,
   EMPTY,
   FAILURE,
@@ -218,7 +218,7 @@ describe('a takeover', () => {
     ],
     [
       'goes to the source in a rollback',
-      withEvents({ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST] } }, chosen('roll-back')),
+      withEvents({ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST] } }, choose('roll-back')),
       'operation-intended',
       { kind: 'takeover', ocp: 'hz' },
     ],
@@ -248,7 +248,7 @@ describe('a takeover', () => {
       [...THROTTLED, { atSecond: 11 }, NOT_SENT, { atSecond: 31 }],
       RETRIES,
     ],
-    ['does not wait after a decision', [...THROTTLED, { events: [chosen('retry')] }], ...TAKES_OVER],
+    ['does not wait after a decision', [...THROTTLED, { events: [choose('retry')] }], ...TAKES_OVER],
     ['does not resume during the wait', [...THROTTLED, { events: [stalled('unreachable')] }], STAYS_STALLED],
     [
       'stalls if it cannot be sent for two minutes',

@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
+import { choose } from '../../../fixtures/migration-states.ts';
 import {
   accepted,
   buildTask,
-  chosen,
   DOWN,
   FAILURE,
   HOST,
@@ -110,9 +110,9 @@ describe('the recovery of a failed task', () => {
     { ...TAKING_OVER, sh: takingOver('failed', { subtasks }) },
     stalled('task-failed'),
   );
-  const RETRY = withEvents(FAILED, chosen('retry'));
-  const SKIP = withEvents(FAILED, chosen('skip', { skip: [1, 2] }));
-  const ROLLBACK = withEvents(FAILED, chosen('roll-back'));
+  const RETRY = withEvents(FAILED, choose('retry'));
+  const SKIP = withEvents(FAILED, choose('skip', { skip: [1, 2] }));
+  const ROLLBACK = withEvents(FAILED, choose('roll-back'));
   const ABORT = { ...ROLLBACK, sh: takingOver('failed', { prohibitRollback: true }) };
   const SENT = 'task-recovery-sent';
   testPlans([
@@ -152,7 +152,7 @@ describe('the recovery of a failed task', () => {
     ['aborts a takeover that cannot be rolled back', ABORT, SENT, { action: 'abort' }],
     [
       'never aborts a move-out',
-      withEvents({ ...MOVING_OUT, hz: movingOut('failed', { prohibitRollback: true }) }, chosen('roll-back')),
+      withEvents({ ...MOVING_OUT, hz: movingOut('failed', { prohibitRollback: true }) }, choose('roll-back')),
       SENT,
       { action: 'roll-back' },
     ],
@@ -197,7 +197,7 @@ describe('the recovery of a failed task', () => {
         { ...MOVED_OUT, hz: { ...ABORT.sh, ...objecting('before-abort') } },
         { type: 'operation-intended', intent: { ...TAKEOVER_OPERATION, ocp: 'source' }, lastTaskId: 0 },
         { type: 'operation-accepted', taskId: 9 },
-        chosen('roll-forward'),
+        choose('roll-forward'),
       ),
       SENT,
       { ocp: 'hz', action: 'abort' },
