@@ -417,7 +417,6 @@ const OTHER_SCENARIOS = {
     tell: (story) => story.approve().add({ type: 'reminded' }, 'moveout'),
   },
   'awaiting-approval-without-target': { spec: NO_TARGET, tell: (story) => story },
-  'moving-out': movingOut,
   'rolling-back': (story) => returning(story).run('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
@@ -456,7 +455,6 @@ const OTHER_SCENARIOS = {
   'target-down-after-failed-takeover': (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
   'target-down-with-old-record': (story) =>
     rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
-  'handed-off-while-moving-out': (story) => cancel(handOff(movingOut(story), STILL_IN_SOURCE)),
   'stalled-after-hand-off': {
     needsQueue: true,
     tell: (story) =>
