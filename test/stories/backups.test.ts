@@ -5,20 +5,17 @@ import { loadStatusReport } from '../../src/engine/status-reader.ts';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
 import { MINUTE } from '../simulation/virtual-time.ts';
 import { when } from './ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, type StoryDriver } from './story.ts';
-
-const countWrites = ({ world }: StoryDriver, name: string) =>
-  world.journal.list('write').filter(({ call }) => call === name).length;
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
 
 it('stalls on a rejected strategy, sends nothing more, and finishes after a repair and Retry Backups', () =>
   runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
     await story.request();
     await expectState(story, 'backups-failed, open');
     const { attentionSince } = story.getStatus();
-    const sent = countWrites(story, 'backupStrategy');
+    const sent = story.countWrites('backupStrategy');
     await story.restart();
     await story.waitMinutes(20);
-    expect(countWrites(story, 'backupStrategy')).toBe(sent);
+    expect(story.countWrites('backupStrategy')).toBe(sent);
     expect(story.listOperations()).toEqual(ONE_OF_EACH);
     expect(story.listMentions('alert')).toHaveLength(2);
     expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
@@ -44,7 +41,7 @@ it('repeats only the first backup that was rejected', () =>
         ),
       ),
     }));
-    story.vary({ backupNow: when(() => countWrites(story, 'backupNow') === 1, refuse) });
+    story.vary({ backupNow: when(() => story.countWrites('backupNow') === 1, refuse) });
     await story.request();
     await expectState(story, 'backups-failed');
     await story.click('retry-backups');
@@ -52,7 +49,7 @@ it('repeats only the first backup that was rejected', () =>
     await story.repair();
     await story.click('retry-backups');
     await expectState(story, 'migrated');
-    expect([countWrites(story, 'backupStrategy'), countWrites(story, 'backupNow')]).toEqual([2, 2]);
+    expect([story.countWrites('backupStrategy'), story.countWrites('backupNow')]).toEqual([2, 2]);
   }));
 
 it('stalls five minutes after it began to wait, even across a restart', () =>

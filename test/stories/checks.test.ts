@@ -166,11 +166,9 @@ it('does not take an empty list for the answer of a waived OCP that was seen wit
   }));
 
 it('confirms that a cluster has left, even if its last follow-up is closed and the second read fails', () =>
-  runStory({}, async (story) => {
-    await story.request();
-    await expectState(story, 'migrated');
+  runAfterMigration({}, async (story) => {
     await story.useConsole('sh', 'move-out');
-    await story.getEngine().checkFollowUps();
+    await story.checkFollowUps();
     await story.closeFollowUps('credential-import');
     await story.cause({ ...breakOcp('sh', 'refused'), seconds: 100 });
     await story.waitMinutes(8);

@@ -177,7 +177,6 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
   runTrial({ requests: [{ migrations: ['billing', 'loyalty'] }] }, async (trial) => {
     await trial.request();
     await skipBackups(trial);
-    const check = vi.spyOn(trial.getEngine(), 'checkFollowUps');
     // The second time, the selected cluster no longer has that follow-up.
     for (const error of [undefined, NOTHING_SELECTED]) {
       const forAll = await trial.click('close-follow-ups');
@@ -187,7 +186,6 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
       expect(await trial.submit(forAll)).toBe(error);
       await forAll.close();
     }
-    expect(check).toHaveBeenCalledTimes(2);
 
     // The form of a locked cluster offers the same modal, for that cluster alone.
     const form = await trial.openForm('loyalty');
@@ -204,6 +202,10 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
       { kind: 'credential-import', cluster: 'billing:1010' },
     ]);
     expect((await trial.openForm('loyalty')).hasField('phrase')).toBe(true);
+
+    // Opening the modal checks the clusters again.
+    await trial.sh.setUpBackups();
+    expect((await trial.click('close-follow-ups'))?.listOptionValues('kinds')).toEqual(['credential-import']);
   }));
 
 it('offers a button for the cluster that a mistyped name may mean', () =>

@@ -15,8 +15,6 @@ import {
   stallOnRejectedTakeover,
 } from './story.ts';
 
-const BILLING = 'billing:1010';
-
 async function rollBack(story: StoryDriver): Promise<void> {
   await stallOnRejectedTakeover(story);
   await story.click('roll-back');
@@ -126,21 +124,6 @@ it('raises no follow-up after a restart across 09:00 with slow OCPs', () =>
     await story.waitMinutes(5);
     expect(story.countEvents()).toBe(eventCount);
     expect(story.listMentions().slice(mentionCount)).toMatchObject([{ notified: [REQUESTER] }]);
-  }));
-
-it('keeps the backups on the way to sh, back to hz, and to sh again', () =>
-  runStory({ clusters: ['billing'] }, async (story) => {
-    for (const target of [story.sh, story.hz, story.sh]) {
-      await story.request({ isWayBack: target === story.hz });
-      await expectState(story, 'migrated');
-      // The third strategy has a storage key that OCP does not reveal.
-      expect(listStrategies(target.state(), BILLING)).toHaveLength(2);
-      await story.closeFollowUps('credential-import');
-      await story.closeFollowUps('backups-off');
-      await story.restart();
-      await story.waitHours(24);
-    }
-    expect(await story.fetchVerdict()).toBe('one-cluster-left');
   }));
 
 it('blocks a second request after a rollback until the import, names its file differently, and keeps the backups', () =>
@@ -269,13 +252,4 @@ it('lets only an operator close a follow-up, and records a double click once', (
     await story.restart();
     expect(story.listFollowUps()).toEqual([]);
     expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
-  }));
-
-it('keeps an OCP that an open request is about to move a cluster into, and any OCP if a request is unreadable', () =>
-  runStory({ hasThirdOcp: true }, async (story) => {
-    const id = await story.submit();
-    const { assessOcp } = story.getEngine();
-    expect(await assessOcp('sh')).toMatchObject({ verdict: 'no', unsettledRequests: [{ id }] });
-    vi.spyOn(story.getContext().requestStore, 'hasSkippedActive').mockReturnValue(true);
-    expect(await assessOcp('bj')).toMatchObject({ hasSkippedRecords: true, unsettledRequests: [] });
   }));

@@ -16,8 +16,6 @@ async function migrate(story: StoryDriver, change = (_: ApiData): ApiData => ({ 
   expect(story.getState()).toBe('migrated');
 }
 
-const countStarts = ({ world }: StoryDriver) =>
-  world.journal.list('write').filter(({ call }) => call === 'backupNow').length;
 const readThread = ({ world }: StoryDriver) => JSON.stringify(world.slack.messages);
 
 it('reports once that the last first backup has succeeded', () =>
@@ -48,7 +46,7 @@ it('mentions everyone once a first backup has run for a day, and starts no secon
     await story.waitHours(4);
     expect(story.getStatus().unapprovedResults).toMatchObject([{ kind: 'backup-overdue' }]);
     expect(story.listMentions('unapproved-result')).toHaveLength(1);
-    expect(countStarts(story)).toBe(1);
+    expect(story.countWrites('backupNow')).toBe(1);
   }));
 
 it('shows why a first backup failed, without the keys of its storage', () =>
@@ -77,7 +75,7 @@ it('recreates a paused schedule as paused, without a first backup', () =>
       tenantName: 'checkout',
       obBackupScheduleConfig: { ...obBackupScheduleConfig, backupScheduleEnabled: false },
     }));
-    expect(countStarts(story)).toBe(0);
+    expect(story.countWrites('backupNow')).toBe(0);
     expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, paused: 1, needed: 0 });
   }));
 
@@ -99,7 +97,7 @@ it.each([[[]], [['checkout', 'ledger']]])(
         },
       });
       await migrate(story, () => ({}));
-      expect(countStarts(story)).toBe(tenants.length);
+      expect(story.countWrites('backupNow')).toBe(tenants.length);
       expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, succeeded: tenants.length });
       expect(story.listFollowUps()).toEqual(['credential-import']);
     }),

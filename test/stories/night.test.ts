@@ -138,16 +138,6 @@ it('gives up at once on a cluster that OCP rejects as its metadata cluster', () 
     await expectState(story, 'not-migrated');
   }));
 
-it('reminds everyone 15 minutes after a retry has failed too', () =>
-  runStory({}, async (story) => {
-    await story.cause({ do: 'fail-task', ocp: 'hz' });
-    await story.request();
-    await expectState(story, 'task-failed', { afterMinutes: 20 });
-    await story.click('retry');
-    await expectState(story, 'task-failed', { afterMinutes: 20 });
-    expect(story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN))).toHaveLength(2);
-  }));
-
 it('goes on without a click if the approvers were warned about the missing backups', () =>
   runStory({ clusters: ['billing', 'payments'] }, async (story) => {
     await story.request({ skipsFirstBackups: true });
@@ -163,7 +153,7 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
       await story.request();
       await expectState(story, 'migrated, open, open', { afterMinutes: 25 });
       await story.useConsole('sh', 'move-out');
-      await story.getEngine().checkFollowUps();
+      await story.checkFollowUps();
       await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
       expect(story.getStatus()).toMatchObject({ phase: 'paused', pause: { reason: 'unapproved-result' } });
       // The second one is the reminder of the pause.

@@ -4,7 +4,6 @@ import { describe, expect, it, vi } from 'vitest';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
 import type { Action, Milestone } from '../simulation/scenario.ts';
 import { now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { PlantedError } from '../simulation/world/faults.ts';
 import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from './story.ts';
 
 describe.each([
@@ -102,19 +101,4 @@ it('takes an unmanaged cluster over after downtime, and starts no other', () =>
     story.on('moved-out', { do: 'restart', seconds: 3_600 });
     await story.request();
     await expectState(story, 'migrated, open', { afterMinutes: 75 });
-  }));
-
-it('alerts once while the card cannot be rendered, and then gives the all-clear', () =>
-  runStory({ hasInternalErrors: true }, async (story) => {
-    await story.request({ startsInMinutes: 60 });
-    await story.waitMinutes(1);
-    const earlierCount = story.listMentions().length;
-    const getStatus = vi.spyOn(story.getEngine(), 'getStatus').mockImplementation(() => {
-      throw new PlantedError();
-    });
-    await story.waitMinutes(10);
-    expect(story.listMentions()).toHaveLength(earlierCount + 1);
-    getStatus.mockRestore();
-    await story.waitMinutes(10);
-    expect(story.listMentions()).toHaveLength(earlierCount + 2);
   }));

@@ -107,6 +107,8 @@ function createQueries({ bot, journal, ocps, storage }: World) {
     /** Lists the kinds of the open follow-ups. */
     listFollowUps: (id?: string) => getStatus(id).followUps.map(({ kind }) => kind),
     countEvents: () => journal.list('event').length,
+    /** Counts the writes with this name, such as `backupNow`. */
+    countWrites: (name: string) => journal.list('write').filter(({ call }) => call === name).length,
     checkFollowUps: () => getEngine().checkFollowUps(),
     /** Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. */
     listOperations: () =>

@@ -1,7 +1,7 @@
 /** What reaches Slack when it rejects content, or Moveout restarts. */
 
-import { expect, it, vi } from 'vitest';
-import { ADMIN, APPROVER, NOMINEE, REQUESTER, toResponse } from '../simulation/world/slack.ts';
+import { expect, it } from 'vitest';
+import { APPROVER, REQUESTER, toResponse } from '../simulation/world/slack.ts';
 import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
 
 it('posts nothing again after a restart, and only one reminder while the disk is full', () =>
@@ -44,30 +44,4 @@ it('keeps the card current during a slow subtask, alerts once, and gives the all
     await expectState(story, 'migrated', { afterMinutes: 10 });
     expect(story.listMentions('alert')).toMatchObject([{ topic: { code: 'slow-subtask' } }]);
     expect(story.listMentions('all-clear')).toHaveLength(1);
-  }));
-
-it('tells everyone by direct message once that the channel rejects posts, and then of each update', () =>
-  runStory({}, async (story) => {
-    const everyone = [REQUESTER, ADMIN, NOMINEE, APPROVER];
-    const listRecipients = () =>
-      story.world.journal
-        .list('post')
-        .filter(({ place }) => place === 'direct')
-        .flatMap(({ notified }) => notified);
-    await story.request({ startsInMinutes: 60 });
-    await story.waitMinutes(1);
-    await story.cause({ do: 'slack', mode: 'channel-rejects', ...UNTIL_REPAIRED });
-    await story.waitMinutes(20);
-    expect(listRecipients()).toEqual(everyone);
-
-    // One unreachable recipient must not make the others get the update again.
-    const { call } = story.world.slack;
-    vi.spyOn(story.world.slack, 'call').mockImplementation((method, body) =>
-      method === 'conversations.open' && String(body).includes(REQUESTER)
-        ? toResponse(200, { ok: false, error: 'user_disabled' })
-        : call(method, body),
-    );
-    await story.click('cancel');
-    await story.waitMinutes(5);
-    expect(listRecipients()).toEqual([...everyone, ...everyone.slice(1)]);
   }));

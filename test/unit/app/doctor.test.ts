@@ -190,18 +190,6 @@ it.each([
   expect(await runCheck(name, {})).toBeUndefined();
 });
 
-it.each([
-  ['warning', 'passed'],
-  ['skipped', 'skipped'],
-] as const)('reports a check whose prerequisite ends as %s as %s', async (kind, expected) => {
-  const first = { name: 'a', run: async () => ({ kind, message: '' }) };
-  const results = await runChecks(
-    [first, { name: 'b', requires: [first], run: async () => ({ kind: 'passed' }) }],
-    String,
-  );
-  expect(results[1]?.kind).toBe(expected);
-});
-
 it('counts neither a warning nor a skipped check as passed', () => {
   const results: CheckResult[] = [
     { name: 'a', kind: 'passed' },

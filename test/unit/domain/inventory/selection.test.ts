@@ -82,6 +82,7 @@ testRule(
     ),
   [
     'c odp1 | a ocp_meta, b | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
+    '| a ocp_meta, c ocp_meta | odp0 [a:1] omits [ocp_meta:1], odp1 [c:1] omits [ocp_meta:1]',
     '| a, b, s a | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
   ],
 );

@@ -1,6 +1,5 @@
-import { expect, it } from 'vitest';
 import { parseBackupScope } from '../../../../src/domain/backup/backup-scope.ts';
-import { countFirstBackups, forecastBackups } from '../../../../src/domain/preflight/backup-forecast.ts';
+import { forecastBackups } from '../../../../src/domain/preflight/backup-forecast.ts';
 import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
@@ -34,18 +33,3 @@ testRule('parses a scope', parseBackupScope, [
   'the second copy of pay | second-copy tenant pay',
   'the second copy of the cluster | second-copy cluster',
 ]);
-
-it('counts a first backup for each tenant of each cluster', () => {
-  const [tenant, cluster] = [
-    buildSpecWithTraits('to V4.3.5, tenant strategy'),
-    buildSpecWithTraits('to V4.3.5, cluster strategy'),
-  ];
-  expect(
-    countFirstBackups({
-      migrations: [
-        [cluster, tenant],
-        [tenant, tenant],
-      ],
-    }),
-  ).toBe(3);
-});

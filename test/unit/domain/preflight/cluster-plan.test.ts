@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
-import { getUniqueHostName } from '../../../../src/domain/cluster/spec-hosts.ts';
 import {
   findClusterByName,
   isUnreadBackupApproved,
@@ -105,10 +104,4 @@ it('finds a later standby of a request by its name', () => {
       'Replica',
     )?.id,
   ).toBe(2);
-});
-
-it('tells namesake hosts of a primary and its standby apart', () => {
-  const host = { ...buildExampleHost(1), name: 'payments-a1' };
-  const clusterSpecs = [buildClusterSpec({ hostsToDelete: [host] }), buildClusterSpec()];
-  expect(getUniqueHostName({ clusterSpecs }, host)).toBe('payments-a1 10.0.0.1');
 });

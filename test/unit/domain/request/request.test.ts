@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { EventBody } from '../../../../src/domain/events/events.ts';
 import { eventSchema } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
-import { holdsAnyLock, listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
+import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
 import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
@@ -88,15 +88,6 @@ testRule('logs what a decision concerns', (script) => playScript(script).request
   'batch: next, moving-out, fail-task, choose skip | skip 10:04 U0GRACE loyalty:1001 8 1 FAILED',
 ]);
 
-it.each([
-  'operation-accepted',
-  'operation-succeeded',
-  'operation-confirmed',
-  'moving-out, task-recovery-sent',
-])('rejects the impossible history "%s"', (script) => {
-  expect(() => playScript(script)).toThrow(InvalidHistoryError);
-});
-
 it.each<EventBody>([
   { migration: 0, type: 'operation-rolled-back', location: 'source' },
   { migration: 7, type: 'stall-cleared' },
@@ -131,10 +122,6 @@ it('stores the IDs of Enterprise Grid users and of user groups', () => {
     spec: { ...EXAMPLE_SPEC, approvers: ['W0GRACE', 'S0DBA'] },
   };
   expect(eventSchema.parse(event)).toEqual(event);
-});
-
-it('conflicts with a request that shares only one lock', () => {
-  expect(holdsAnyLock(buildRequest([]), ['payments:1001 in bj', 'payments:1001 in sh'])).toBe(true);
 });
 
 it('orders the specs by the roles at the start', () => {

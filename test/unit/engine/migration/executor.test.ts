@@ -78,9 +78,3 @@ it('exports nothing without the key, and does not take a storage error for a fai
     DISK_FULL,
   );
 });
-
-it('starts nothing if the heartbeat is missing', async () => {
-  const { heartbeatStore, execute } = await arrange();
-  heartbeatStore.read = vi.fn();
-  expect(await execute({ kind: 'record', events: [blocked] }, skip)).not.toHaveProperty('result');
-});

@@ -150,6 +150,7 @@ it.each([
      5 min => post card, post event GRACE
      5 min (edit: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
      approve, migrate, backups unknown (edit|tell U0AD: is_archived) => tell U0GRACE
+     5 min (edit|tell U0AD: is_archived) => nothing
      cancel (edit|tell U0AD: is_archived) => tell U0GRACE the result and the checklist`,
     /tell|post/,
   ],

@@ -63,6 +63,8 @@ describe('new alerts, reminders and all-clears', () => {
        retry => nothing
        5 min => nothing
        sh down => 🚨 @operators #channel
+       15 min => 🚨 @operators @admin
+       retry, sh down => 🚨 @operators
        15 min => 🚨 @operators @admin`,
     ],
     [

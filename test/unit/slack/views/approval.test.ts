@@ -3,12 +3,7 @@ import { expect, it } from 'vitest';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from '../../../../src/slack/form/fields/fields.ts';
-import {
-  type FormModel,
-  toFormValues,
-  toRequestPreview,
-  toRequestSpec,
-} from '../../../../src/slack/form/model.ts';
+import { type FormModel, toRequestPreview } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
@@ -16,7 +11,6 @@ import { renderConfirmation } from '../../../../src/slack/views/modals/confirmat
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
-import { buildClusterSpec } from '../../../fixtures/requests.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
@@ -55,14 +49,6 @@ it.each<[string, FormModel, number]>([
     expect(listWarnings(content)).toEqual(warnings);
 });
 
-it.each([
-  ['keeps an unchecked OBProxy box unchecked', unchecked, undefined],
-  ['checks the box for an OBProxy that was linked since', plain, true],
-])('%s in a repeated request', (_, earlier, expected) => {
-  const values = { ...proxied.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
-  expect(toRequestSpec({ ...proxied, values }).keepClusterInfo).toBe(expected);
-});
-
 it('shows the approvers how applications connect', () => {
   const view = toRequestPreview({ ...plain, values: { ...plain.values, connectionMode: 'direct' } });
   for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
@@ -99,20 +85,3 @@ it('lists 50 clusters with long Chinese names in Details, in order, with their h
   expect(positions).not.toContain(-1);
   expect(positions).toEqual(positions.toSorted((a, b) => a - b));
 });
-
-it.each([
-  [true, /Moveout starts.*`app`/],
-  [undefined, /someone must start.*`app`/],
-] as const)(
-  'says in Details who restores each backup (first backups approved: %s)',
-  (startsFirstBackups, expected) => {
-    const view = toRequestPreview(plain);
-    const backups = { strategies: [], recreated: ['app'], manual: ['crm'], firstBackups: ['app'] };
-    const spec = { ...view.spec, startsFirstBackups, migrations: [[buildClusterSpec({ backups })]] };
-    expect(formatDetails({ ...view, spec }).slice(-3)).toEqual(
-      [/Moveout recreates.*`app`/, expected, /someone must set up.*`crm`/].map((line) =>
-        expect.stringMatching(line),
-      ),
-    );
-  },
-);

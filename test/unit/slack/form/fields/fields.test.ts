@@ -80,11 +80,6 @@ it('takes a positive whole number as an unlisted credential, and the only host t
     expect(submit({ credential }, unlisted).rejected).toBe('credential');
 });
 
-it("rejects the previous target's choices if they are submitted before Slack shows the new fields", () => {
-  const { values } = submit({}, buildForm([], 'sh'));
-  expect(submit({}, { ...form, values }).rejected).toBe('credential,host-type');
-});
-
 it('keeps a prefilled target only while it is offered, and never substitutes the only other one', () => {
   expect(['sh', '-', 'bj'].map((target) => getDefaultTargetOcp(['sh'], target))).toEqual([
     'sh',

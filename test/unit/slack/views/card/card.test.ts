@@ -3,7 +3,9 @@ import { expect, it } from 'vitest';
 import { encodeButtonValue, parseButtonValue } from '../../../../../src/slack/ids.ts';
 import { renderCardButtons } from '../../../../../src/slack/views/card/buttons.ts';
 import { renderCard } from '../../../../../src/slack/views/card/card.ts';
-import { listFixtures } from '../../../../gallery/requests.ts';
+import { renderCloseButton } from '../../../../../src/slack/views/commands/follow-ups.ts';
+import { PAYMENTS } from '../../../../fixtures/requests.ts';
+import { buildFixture, listFixtures } from '../../../../gallery/requests.ts';
 import { createSnapshotView } from '../../../../support/memory-thread.ts';
 import { startThreadStory } from '../../../../support/thread-script.ts';
 
@@ -36,4 +38,12 @@ it('does not change every minute while the estimate drifts', () => {
     JSON.stringify(renderCard(createSnapshotView(story.request, story.wait(1)))),
   );
   expect(new Set(cards).size).toBeLessThanOrEqual(2);
+});
+
+it.each([
+  ['single', PAYMENTS],
+  ['pair', undefined],
+] as const)('limits Close Follow-Ups to a cluster only if no other is shown (%s)', (size, cluster) => {
+  const { value } = renderCloseButton(buildFixture('follow-up-backups-off', size).view.status);
+  expect(parseButtonValue(value)).toMatchObject({ cluster });
 });

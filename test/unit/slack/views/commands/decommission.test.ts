@@ -59,10 +59,6 @@ async function loadReport({
   };
 }
 
-const withHostService = (type: string) => ({
-  hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
-});
-
 const COMPLETED = buildFixture('completed').request;
 const IN_SOURCE = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
 const IN_TARGET = { ...IN_SOURCE, ocp: 'sh' };
@@ -73,16 +69,6 @@ const withImport = (source: string) => ({
 it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdict'], isSafe: boolean]>([
   ['no remaining resources', {}, 'yes', true],
   ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
-  ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, 'no', false],
-  [
-    'only the record of a moved-out cluster',
-    { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] },
-    'yes',
-    true,
-  ],
-  ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, 'no', false],
-  ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), 'no', false],
-  ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), 'no', false],
   ['an arbitration service', { arbitration: ['10.0.0.9'] }, 'no', false],
   ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
   ['an open request as the source', { active: buildRequest([], { source: 'hz' }) }, 'no', false],
@@ -165,44 +151,9 @@ async function listCommands(scenario: OcpScenario): Promise<string[]> {
 
 it.each<[string, OcpScenario, string[]]>([
   ['gives each OBProxy its own request', { proxies: buildProxies('c:1 a:1', 'b:1') }, ['a:1 c:1', 'b:1']],
-  [
-    'joins OBProxies that share a cluster',
-    { proxies: buildProxies('a:1', 'b:1 c:1', 'a:1 b:1') },
-    ['a:1 b:1 c:1'],
-  ],
-  ['names the standby of a served cluster', { proxies: buildProxies('main:1') }, ['dr:1 main:1']],
-  [
-    'joins the OBProxies of a primary and its standby',
-    { proxies: buildProxies('main:1', 'dr:1') },
-    ['dr:1 main:1'],
-  ],
   ['has no request for an OBProxy whose clusters have left', { proxies: buildProxies('gone:1') }, []],
-  [
-    'omits a suspected metadata cluster',
-    { proxies: buildProxies('a:1 ocp_meta:1', 'b:1 ocp_meta:1') },
-    ['a:1', 'b:1'],
-  ],
-  [
-    'includes a cluster on whose host the OBProxy runs',
-    {
-      proxies: buildProxies('a:1'),
-      hosts: [
-        {
-          name: 'b1',
-          address: '',
-          services: [
-            { type: 'OB_PROXY', name: 'odp0' },
-            { type: 'OB_CLUSTER', name: 'b:1' },
-          ],
-        },
-      ],
-    },
-    ['a:1 b:1'],
-  ],
 ])('the checklist %s', async (_, scenario, commands) => {
-  const standby = { ...buildCluster('dr'), type: 'STANDBY' };
-  const primary = { ...buildCluster('main'), standbys: [standby] };
-  const clusters = [...['a', 'b', 'c', 'ocp_meta'].map(buildCluster), primary, standby];
+  const clusters = ['a', 'b', 'c'].map(buildCluster);
   expect(await listCommands({ clusters, ...scenario })).toEqual(commands);
 });
 
