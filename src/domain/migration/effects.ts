@@ -24,7 +24,7 @@ export type NextStep =
   /** Observes again shortly, because the obstacle may pass. */
   | { readonly kind: 'retry'; readonly failure: Failure | undefined }
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
-  | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
+  | { readonly kind: 'store'; readonly events: readonly MigrationEvent[] }
   | { readonly kind: 'send'; readonly intent: Operation };
 
 /** What a transition does. */
@@ -34,27 +34,29 @@ export interface TransitionEffect {
   readonly step: (input: TransitionInput) => NextStep;
 }
 
-const recordEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'record', events });
+const WAIT: NextStep = { kind: 'wait' };
+
+const storeEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
 
 /** Does nothing until the next observation. */
 export function wait(): TransitionEffect {
-  return { description: 'waits', step: () => ({ kind: 'wait' }) };
+  return { description: 'waits', step: () => WAIT };
 }
 
 /** Lets a stalled migration continue. */
 export function clearStall(): TransitionEffect {
   const step = ({ migration }: TransitionInput): NextStep =>
-    migration.stallReason === 'unreachable' ? { kind: 'resume' } : recordEvents({ type: 'stall-cleared' });
+    migration.stallReason === 'unreachable' ? { kind: 'resume' } : storeEvents({ type: 'stall-cleared' });
   return { description: 'continues', step };
 }
 
-export function recordSuccess(): TransitionEffect {
-  return { description: 'records the success', step: () => recordEvents({ type: 'operation-succeeded' }) };
+export function storeSuccess(): TransitionEffect {
+  return { description: 'records the success', step: () => storeEvents({ type: 'operation-succeeded' }) };
 }
 
 /** Closes an operation whose result the cluster list shows. */
 export function confirmOperation(): TransitionEffect {
-  return { description: 'confirms the operation', step: () => recordEvents({ type: 'operation-confirmed' }) };
+  return { description: 'confirms the operation', step: () => storeEvents({ type: 'operation-confirmed' }) };
 }
 
 /** Asks OCP to retry, skip or roll back the failed task, as an operator chose. */
@@ -66,7 +68,7 @@ export function applyTaskRecovery(): TransitionEffect {
 export function retainHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const event = retainHostsInUse(getRemainingHosts(input));
-    return event === undefined ? { kind: 'wait' } : recordEvents(event);
+    return event === undefined ? WAIT : storeEvents(event);
   };
   return { description: 'retains that host', step };
 }
@@ -75,7 +77,7 @@ export function retainHosts(): TransitionEffect {
 export function awaitHostsAgain(): TransitionEffect {
   return {
     description: 'waits for its deletion again',
-    step: (input) => recordEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
+    step: (input) => storeEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
   };
 }
 
@@ -92,7 +94,7 @@ export function clearHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const remainingHosts = getRemainingHosts(input).map(({ name }) => name);
     const isProvisional = (hasDestination(input) && remainingHosts.length > 0) || undefined;
-    return recordEvents({
+    return storeEvents({
       type: 'hosts-deleted',
       clusters: listClustersForHostCheck(input.migration),
       remainingHosts,
@@ -109,8 +111,8 @@ export function stallOnHosts(): TransitionEffect {
     const blocking = getRemainingHosts(input).filter(isBlockingHost);
     const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
     const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
-    if (stallReason !== undefined && !hasBecomeReadable) return { kind: 'wait' };
-    return recordEvents({
+    if (stallReason !== undefined && !hasBecomeReadable) return WAIT;
+    return storeEvents({
       type: 'stalled',
       reason: 'hosts-not-deleted',
       hosts: blocking.map(({ name }) => name),
@@ -132,7 +134,7 @@ export function recreateBackups(): TransitionEffect {
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
     description: `ends the migration as "${outcome}"`,
-    step: ({ leftover }) => recordEvents({ type: 'ended', outcome, reason: leftover }),
+    step: ({ leftover }) => storeEvents({ type: 'ended', outcome, reason: leftover }),
   };
 }
 
@@ -152,8 +154,8 @@ export function stallOnMove(): TransitionEffect {
   const step = ({ migration, locations, thirdOcp }: TransitionInput): NextStep => {
     const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
     if (isMovedExternally({ migration, locations }))
-      return recordEvents({ type: 'stalled', reason, locations, failure });
-    return migration.stallReason === reason ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason });
+      return storeEvents({ type: 'stalled', reason, locations, failure });
+    return migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason });
   };
   return { description: 'stalls and asks an operator', step };
 }
@@ -163,9 +165,7 @@ export function stallOnTwoManagers(): TransitionEffect {
   return {
     description: 'stalls until someone moves it out of one OCP',
     step: ({ migration, locations }) =>
-      migration.stallReason === reason
-        ? { kind: 'wait' }
-        : recordEvents({ type: 'stalled', reason, locations }),
+      migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason, locations }),
   };
 }
 
@@ -184,9 +184,9 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
   const step = ({ migration, explanation, busyState, hasDelayLasted }: TransitionInput): NextStep => {
     const { stallReason, operation } = migration;
     const keepsReason = reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined;
-    if (stallReason === reason || keepsReason) return { kind: 'wait' };
+    if (stallReason === reason || keepsReason) return WAIT;
     const failure = reason === 'unreachable' ? explanation : busyState;
-    return hasDelayLasted ? recordEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
+    return hasDelayLasted ? storeEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
   };
   return { description: LASTING_STALLS[reason], step };
 }
@@ -194,15 +194,15 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
 /** Links the open operation to the task that OCP started for it. */
 export function attachTask(): TransitionEffect {
   const step = ({ task }: TransitionInput) =>
-    task === undefined ? ({ kind: 'wait' } as const) : recordEvents(toAcceptedEvent(task));
+    task === undefined ? WAIT : storeEvents(toAcceptedEvent(task));
   return { description: 'tracks that task', step };
 }
 
 /** Treats a task that someone started in a console as one of Moveout's own. */
 export function adoptTask(): TransitionEffect {
   const step = ({ task }: TransitionInput): NextStep => {
-    if (task === undefined) return { kind: 'wait' };
-    return recordEvents(
+    if (task === undefined) return WAIT;
+    return storeEvents(
       { type: 'operation-intended', intent: task.intent, lastTaskId: 0 },
       toAcceptedEvent(task),
     );
@@ -217,8 +217,8 @@ function toAcceptedEvent({ id, clusterId }: ObservedTask): MigrationEvent {
 /** Closes an operation that did not take effect, and records where its cluster is. */
 export function abandonOperation(): TransitionEffect {
   const step = ({ migration: { operation }, locations }: TransitionInput): NextStep => {
-    const cluster = operation.kind === 'none' ? '' : operation.intent.cluster;
-    return recordEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
+    const cluster = operation.intent?.cluster ?? '';
+    return storeEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
   };
   return { description: 'closes the operation and records where the cluster is', step };
 }
@@ -229,7 +229,7 @@ export function startOperation(kind: Operation['kind']): TransitionEffect {
     const { destination } = input.migration;
     const cluster =
       kind === 'move-out' ? filterByLocation(input, 'source')[0] : filterByLocation(input, 'none').at(-1);
-    if (cluster === undefined) return { kind: 'wait' };
+    if (cluster === undefined) return WAIT;
     return {
       kind: 'send',
       intent: { kind, cluster, ocp: kind === 'takeover' && destination === 'target' ? 'target' : 'source' },

@@ -18,7 +18,7 @@ import type { DetailedObservation } from './observation.ts';
 import { observeMigration } from './observation.ts';
 import { planMoveOut, planTakeover } from './operations.ts';
 import type { Plan, PlannerContext } from './plan.ts';
-import { planNewAttempt, record, remember } from './plan.ts';
+import { planNewAttempt, remember, store } from './plan.ts';
 import { planRecheck } from './preparation.ts';
 import { needsConfirmation, planReaction } from './reactions.ts';
 import { describeFailedTask, planTaskRecovery } from './task-recovery.ts';
@@ -78,29 +78,36 @@ function planWith(
 }
 
 function planNextStep(context: PlannerContext, observation: DetailedObservation): Plan {
-  const { migration, snapshot } = context;
-  if (observation.unstoredEvents.length > 0) return record(...observation.unstoredEvents);
+  const { migration } = context;
+  if (observation.unstoredEvents.length > 0) return store(...observation.unstoredEvents);
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
-  // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
-  const isFirstLook = isPending(migration) && context.memory.underControlAt === undefined;
-  const progress =
-    isFirstLook || isUnderControl(migration, input) ? { underControlAt: snapshot.startedAt } : {};
+  const underControlAt = getUnderControlTime(context, input);
   const waiting = planWaiting(context, observation);
-  if (waiting !== undefined) return { ...remember(progress, waiting), basis: observation };
+  if (waiting !== undefined) return { ...remember({ underControlAt }, waiting), basis: observation };
 
   const step = decideNextStep(migration, input);
   const transition = step.kind === 'wait' ? undefined : step.transition;
-  const plan = planWith(context, { hostWait, transition, ...progress }, (updatedContext) =>
+  const plan = planWith(context, { hostWait, transition, underControlAt }, (updatedContext) =>
     planStep(updatedContext, step, input),
   );
   return { ...plan, basis: { ...observation, transition: step.transition } };
 }
 
+/** Returns when the watchdog last saw the migration under control. */
+function getUnderControlTime(
+  { migration, memory, snapshot }: PlannerContext,
+  observation: DetailedObservation,
+) {
+  if (isUnderControl(migration, observation)) return snapshot.startedAt;
+  // A waiting migration has no stored progress, so after a restart the watchdog counts from the first look at it.
+  return memory.underControlAt ?? (isPending(migration) ? snapshot.startedAt : undefined);
+}
+
 function planStep(context: PlannerContext, step: NextStep, observation: DetailedObservation): Plan {
   switch (step.kind) {
-    case 'record':
-      return record(...step.events);
+    case 'store':
+      return store(...step.events);
     case 'resume':
       return planResumption(context, observation);
     case 'retry':
@@ -110,7 +117,7 @@ function planStep(context: PlannerContext, step: NextStep, observation: Detailed
     case 'delete-hosts':
       return planBackoff(context) ?? planHostDeletion(context, step.hosts);
     case 'report-failed-task':
-      return record(describeFailedTask(context, observation));
+      return store(describeFailedTask(context, observation));
     case 'recover-task':
       return planBackoff(context) ?? planTaskRecovery(context);
     case 'recreate-backups':

@@ -34,11 +34,11 @@ export async function executeCommands(
 ): Promise<Pass> {
   let pass = initial;
   for (const command of commands) {
-    if (command.kind !== 'record') {
+    if (command.kind !== 'store') {
       pass = await execute(engine, pass, command);
       continue;
     }
-    const { request, denial } = await recordEvents(engine, pass.request, index, command.events);
+    const { request, denial } = await storeEvents(engine, pass.request, index, command.events);
     if (denial !== undefined) break;
     pass = { ...pass, request, result: undefined };
   }
@@ -48,7 +48,7 @@ export async function executeCommands(
 async function execute(
   engine: EngineContext,
   pass: Pass,
-  command: Exclude<Command, { kind: 'record' }>,
+  command: Exclude<Command, { kind: 'store' }>,
 ): Promise<Pass> {
   const { request, snapshot } = pass;
   const report = (error: unknown) => engine.internalErrors.report('step', error, { request: request.id });
@@ -57,8 +57,8 @@ async function execute(
       return { ...pass, snapshot: await observe(engine, snapshot, command.queries, report) };
     case 'refresh': {
       const { keepsPrechecks } = command;
-      const kept = keepsPrechecks && { reads: getPrechecks(snapshot) };
-      return { request, snapshot: { ...startSnapshot(engine), ...kept }, isRefreshed: keepsPrechecks };
+      const prechecks = keepsPrechecks && { reads: getPrechecks(snapshot) };
+      return { request, snapshot: { ...startSnapshot(engine), ...prechecks }, isRefreshed: keepsPrechecks };
     }
     case 'send': {
       const result = await send(engine, request, command, report);
@@ -143,14 +143,14 @@ async function recoverTask(
 }
 
 /** Stores a migration's events, unless a concurrent change has affected that migration or ended its turn. */
-async function recordEvents(
+async function storeEvents(
   engine: EngineContext,
   expected: MigrationRequest,
   index: number,
   events: readonly MigrationEvent[],
 ) {
   const migration = getMigration(expected, index);
-  // Downtime pauses the request, which counts as such a change.
+  // Downtime must pause the request before a migration can start. The pause then supersedes these events.
   if (isPending(migration)) await writeHeartbeatAndPauseIfLate(engine);
   const bodies = events.map((event) => ({ ...event, migration: index }));
   const toChecks = await checkBeforeEnd(engine, expected, bodies);
