@@ -2,6 +2,7 @@
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
 import { type ClusterSummary, isMovedOut } from '../domain/cluster/cluster.ts';
+import { isSameCluster } from '../domain/cluster/identity.ts';
 import {
   type CheckOutcome,
   createSkippedCheck,
@@ -49,14 +50,20 @@ export function createOcpChecks(ocps: readonly OcpClient[], options: OcpCheckOpt
   if (ocps.length === 0) return [createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.')];
   const hasSeveralOcps = ocps.length > 1;
   const { isPractice } = options.config;
-  const checks = ocps.flatMap((ocp) => {
-    const readCheck = createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps));
+  const readChecks = ocps.map((ocp) => createReadCheck(ocp, () => checkReads(ocp, hasSeveralOcps)));
+  const addressCheck = { name: 'OCP addresses', requires: readChecks, run: () => checkDistinctServers(ocps) };
+  const takeoverChecks = ocps.map((ocp, index) => ({
+    name: `Takeover permission in OCP ${ocp.name}`,
+    requires: readChecks.slice(index, index + 1),
+    run: () => checkTakeoverPermission(ocp),
+  }));
+  return [
+    ...readChecks,
     // Practice mode only reads the OCPs, and a precheck is a POST.
-    if (!hasSeveralOcps || isPractice) return [readCheck];
-    const name = `Takeover permission in OCP ${ocp.name}`;
-    return [readCheck, { name, requires: [readCheck], run: () => checkTakeoverPermission(ocp) }];
-  });
-  return [...checks, ...(isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []), ...UNTRIED_CHECKS];
+    ...(hasSeveralOcps ? [addressCheck, ...(isPractice ? [] : takeoverChecks)] : []),
+    ...(isPractice && options.isLeader ? [REAL_OCPS_CHECK] : []),
+    ...UNTRIED_CHECKS,
+  ];
 }
 
 function createReadCheck({ name }: OcpClient, run: DiagnosticCheck['run']): DiagnosticCheck {
@@ -114,6 +121,29 @@ async function fetchHostWarnings(ocp: OcpClient): Promise<string[]> {
       'This OCP lists no host type, which a takeover needs to add hosts. Create one under Hosts > Add Host.',
     );
   return warnings;
+}
+
+/** OCP reports no ID of its own, so a server is recognized by its clusters and the IDs that it gave them. */
+async function checkDistinctServers(ocps: readonly OcpClient[]): Promise<CheckOutcome> {
+  const listings = await Promise.all(
+    ocps.map(async (ocp) => ({
+      setting: getOcpSettingName(ocp.name, 'URL'),
+      clusters: await listManagedClusters(ocp),
+    })),
+  );
+  for (const cluster of listings.flatMap(({ clusters }) => clusters)) {
+    const isSameRecord = (other: ClusterSummary) =>
+      other.id === cluster.id && isSameCluster(cluster, other) !== false;
+    const settings = listings
+      .filter(({ clusters }) => clusters.some(isSameRecord))
+      .map(({ setting }) => setting);
+    if (settings.length < 2) continue;
+    const message = `${settings.join(' and ')} probably lead to one server, because they list the cluster ${cluster.name} under the same ID. Give each OCP its own URL.`;
+    return { kind: 'warning', message };
+  }
+  if (listings.filter(({ clusters }) => clusters.length === 0).length > 1)
+    return { kind: 'skipped', message: 'OCPs without clusters cannot be told apart.' };
+  return { kind: 'passed' };
 }
 
 /**

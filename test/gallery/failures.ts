@@ -108,6 +108,10 @@ export const FAILURE_SAMPLES: readonly Sample[] = [
     }),
   })),
   {
+    name: 'warning hosts-offline, one that OCP can skip',
+    content: formatClusterWarning({ code: 'hosts-offline', ocp, hosts: ['payments-a1'], canSkip: true }),
+  },
+  {
     name: 'skipped clusters',
     content: formatSkippedClusters({
       excluded: [

@@ -6,6 +6,7 @@ import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import { submitForm } from '../simulation/actors/slack-user.ts';
 import { ADMIN, APPROVER, CHANNEL, REQUESTER } from '../simulation/world/slack.ts';
+import { buildClick } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { refuse } from './story.ts';
 import { runTrial } from './trial.ts';
@@ -35,7 +36,7 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
       'status MO-000000': 'MO-000000 moveout help',
       'status loyalty': 'ended',
       'status orders:1003': 'orders:1003',
-      'status ordrs': 'orders:1002 orders:1003 moveout help',
+      'status ordrs': 'orders:1002 orders:1003',
       'status OCP *`HZ`*': 'ended paused back orders:1002 orders:1003 form.open.all',
       'status sh': 'paused back',
       history: 'ended',
@@ -58,6 +59,22 @@ it('suggests the command, not the cluster, after a mistyped command', () =>
     const notice = await openForm('stauts payments');
     expect(notice.text()).toContain('/moveout status payments');
     expect(notice.text()).not.toContain('payments:1001');
+  }));
+
+it('offers a similar cluster as a button, which shows its status only to those who may see it', () =>
+  runTrial({}, async ({ request, slack, getContext }) => {
+    const id = await request({ startsInMinutes: 60 });
+    const [, buttons] = JSON.parse(await slack.ask('status paymnts'));
+    const blocks = [{ ...buttons, block_id: 'suggestions' }];
+    async function clickSuggestion() {
+      const click = buildClick(blocks, ({ value }) => value === 'payments:1001');
+      expect(await slack.click(APPROVER, blocks, click)).toBeUndefined();
+      expect(slack.ephemerals).toMatchObject([{ response_type: 'ephemeral' }]);
+      return JSON.stringify(slack.ephemerals.pop());
+    }
+    expect(await clickSuggestion()).toContain(`cancel|${id}`);
+    vi.spyOn(getContext().users, 'checkRole').mockResolvedValue('not-in-channel');
+    expect(await clickSuggestion()).not.toContain(id);
   }));
 
 it("shows an OCP's status for its name, and requests a cluster of that name by its key or in the picker", () =>

@@ -1,6 +1,12 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
-import type { SlackCommandMiddlewareArgs } from '@slack/bolt';
+import type {
+  BlockAction,
+  ButtonAction,
+  RespondFn,
+  SlackActionMiddlewareArgs,
+  SlackCommandMiddlewareArgs,
+} from '@slack/bolt';
 import { ACTION_KINDS, REQUEST_ID_PATTERN } from '../../domain/events/events.ts';
 import { runChecks } from '../../lib/diagnostics.ts';
 import { SlackError } from '../../ports/errors.ts';
@@ -63,6 +69,22 @@ export async function handleCommand(
   const isOcpName = findNamedOcp(slack, words.join(' ')) !== undefined;
   const { subcommand, argument } = parseCommand(isOcpName ? ['status', ...words] : words);
   if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
+  await runSubcommand(slack, subcommand, { argument, userId, respond });
+}
+
+/** Shows the status of a cluster that was suggested for a mistyped name. */
+export function handleSuggestionClick(
+  slack: ListenerContext,
+  { body, action, respond }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
+): Promise<void> {
+  return runSubcommand(slack, STATUS, { argument: action.value ?? '', userId: body.user.id, respond });
+}
+
+async function runSubcommand(
+  slack: ListenerContext,
+  subcommand: Subcommand,
+  { argument, userId, respond }: { argument: string; userId: string; respond: RespondFn },
+): Promise<void> {
   const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
   const denial = await authorizeViewer(slack, userId, subcommand.name, role);
   const response =

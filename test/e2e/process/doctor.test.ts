@@ -63,8 +63,9 @@ it('passes for a new installation, and creates nothing', async () => {
     'Users in MOVEOUT_APPROVERS',
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
-    'Takeover permission in OCP hz',
     'OCP sh',
+    'OCP addresses',
+    'Takeover permission in OCP hz',
     'Takeover permission in OCP sh',
   ]);
   expect(report.output).toContain('new installation');

@@ -68,6 +68,24 @@ it.each([
 });
 
 it.each([
+  ['the same record', {}, true],
+  ['the same record without addresses', { addresses: [] }, true],
+  ['a namesake on other servers', { addresses: ['10.0.0.2'] }, false],
+  ['a namesake with another ID and no addresses', { id: 2, addresses: [] }, false],
+  ['the record of a cluster that has left', { status: 'MOVED_OUT' }, false],
+])('decides whether two OCPs are one server if the second lists %s', async (_, difference, isSame) => {
+  const ocps = [createOcp('hz', [SHOP]), createOcp('sh', [{ ...SHOP, ...difference }])];
+  const name = 'OCP addresses';
+  const warning = { kind: 'warning', message: expect.stringMatching(/OCP_HZ_URL and OCP_SH_URL/) };
+  expect(await runCheck(name, { ocps })).toEqual({ name, kind: 'passed', ...(isSame && warning) });
+});
+
+it('does not claim that two empty OCPs are different servers', async () => {
+  const ocps = [createOcp('hz'), createOcp('sh')];
+  expect(await runCheck('OCP addresses', { ocps })).toHaveProperty('kind', 'skipped');
+});
+
+it.each([
   ['4.3.2', 'warning'],
   ['4.3.3', 'passed'],
   ['4.3.10', 'passed'],

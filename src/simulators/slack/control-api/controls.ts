@@ -37,12 +37,6 @@ export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
     ok: true,
     sockets: workspace.sockets.refresh(reason),
   })),
-  'delete-message': defineHandler(
-    z.object({ channel: idSchema, ts: idSchema }),
-    (workspace, { channel, ts }) => ({
-      ok: workspace.messages.remove(channel, ts),
-    }),
-  ),
   app: defineHandler(accessSchema, (workspace, { bot_token, app_token, uploads, usergroups }) => {
     const previous = workspace.access;
     workspace.access = {

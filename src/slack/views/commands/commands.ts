@@ -13,6 +13,8 @@ import { findMainProblem } from '../../../domain/status/request-status.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
 import { naturalCollator } from '../../../lib/text.ts';
 import {
+  buildButton,
+  buildButtonRow,
   buildMessage,
   buildSection,
   buildSections,
@@ -157,14 +159,18 @@ export function renderRequestControls(requests: readonly ListedRequest[]): Messa
   };
 }
 
+/** The action ID prefix of buttons that show a cluster's status. Their value is its key. */
+export const SHOW_STATUS_ACTION_ID = 'status.show';
 const MAX_SUGGESTIONS = 5;
 
 /** Renders the response to a name that no OCP and no request knows. `explanation` says why, in mrkdwn. */
 export function renderUnknownName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
-  const commands = similar
+  if (similar.length === 0) return buildMessage(explanation, [formatTypoHint([])]);
+  const buttons = similar
     .slice(0, MAX_SUGGESTIONS)
-    .map((cluster) => `/moveout status ${getClusterKey(cluster)}`);
-  return buildMessage(explanation, [formatTypoHint(commands)]);
+    .map(getClusterKey)
+    .map((key, index) => buildButton(`Status of ${key}`, `${SHOW_STATUS_ACTION_ID}.${index}`, key));
+  return { text: explanation, blocks: [buildSection(explanation), ...buildButtonRow(buttons)] };
 }
 
 /** Renders `/moveout history` from one line per request. */
