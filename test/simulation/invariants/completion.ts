@@ -19,14 +19,15 @@ export function confirmsOnlyFinishedOperations(
     listEvents(subject, world, 'operation-intended').at(-1) ?? {};
   if (event.type !== 'operation-confirmed' || intent?.cluster !== subject.key) return true;
   const ocp = OCP_BY_ROLE[intent.ocp];
-  // The cluster list must show the result too.
+  const wasTouched = wasConsoleUsed([subject.key], world, intendedAt);
+  // The cluster list must show the result too. A cluster that someone is moving out is not shown as OPERATING.
   const isHidden =
     hasListFault(world, ocp, 'stale', (intendedAt ?? 0) + 1_000) ||
-    (intent.kind === 'takeover' && hasListFault(world, ocp, 'operating', now() - 1_000));
+    (intent.kind === 'takeover' && !wasTouched && hasListFault(world, ocp, 'operating', now() - 1_000));
   if (isHidden) return false;
   const isManaged = subject.managers.includes(ocp);
   // Someone may have undone a finished operation in a console before Moveout could confirm it.
-  return isManaged === (intent.kind === 'takeover') || wasConsoleUsed([subject.key], world, intendedAt);
+  return isManaged === (intent.kind === 'takeover') || wasTouched;
 }
 
 /** Whether a fault of this mode has affected every read of an OCP's cluster list since `since`. */
