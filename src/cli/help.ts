@@ -39,7 +39,6 @@ Environment variables:
   OCP_USERNAME         the username to accept (default: admin)
   OCP_PASSWORD         the password to accept (default: a new one at each start)
   OCP_DATA_DIR         a directory that keeps the state across restarts
-  OCP_RATE_LIMIT       the most requests per path in ten seconds
   MOVEOUT_INVENTORY    a JSON file with your own clusters (see docs/tutorial.md)
   MOVEOUT_OCP_PACE_MS  how long each subtask takes (default: 1000)
 

@@ -47,7 +47,6 @@ async function startServers(): Promise<void> {
       logins: { user: { username, password } },
       host: config.OCP_HOST,
       port: port === 0 ? 0 : port + index,
-      rateLimit: config.OCP_RATE_LIMIT,
     });
     const ocpSettings = {
       URL: url,

@@ -62,7 +62,7 @@ it.each([
 
 it.each([
   ['--env .env', 'LOG_LEVEL=invalid', 1, /^Moveout cannot start.*LOG_LEVEL/s],
-  ['simulate-ocp --env=.env', 'OCP_RATE_LIMIT=invalid', 1, /OCP_RATE_LIMIT/],
+  ['simulate-ocp --env=.env', 'OCP_PORT=invalid', 1, /OCP_PORT/],
   ['doctor', 'LOG_LEVEL=invalid', 0, /\.env file .* was not loaded/],
   [
     'verify hunter --env .env',

@@ -15,8 +15,6 @@ const environmentSchema = z.object({
   OCP_USERNAME: z.string().default('admin'),
   OCP_PASSWORD: z.string().default(() => randomBytes(16).toString('hex')),
   OCP_DATA_DIR: z.string().optional(),
-  /** The maximum number of requests per path in ten seconds. */
-  OCP_RATE_LIMIT: createIntegerSchema(1, 1_000_000).optional(),
   MOVEOUT_INVENTORY: z.string().optional(),
   MOVEOUT_OCP_PACE_MS: createIntegerSchema(0, 600_000).default(1_000),
 });

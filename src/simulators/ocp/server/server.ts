@@ -7,7 +7,6 @@ import { tryParseJson } from '../../../ocp/http/response.ts';
 import type { OcpBackend } from '../backend.ts';
 import { createOcpRejection } from '../errors.ts';
 import { type AcceptedCredentials, isAuthenticated } from './auth.ts';
-import { createRateLimiter } from './rate-limit.ts';
 import { type SerializedResponse, serializeOcpError } from './reply.ts';
 import { routeOcpRequest } from './routes.ts';
 
@@ -18,20 +17,12 @@ export interface OcpServerOptions {
   readonly host: string;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** The maximum number of requests per path in ten seconds. Unlimited if undefined. */
-  readonly rateLimit?: number | undefined;
 }
 
 /** Starts the HTTP server. Rejects if it cannot listen on the port. */
 export async function startOcpServer(options: OcpServerOptions) {
-  const checkRateLimit = createRateLimiter(options.rateLimit);
   const server = createServer((request, response) => {
-    const retryAfterSeconds = checkRateLimit(request.url?.split('?')[0] ?? '');
-    const result =
-      retryAfterSeconds === undefined
-        ? handleRequest(request, options)
-        : createRateLimitResponse(retryAfterSeconds);
-    Promise.resolve(result).then(
+    handleRequest(request, options).then(
       ({ status, headers, body }) => response.writeHead(status, headers).end(body),
       // After a failed write the outcome is unknown, so the client gets no response.
       () => response.destroy(),
@@ -49,15 +40,6 @@ export async function startOcpServer(options: OcpServerOptions) {
       server.closeAllConnections();
       await once(server, 'close');
     },
-  };
-}
-
-function createRateLimitResponse(retryAfterSeconds: number): SerializedResponse {
-  const body = { successful: false, error: { code: 0, message: 'Too many requests.' } };
-  return {
-    status: 429,
-    headers: { 'RateLimit-Reset': String(retryAfterSeconds) },
-    body: JSON.stringify(body),
   };
 }
 

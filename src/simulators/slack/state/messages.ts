@@ -27,7 +27,6 @@ export type MessageChange = Partial<Pick<SimulatedMessage, 'text' | 'blocks'>>;
 /** All messages, including ephemeral ones, by channel and in timestamp order. */
 export class MessageStore {
   readonly #byChannel = new Map<string, Map<string, SimulatedMessage>>();
-  readonly #deleted = new Set<string>();
   readonly #timestamps: TimestampGenerator;
   readonly #onChange: () => void;
 
@@ -53,23 +52,8 @@ export class MessageStore {
     return updated;
   }
 
-  /** Deletes a message but not its replies. Returns `false` if it does not exist. */
-  remove(channel: string, ts: string): boolean {
-    const message = this.find(channel, ts);
-    if (!message) return false;
-    this.#getOrCreateChannel(channel).delete(ts);
-    this.#deleted.add(`${channel} ${ts}`);
-    this.#onChange();
-    return true;
-  }
-
   find(channel: string, ts: string): SimulatedMessage | undefined {
     return this.#byChannel.get(channel)?.get(ts);
-  }
-
-  /** Whether the message exists or was deleted. A thread outlives its parent. */
-  hasExisted(channel: string, ts: string): boolean {
-    return this.find(channel, ts) !== undefined || this.#deleted.has(`${channel} ${ts}`);
   }
 
   /** Lists a channel's messages, oldest first. */

@@ -114,5 +114,5 @@ export function resolveThread(
   const message = workspace.messages.find(channel, ts);
   if (message?.visibleTo !== undefined) return new SlackApiError('cannot_reply_to_message');
   if (message) return message.threadTs ?? ts;
-  return workspace.messages.hasExisted(channel, ts) ? ts : new SlackApiError('thread_not_found');
+  return new SlackApiError('thread_not_found');
 }
