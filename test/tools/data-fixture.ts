@@ -10,7 +10,7 @@ import { rejectWith } from '../support/fault-injector.ts';
 import { clickCardAction, confirmCredentialImport, waitForCardAction } from '../support/slack/card-driver.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-// A new format needs a fixture before its release: `npm run fixture -- 4.0.0-dev`.
+// A new format needs a fixture before its release: `npm run fixture -- 5.0.0-dev`.
 const [version = moveout.version] = process.argv.slice(2);
 const directory = join(RELEASE_DATA.directory, version);
 // This fails if the version has a fixture, which must never change.
