@@ -62,7 +62,7 @@ it.each([
 
 it.each([
   ['--env .env', 'LOG_LEVEL=invalid', 1, /^Moveout cannot start.*LOG_LEVEL/s],
-  ['simulate-ocp --env=.env', 'OCP_PORT=invalid', 1, /OCP_PORT/],
+  ['simulate-ocp --env=.env', 'MOVEOUT_INVENTORY=missing.json', 1, /missing\.json/],
   ['doctor', 'LOG_LEVEL=invalid', 0, /\.env file .* was not loaded/],
   [
     'verify hunter --env .env',

@@ -8,7 +8,7 @@ it('prints settings that pass doctor in practice mode, and names OCP_PORT if tha
   await server.waitForOutput(/OCP_SH_CREDENTIAL_EXPORT=/);
   const env = Object.fromEntries(parseEnvFile('', server.stdout()).map(({ name, value }) => [name, value]));
   const report = await runDoctorInProcess({ ...env, MOVEOUT_PRACTICE: 'yes' });
-  expect(report.passed).toEqual(['Configuration', 'OCP hz', 'OCP sh']);
+  expect(report.passed).toEqual(['Configuration', 'OCP hz', 'OCP sh', 'OCP addresses']);
   const response = await fetch(`${env.OCP_HZ_URL}/api/v2/ob/clusters`);
   expect(response.status).toBe(401);
 
