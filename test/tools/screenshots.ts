@@ -61,7 +61,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
   try {
     const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
     const ada = new UserDriver(url, 'U0ADA');
-    const page = await browser.newPage({ viewport: { width: 1_300, height: 1_200 }, deviceScaleFactor: 2 });
+    const page = await browser.newPage({ viewport: { width: 1_300, height: 1_400 }, deviceScaleFactor: 2 });
 
     await page.goto(`${url}?as=U0ADA`);
     await ada.runCommand('/moveout payments');
@@ -97,7 +97,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
       .locator(`[data-ts="${pendingCard.ts}"]`)
       .getByRole('link', { name: /replies/ })
       .click();
-    await page.setViewportSize({ width: 1_500, height: 1_400 });
+    await page.setViewportSize({ width: 1_500, height: 2_400 });
     const thread = page.locator('aside');
     // The thread's last messages follow the card's final update.
     await page.waitForTimeout(5_000);
