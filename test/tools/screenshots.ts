@@ -97,10 +97,13 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
       .locator(`[data-ts="${pendingCard.ts}"]`)
       .getByRole('link', { name: /replies/ })
       .click();
-    await page.setViewportSize({ width: 1_500, height: 2_400 });
+    await page.setViewportSize({ width: 1_500, height: 1_150 });
     const thread = page.locator('aside');
     // The thread's last messages follow the card's final update.
     await page.waitForTimeout(5_000);
+    await thread
+      .getByText('Grace Hopper approved.')
+      .evaluate((reply) => reply.closest('[data-ts]')?.scrollIntoView());
     await thread.screenshot({ path: 'docs/images/migration.png' });
   } finally {
     bot.kill('SIGTERM');
