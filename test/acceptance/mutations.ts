@@ -123,7 +123,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: "The thread shows each step until the cluster has disappeared from OCP's list",
     file: 'domain/migration/state-machine.ts',
-    search: "hasTask('succeeded'), storeSuccess()",
+    search: "hasTask('succeeded'), storeSuccess",
     replacement: "hasTask('succeeded'), endWithOutcome('moved-out')",
     failure: /expected '\d{4}-.*Z' to be undefined/,
   },

@@ -39,59 +39,57 @@ const WAIT: NextStep = { kind: 'wait' };
 const storeEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
 
 /** Does nothing until the next observation. */
-export function wait(): TransitionEffect {
-  return { description: 'waits', step: () => WAIT };
-}
+export const wait: TransitionEffect = { description: 'waits', step: () => WAIT };
 
 /** Lets a stalled migration continue. */
-export function clearStall(): TransitionEffect {
-  const step = ({ migration }: TransitionInput): NextStep =>
-    migration.stallReason === 'unreachable' ? { kind: 'resume' } : storeEvents({ type: 'stall-cleared' });
-  return { description: 'continues', step };
-}
+export const clearStall: TransitionEffect = {
+  description: 'continues',
+  step: ({ migration }) =>
+    migration.stallReason === 'unreachable' ? { kind: 'resume' } : storeEvents({ type: 'stall-cleared' }),
+};
 
-export function storeSuccess(): TransitionEffect {
-  return { description: 'records the success', step: () => storeEvents({ type: 'operation-succeeded' }) };
-}
+export const storeSuccess: TransitionEffect = {
+  description: 'records the success',
+  step: () => storeEvents({ type: 'operation-succeeded' }),
+};
 
 /** Closes an operation whose result the cluster list shows. */
-export function confirmOperation(): TransitionEffect {
-  return { description: 'confirms the operation', step: () => storeEvents({ type: 'operation-confirmed' }) };
-}
+export const confirmOperation: TransitionEffect = {
+  description: 'confirms the operation',
+  step: () => storeEvents({ type: 'operation-confirmed' }),
+};
 
 /** Asks OCP to retry, skip or roll back the failed task, as an operator chose. */
-export function applyTaskRecovery(): TransitionEffect {
-  return { description: 'sends that action to the OCP', step: () => ({ kind: 'recover-task' }) };
-}
+export const applyTaskRecovery: TransitionEffect = {
+  description: 'sends that action to the OCP',
+  step: () => ({ kind: 'recover-task' }),
+};
 
 /** Retains the hosts that now run another service. */
-export function retainHosts(): TransitionEffect {
-  const step = (input: TransitionInput): NextStep => {
+export const retainHosts: TransitionEffect = {
+  description: 'retains that host',
+  step: (input) => {
     const event = retainHostsInUse(getRemainingHosts(input));
     return event === undefined ? WAIT : storeEvents(event);
-  };
-  return { description: 'retains that host', step };
-}
+  },
+};
 
 /** Makes hosts that the source lists again delay the takeover. */
-export function awaitHostsAgain(): TransitionEffect {
-  return {
-    description: 'waits for its deletion again',
-    step: (input) => storeEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
-  };
-}
+export const awaitHostsAgain: TransitionEffect = {
+  description: 'waits for its deletion again',
+  step: (input) => storeEvents({ type: 'hosts-reappeared', clusters: listReappearedClusters(input) }),
+};
 
 /** Asks the source to delete the remaining hosts from its inventory. */
-export function requestDeletion(): TransitionEffect {
-  return {
-    description: 'asks the source to delete it from its inventory',
-    step: (input) => ({ kind: 'delete-hosts', hosts: listHostsToRequest(input) }),
-  };
-}
+export const requestDeletion: TransitionEffect = {
+  description: 'asks the source to delete it from its inventory',
+  step: (input) => ({ kind: 'delete-hosts', hosts: listHostsToRequest(input) }),
+};
 
 /** Records that hosts no longer delay the migration, and which of them remain in the source. */
-export function clearHosts(): TransitionEffect {
-  const step = (input: TransitionInput): NextStep => {
+export const clearHosts: TransitionEffect = {
+  description: 'records which hosts stay in the source, and continues',
+  step: (input) => {
     const remainingHosts = getRemainingHosts(input).map(({ name }) => name);
     const isProvisional = (hasDestination(input) && remainingHosts.length > 0) || undefined;
     return storeEvents({
@@ -100,13 +98,13 @@ export function clearHosts(): TransitionEffect {
       remainingHosts,
       isProvisional,
     });
-  };
-  return { description: 'records which hosts stay in the source, and continues', step };
-}
+  },
+};
 
 /** Stalls on the hosts that were not deleted. A stall on an unreadable inventory is replaced once they are seen. */
-export function stallOnHosts(): TransitionEffect {
-  const step = (input: TransitionInput): NextStep => {
+export const stallOnHosts: TransitionEffect = {
+  description: 'stalls until they are gone, or an operator clicks Take Over Anyway',
+  step: (input) => {
     const { stallReason, hostDeletion } = input.migration;
     const blocking = getRemainingHosts(input).filter(isBlockingHost);
     const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
@@ -119,17 +117,14 @@ export function stallOnHosts(): TransitionEffect {
       isInventoryUnreadable,
       failure: isInventoryUnreadable ? input.hosts?.failure : hostDeletion.rejection,
     });
-  };
-  return { description: 'stalls until they are gone, or an operator clicks Take Over Anyway', step };
-}
+  },
+};
 
 /** Recreates the backup strategies in the OCP that now manages the clusters. */
-export function recreateBackups(): TransitionEffect {
-  return {
-    description: 'recreates the backup strategies, and stalls while an approved one is missing',
-    step: () => ({ kind: 'recreate-backups' }),
-  };
-}
+export const recreateBackups: TransitionEffect = {
+  description: 'recreates the backup strategies, and stalls while an approved one is missing',
+  step: () => ({ kind: 'recreate-backups' }),
+};
 
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
@@ -139,35 +134,32 @@ export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
 }
 
 /** Stalls on a failed task, unless that is recorded already. */
-export function stallOnTask(): TransitionEffect {
-  return {
-    description: 'stalls and asks an operator',
-    step: ({ migration }) => ({
-      kind: migration.stallReason === 'task-failed' ? 'wait' : 'report-failed-task',
-    }),
-  };
-}
+export const stallOnTask: TransitionEffect = {
+  description: 'stalls and asks an operator',
+  step: ({ migration }) => ({
+    kind: migration.stallReason === 'task-failed' ? 'wait' : 'report-failed-task',
+  }),
+};
 
 /** Stalls on a change in a console. The event has the new locations, so each move is recorded only once. */
-export function stallOnMove(): TransitionEffect {
-  const reason = 'moved-externally';
-  const step = ({ migration, locations, thirdOcp }: TransitionInput): NextStep => {
+export const stallOnMove: TransitionEffect = {
+  description: 'stalls and asks an operator',
+  step: ({ migration, locations, thirdOcp }) => {
+    const reason = 'moved-externally';
     const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
     if (isMovedExternally({ migration, locations }))
       return storeEvents({ type: 'stalled', reason, locations, failure });
     return migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason });
-  };
-  return { description: 'stalls and asks an operator', step };
-}
+  },
+};
 
-export function stallOnTwoManagers(): TransitionEffect {
-  const reason = 'managed-twice';
-  return {
-    description: 'stalls until someone moves it out of one OCP',
-    step: ({ migration, locations }) =>
-      migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason, locations }),
-  };
-}
+export const stallOnTwoManagers: TransitionEffect = {
+  description: 'stalls until someone moves it out of one OCP',
+  step: ({ migration, locations }) =>
+    migration.stallReason === 'managed-twice'
+      ? WAIT
+      : storeEvents({ type: 'stalled', reason: 'managed-twice', locations }),
+};
 
 /** Lists lag and OCPs have brief outages, so these stalls are recorded only if their cause persists. */
 const LASTING_STALLS = {
@@ -192,36 +184,35 @@ export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionE
 }
 
 /** Links the open operation to the task that OCP started for it. */
-export function attachTask(): TransitionEffect {
-  const step = ({ task }: TransitionInput) =>
-    task === undefined ? WAIT : storeEvents(toAcceptedEvent(task));
-  return { description: 'tracks that task', step };
-}
+export const attachTask: TransitionEffect = {
+  description: 'tracks that task',
+  step: ({ task }) => (task === undefined ? WAIT : storeEvents(toAcceptedEvent(task))),
+};
 
 /** Treats a task that someone started in a console as one of Moveout's own. */
-export function adoptTask(): TransitionEffect {
-  const step = ({ task }: TransitionInput): NextStep => {
+export const adoptTask: TransitionEffect = {
+  description: 'tracks that task',
+  step: ({ task }) => {
     if (task === undefined) return WAIT;
     return storeEvents(
       { type: 'operation-intended', intent: task.intent, lastTaskId: 0 },
       toAcceptedEvent(task),
     );
-  };
-  return { description: 'tracks that task', step };
-}
+  },
+};
 
 function toAcceptedEvent({ id, clusterId }: ObservedTask): MigrationEvent {
   return { type: 'operation-accepted', taskId: id, clusterId };
 }
 
 /** Closes an operation that did not take effect, and records where its cluster is. */
-export function abandonOperation(): TransitionEffect {
-  const step = ({ migration: { operation }, locations }: TransitionInput): NextStep => {
+export const abandonOperation: TransitionEffect = {
+  description: 'closes the operation and records where the cluster is',
+  step: ({ migration: { operation }, locations }) => {
     const cluster = operation.intent?.cluster ?? '';
     return storeEvents({ type: 'operation-rolled-back', location: locations[cluster] ?? 'unknown' });
-  };
-  return { description: 'closes the operation and records where the cluster is', step };
-}
+  },
+};
 
 /** Sends the next move-out (standbys first) or takeover (primary first). */
 export function startOperation(kind: Operation['kind']): TransitionEffect {
