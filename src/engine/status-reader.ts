@@ -17,8 +17,7 @@ export type StatusSources = Clocks &
   Pick<EngineContext, 'timeouts' | 'memories' | 'internalErrors' | 'checkMemories' | 'schedulePolicy'>;
 
 export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
-  const { calendar, approvalTtlMs } = engine.schedulePolicy;
-  const context = { now: engine.clock.now(), calendar, approvalTtlMs };
+  const context = { ...engine.schedulePolicy, now: engine.clock.now() };
   return deriveRequestStatus(request, collectObservations(engine, request), context);
 }
 

@@ -126,7 +126,7 @@ const BUSY_OCP: DecommissionReport = {
     hidden: ['audit:7'],
     idleHosts: [
       { name: 'spare-1', of: undefined },
-      { name: 'payments-c1', of: { name: 'payments', obClusterId: 1001, addresses: [] } },
+      { name: 'payments-c1', of: { name: 'payments', obClusterId: 1001, addresses: [], status: '' } },
     ],
   },
   unsettledRequests: [listed('running', 'batch'), listed('follow-up-unmanaged')],

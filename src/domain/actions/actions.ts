@@ -160,9 +160,7 @@ export function getAvailableActions(
 /** Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster by now. */
 export function needsOcpCheck(request: MigrationRequest, kind: ActionKind): boolean {
   const observed = ACTIONS[kind].listObserved?.(request) ?? [];
-  return request.migrations.some(
-    (migration, index) => observed.includes(index) && findCompetingOcp(migration, kind) !== undefined,
-  );
+  return observed.some((index) => findCompetingOcp(getMigration(request, index), kind) !== undefined);
 }
 
 function listActiveIndex(request: MigrationRequest): number[] {
@@ -179,11 +177,10 @@ function defineRecovery(
     isAvailable: ({ recoveryActions }) => recoveryActions.includes(action),
     listObserved: listIndexes,
     toEvents: (request, { observations, waivedOcps }) =>
-      request.migrations.flatMap((migration, index) =>
-        listIndexes(request).includes(index)
-          ? { migration: index, ...toRecoveryEvent(migration, action, waivedOcps, observations.get(index)) }
-          : [],
-      ),
+      listIndexes(request).map((index) => ({
+        migration: index,
+        ...toRecoveryEvent(getMigration(request, index), action, waivedOcps, observations.get(index)),
+      })),
   };
 }
 

@@ -66,12 +66,12 @@ export function decideAction(
   actor: Actor,
   observations: ReadonlyMap<number, CurrentLocations>,
 ): ActionDecision {
-  const { kind, versionToken, reason = '', spec = request.spec } = action;
+  const { kind, versionToken, reason = '', spec = request.spec, unreachableOcps: waivedOcps = [] } = action;
   const { locations, unreachableOcps = [] } = observations.get(findActiveMigrationIndex(request) ?? -1) ?? {};
   const deny = (denial: Denial) => ({ denial });
   const permissionDenial = checkPermission(request.spec.requester, kind, actor);
   if (permissionDenial !== undefined) return deny(permissionDenial);
-  const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);
+  const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => !waivedOcps.includes(ocp));
   const hasSpecChanged = JSON.stringify(spec) !== JSON.stringify(request.spec);
   if (hasUnacknowledgedOcp || hasSpecChanged || versionToken !== createVersionToken(request, kind))
     return deny('stale-card');
@@ -85,7 +85,7 @@ export function decideAction(
   if (kind === 'close-follow-ups' && followUps.length === 0) return deny('action-unavailable');
   const isReasonRequired = kind === 'reject' || followUps.some((followUp) => needsReason(followUp, spec));
   if (isReasonRequired && reason.trim() === '') return deny('reason-missing');
-  const waivedOcps = action.unreachableOcps ?? [];
+
   const events = ACTIONS[kind].toEvents(request, {
     reason: reason.trim(),
     followUps,

@@ -64,16 +64,10 @@ export async function checkRoleMembership(
 
 /** Returns why a user may not perform an action on a request, or `undefined` if they may. */
 export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
-  const { id, approverDenial } = actor;
-  const isOwn = id === requester;
-  if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
-  return checkOperatorPermission(requester, actor);
-}
-
-/** Returns why a user is not an operator of a request, or `undefined` if they are one. */
-export function checkOperatorPermission(requester: string | undefined, actor: Actor): RoleDenial | undefined {
   const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
+  if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
+
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
   if (isOwn || isAdmin || approverDenial === undefined || requesterDenial === undefined) return undefined;
   return isLookupFailure(approverDenial) ? approverDenial : requesterDenial;

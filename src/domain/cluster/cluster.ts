@@ -95,8 +95,13 @@ export function isOffline(host: Pick<Host, 'status'>): boolean {
 }
 
 /** Whether a host's services include the cluster with this key. */
-export function runsCluster({ services }: Pick<Host, 'services'>, key: string): boolean {
-  return services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key);
+export function runsCluster(host: Pick<Host, 'services'>, key: string): boolean {
+  return listHostedClusters(host).includes(key);
+}
+
+/** Lists the keys of the clusters that OCP reports on a host. */
+export function listHostedClusters({ services }: Pick<Host, 'services'>): string[] {
+  return services.filter(({ type }) => type === 'OB_CLUSTER').map(({ name }) => name);
 }
 
 /** Lists the services on a host other than the cluster itself and OCP's agent. */

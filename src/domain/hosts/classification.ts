@@ -4,6 +4,7 @@ import {
   getClusterKey,
   type InventoryHost,
   isOffline,
+  listHostedClusters,
   listManagedClusters,
   listOtherServices,
   type OcpListing,
@@ -88,9 +89,7 @@ function listClustersOnHost(address: string, listing: OcpListing): string[] {
     .map(getClusterKey);
   const byService = (listing.hosts ?? [])
     .filter((host) => host.address === address)
-    .flatMap(({ services }) => services)
-    .filter(({ type }) => type === 'OB_CLUSTER')
-    .map(({ name }) => name);
+    .flatMap(listHostedClusters);
   return [...new Set([...byServer, ...byService])];
 }
 

@@ -6,6 +6,7 @@ import {
   getClusterKey,
   hasStableStatus,
   isMovedOut,
+  listHostedClusters,
   type Service,
 } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
@@ -24,24 +25,19 @@ import type { ProxyGroup } from './proxy-group.ts';
 export function listRemainingResources(
   listed: readonly ClusterSummary[],
   resources: OcpResources,
-  formerClusters: readonly (Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'> & {
-    readonly status?: string;
-  })[] = [],
+  formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses' | 'status'>[] = [],
 ) {
   const { proxies, arbitration = [], hosts } = resources;
   const isStale = (record: ClusterSummary) =>
     record.status === 'TAKINGOVER' &&
-    formerClusters.some(
-      ({ status = '', ...other }) => hasStableStatus({ status }) && isSameCluster(other, record),
-    );
+    formerClusters.some((other) => hasStableStatus(other) && isSameCluster(other, record));
   const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
   const hostedNames = hosts.flatMap(({ services }) =>
     services.filter(isClusterOrProxy).map(({ name }) => name),
   );
-  const isIdle = ({ services }: OcpResources['hosts'][number]) =>
-    services.every(({ type }) => type !== 'OB_CLUSTER');
+  const isIdle = (host: OcpResources['hosts'][number]) => listHostedClusters(host).length === 0;
   return {
     /** OBProxy clusters must move first, or two OCPs would manage their hosts. */
     proxies,

@@ -1,7 +1,13 @@
 /** Selects and orders the clusters for a request that migrates everything eligible in an OCP. */
 
 import { naturalCollator } from '../../lib/text.ts';
-import { type ClusterSummary, getClusterKey, hasStableStatus, isMovedOut } from '../cluster/cluster.ts';
+import {
+  type ClusterSummary,
+  getClusterKey,
+  hasStableStatus,
+  isMovedOut,
+  listHostedClusters,
+} from '../cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../cluster/metadata.ts';
 import { listLockKeys, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
@@ -81,20 +87,18 @@ export function orderMigrations(
   { hosts, proxies }: OcpResources,
   firstKey?: string,
 ): ClusterGroups {
-  const clusterKeysByHost = hosts.map(({ services }) =>
-    services.flatMap(({ type, name }) => (type === 'OB_CLUSTER' ? [name] : [])),
-  );
+  const clusterKeysByHost = hosts.map(listHostedClusters);
   const countHosts = (migration: ClusterGroups[number]) =>
     clusterKeysByHost.filter((keys) => containsAnyCluster(migration, keys)).length;
   const sorted = migrations
     .map((migration) => ({
-      part: migration,
+      migration,
       rank: migration.some((cluster) => getClusterKey(cluster) === firstKey) ? 0 : 1,
       count: countHosts(migration),
       name: migration.map(getClusterKey).at(-1) ?? '',
     }))
     .sort((a, b) => a.rank - b.rank || a.count - b.count || naturalCollator.compare(a.name, b.name))
-    .map(({ part: migration }) => [migration]);
+    .map(({ migration }) => [migration]);
   // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
   const shared = [...clusterKeysByHost, ...proxies.map(({ serves }) => serves)].filter(
     (keys) => keys.length > 1,

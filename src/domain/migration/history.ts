@@ -5,7 +5,7 @@ import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../eve
 import type { Failure } from '../failure/failure.ts';
 
 type OperationRecord =
-  | { readonly kind: 'none' }
+  | { readonly kind: 'none'; readonly intent?: undefined }
   | { readonly kind: 'sent' | 'succeeded'; readonly intent: Operation }
   | { readonly kind: 'task'; readonly intent: Operation; readonly id: number };
 

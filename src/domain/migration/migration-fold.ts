@@ -100,7 +100,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'task-recovery-sent':
       if (operation.kind !== 'task' || operation.pendingAction === undefined)
         throw new Error('no recovery action is pending');
-      return { ...unstalled, operation: { kind: 'task', intent: operation.intent, id: operation.id } };
+      return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
     case 'operation-rolled-back':
       return foldRolledBackOperation(unstalled, event.location);
     case 'hosts-deleted':
@@ -173,7 +173,7 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
     ...migration,
     operation: NO_OPERATION,
     knownLocations,
-    ...(leadsToDestination(destination, operation.intent) ? { stallReason } : {}),
+    ...(leadsToDestination(destination, operation.intent) && { stallReason }),
   };
 }
 

@@ -36,7 +36,7 @@ export function readClusterFacts(
     backupStrategies: backups.strategies.map(({ settings: _settings, ...traits }) => traits),
     inheritingTenants: backups.inheritingTenants,
     coversAllTenants: backups.coversAllTenants,
-    standbyTenants: backups.standbyTenants ?? [],
+    standbyTenants: backups.standbyTenants,
     tenantNames: backups.tenantNames,
   };
 }

@@ -126,14 +126,13 @@ export function explainStaleRecord(
   failure: Failure,
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
+  const cluster = getClusterKey(clusterSpec);
   const record = records.find(
-    (listed) =>
-      mayHaveKey(listed, getClusterKey(clusterSpec)) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
+    (listed) => mayHaveKey(listed, cluster) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
   );
   if (record === undefined) return failure;
   const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
   const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
-  const cluster = getClusterKey(clusterSpec);
   // OCP's own words would only repeat the cause.
   const { detail: _, ...classified } = failure;
   return {

@@ -97,10 +97,6 @@ export class UnknownFactError extends Error {
   }
 }
 
-export function createSnapshot(startedAt: number): Snapshot {
-  return { scope: {}, startedAt, reads: new Map() };
-}
-
 /** Returns a snapshot's prechecks. They can take minutes, after which its other reads are out of date. */
 export function getPrechecks({ reads }: Snapshot): Snapshot['reads'] {
   return new Map([...reads].filter(([key]) => key.startsWith('precheck ')));

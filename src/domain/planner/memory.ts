@@ -118,8 +118,7 @@ export function toMigrationObservation(
     timeouts,
   }: { readonly now: number; readonly wallClock: Date; readonly timeouts: Timeouts },
 ): MigrationObservation {
-  const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, surprises = [], delay } = memory;
-  const { consoleTask, watchedSince, underControlAt } = memory;
+  const { surprises = [], delay, watchedSince, underControlAt } = memory;
   const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
   const isLasting = ({ failure, since, isStorage }: Delay) =>
     isStorage
@@ -127,16 +126,10 @@ export function toMigrationObservation(
       : // An unexpected observation must be confirmed before users are warned.
         now - since >= timeouts.warnAfterMs && failure.cause?.code !== 'unexpected-location';
   return {
-    locations,
-    thirdOcps,
-    databaseStates,
-    inconclusiveOcps,
-    missingClusters: memory.missingClusters,
+    ...memory,
     isUnconfirmed: surprises.length > 0,
-    task,
     watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),
     underControlAt: underControlAt === undefined ? undefined : toTimestamp(underControlAt),
     delay: delay && { ...delay, since: toTimestamp(delay.since), isLasting: isLasting(delay) },
-    consoleTask,
   };
 }

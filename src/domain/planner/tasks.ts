@@ -11,8 +11,9 @@ import type { Migration, TaskOperation } from '../migration/migration.ts';
 import { mayHaveLeftSource } from '../migration/migration.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import { read } from '../observation/snapshot.ts';
-import { getClusterSpec, getOcpName } from '../request/request.ts';
+import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from '../status/observations.ts';
+import { getResponsibleOcp } from './delays.ts';
 import type { PlannerContext } from './plan.ts';
 import { toReadSource } from './reports.ts';
 
@@ -22,8 +23,8 @@ import { toReadSource } from './reports.ts';
  * @throws {UnknownFactError} If OCP has not responded.
  */
 export function readOperationTask(context: PlannerContext, { intent, id }: TaskOperation): Task | undefined {
-  const { request, migration, snapshot } = context;
-  const source = toReadSource(context, getOcpName(request.spec, intent.ocp), true);
+  const { migration, snapshot } = context;
+  const source = toReadSource(context, getResponsibleOcp(context), true);
   const task = read(snapshot, { kind: 'task', ...source, id });
   return task && toOperationTask(migration, intent, task);
 }
@@ -66,7 +67,7 @@ export function findConsoleTask(
   reports: readonly PresenceReport[],
 ): MigrationObservation['consoleTask'] {
   return reports
-    .filter(({ role }) => operation.kind === 'none' || role !== operation.intent.ocp)
+    .filter(({ role }) => role !== operation.intent?.ocp)
     .flatMap(({ ocp, presence }) => ('task' in presence ? { ...presence.task, ocp } : []))
     .find(({ state }) => state === 'running');
 }

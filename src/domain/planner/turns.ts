@@ -2,6 +2,7 @@
 
 import { canEndUnmigrated } from '../migration/location.ts';
 import { isInProgress, isPending, isUnfinished } from '../migration/migration.ts';
+import { getMigration } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
 import { isPastStartDeadline } from '../schedule/deadlines.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
@@ -23,16 +24,15 @@ type Schedule = Pick<PlannerContext, 'request' | 'index' | 'wallClock' | 'calend
 
 /** Returns the start time of the next migration to start; `undefined` for any other. */
 function findStartTime({ request, index, wallClock, calendar }: Schedule): Date | 'never' | undefined {
-  const migration = request.migrations[index];
-  const isNext = migration !== undefined && isPending(migration) && selectNextMigration(request) === index;
-  return isNext ? getNextStartTime(request, wallClock, { calendar }) : undefined;
+  const isNext = isPending(getMigration(request, index)) && selectNextMigration(request) === index;
+  return isNext ? getNextStartTime(request, wallClock, calendar) : undefined;
 }
 
 /** Returns who works on a migration; `undefined` before the approval and after its end. */
 export function findLane(context: Schedule): Lane | undefined {
   const { request, index, wallClock } = context;
-  const migration = request.migrations[index];
-  if (migration === undefined || !isUnfinished(migration) || !request.isApproved) return undefined;
+  const migration = getMigration(request, index);
+  if (!isUnfinished(migration) || !request.isApproved) return undefined;
   const startTime = findStartTime(context);
   const hasTurn = startTime === 'never' || (startTime !== undefined && startTime <= wallClock);
   if (hasTurn || isInProgress(migration)) return 'active';

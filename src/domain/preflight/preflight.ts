@@ -131,7 +131,7 @@ function checkStandbys({ cluster, listings }: ClusterFacts, { together }: Migrat
     // After a failover, two primaries may list each other as standbys.
     (listed) => standbys.some((key) => mayHaveKey(listed, key)) && listed.type !== 'PRIMARY',
   );
-  const unreadableListings = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
+  const unreadableListings = listings.filter((listing) => 'unreadable' in listing);
   return [
     ...managedStandbys.map((standby) => ({
       ...createBlocker({

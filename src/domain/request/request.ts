@@ -31,7 +31,7 @@ import {
 import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
 import { type Decision, toDecision } from './decision-log.ts';
-import { endWaitingIfClosed, shouldPauseRequest } from './sequencing.ts';
+import { shouldPauseRequest } from './sequencing.ts';
 import { getResultKey, listUnapprovedResults } from './unapproved-results.ts';
 
 /** One cause of a pause, by a user or by Moveout. */
@@ -140,9 +140,14 @@ function pauseIfWorse(
 }
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
-  const migrations = endWaitingIfClosed(request.migrations, request.closed !== undefined);
+  const migrations = request.closed === undefined ? request.migrations : request.migrations.map(endIfPending);
   const hasJustEnded = request.endedAt === undefined && !migrations.some(isUnfinished);
-  return { ...request, migrations, ...(hasJustEnded ? { endedAt: at } : {}) };
+  return { ...request, migrations, ...(hasJustEnded && { endedAt: at }) };
+}
+
+/** Ends a pending migration of a closed request as `not-migrated`, so that no button can start it. */
+function endIfPending(migration: Migration): Migration {
+  return isPending(migration) ? { ...migration, outcome: 'not-migrated' } : migration;
 }
 
 function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEvent): MigrationRequest {

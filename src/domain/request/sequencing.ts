@@ -1,7 +1,6 @@
 /** Decides which migration of a request runs next, and when the others must wait. */
 import {
   isInProgress,
-  isPending,
   isReadyToStart,
   isUnfinished,
   type MigrationState,
@@ -38,16 +37,5 @@ export function shouldPauseRequest(before: MigrationState, after: MigrationState
     before.outcome === undefined &&
     mayHaveLeftSource(before) &&
     (after.outcome === 'rolled-back' || after.outcome === 'handed-off')
-  );
-}
-
-/** Ends the pending migrations of a closed request as `not-migrated`, so that no button can start them. */
-export function endWaitingIfClosed<State extends MigrationState>(
-  migrations: readonly State[],
-  isClosed: boolean,
-): readonly State[] {
-  if (!isClosed) return migrations;
-  return migrations.map((migration) =>
-    isPending(migration) ? { ...migration, outcome: 'not-migrated' } : migration,
   );
 }

@@ -19,8 +19,8 @@ export interface HostOptions {
   readonly types: readonly NamedResource[];
 }
 
-/** What an OCP needs in order to take a set of clusters over. Clusters are keys (`name:obClusterId`). */
-export interface TakeoverRequirements {
+/** What an OCP needs in order to take clusters over, and what a user must enter. Clusters are keys (`name:obClusterId`). */
+export interface TakeoverPrompts {
   readonly ocp: string;
   readonly hostOptions: Omit<HostOptions, 'known'>;
   readonly clusters: readonly string[];
@@ -31,6 +31,9 @@ export interface TakeoverRequirements {
   /** The addresses of the hosts that the OCP must add. */
   readonly newHosts: readonly string[];
   readonly isOcpEmpty: boolean;
+  readonly passwords: readonly PasswordPrompt[];
+  /** What was chosen for an earlier attempt. */
+  readonly chosenHostSettings?: NonNullable<RequestSecrets['hosts']>[string] | undefined;
 }
 
 /** One password input, which applies to all the listed cluster keys. */
@@ -40,13 +43,6 @@ export interface PasswordPrompt {
   readonly isRequired: boolean;
   /** Set on the extra input of a cluster for which the shared one did not work. */
   readonly isIndividual?: true;
-}
-
-/** The takeover requirements, together with the inputs that a user fills in. */
-export interface TakeoverPrompts extends TakeoverRequirements {
-  readonly passwords: readonly PasswordPrompt[];
-  /** What was chosen for an earlier attempt. */
-  readonly chosenHostSettings?: NonNullable<RequestSecrets['hosts']>[string] | undefined;
 }
 
 /** A cluster that an OCP cannot take over. */

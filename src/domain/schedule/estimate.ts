@@ -21,7 +21,7 @@ function getMedianDurationMs(migrations: readonly Migration[]): number | undefin
 }
 
 interface EstimatedNight {
-  readonly begin: Date;
+  readonly startsAt: string;
   /** How many clusters are migrated that night. */
   clusters: number;
 }
@@ -34,31 +34,31 @@ interface EstimatedNight {
 export function estimateSchedule(
   { spec, migrations, approvals, isApproved }: MigrationRequest,
   now: Date,
-  settings: { readonly calendar: Calendar },
+  calendar: Calendar,
 ) {
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
   const remaining = migrations.filter(isUnfinished);
   const nights: EstimatedNight[] = [];
   const medianMs = getMedianDurationMs(migrations);
   let end = now;
-  let ms = 0;
+  let totalMs = 0;
   for (const migration of sortBy(remaining, (other) => Number(!isInProgress(other)))) {
     const since = end.toISOString();
     const start =
       getEffectiveStart(migration, now) ??
-      getNextStartTime({ spec, approvals: assumedApprovals, since }, end, settings);
+      getNextStartTime({ spec, approvals: assumedApprovals, since }, end, calendar);
     if (start === 'never') return undefined;
     const night = nights.at(-1);
     if (night === undefined || start > end)
-      nights.push({ begin: start, clusters: migration.clusterSpecs.length });
+      nights.push({ startsAt: start.toISOString(), clusters: migration.clusterSpecs.length });
     else night.clusters += migration.clusterSpecs.length;
     const durationMs = medianMs ?? migration.clusters.length * GUESSED_CLUSTER_MS;
-    ms += durationMs;
+    totalMs += durationMs;
     end = maxDate(end, new Date(start.getTime() + durationMs));
   }
   return nights.length === 0
     ? undefined
-    : { nights: nights as readonly EstimatedNight[], end, ms, isGuess: medianMs === undefined };
+    : { nights, endsAt: end.toISOString(), durationMs: totalMs, isGuess: medianMs === undefined };
 }
 
 /**

@@ -68,7 +68,7 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
 export function getNextStartTime(
   { spec, approvals, since }: Pick<MigrationRequest, 'spec' | 'approvals' | 'since'>,
   now: Date,
-  { calendar }: { readonly calendar: Calendar },
+  calendar: Calendar,
 ): Date | 'never' {
   // After the clock was set back, stored times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));

@@ -194,7 +194,6 @@ function confirmLocation(
   location: ClusterLocation,
   { inconclusiveOcps = [] }: MigrationObservation,
 ): ClusterLocation {
-  if (location !== 'source' && location !== 'target' && location !== 'both') return location;
   return listOcpsAt(spec, location).some((ocp) => inconclusiveOcps.includes(ocp)) ? 'unknown' : location;
 }
 

@@ -27,10 +27,8 @@ export function listManualSteps({ spec, migrations, decisions }: MigrationReques
       .flatMap(({ warnings }) => warnings)
       .flatMap((warning) => (warning.code === 'shared-host' ? warning.neighbor : [])),
   );
-  const steps: ManualStep[] = [];
-  if (neighbors.length > 0) steps.push({ kind: 'migrate-neighbors', neighbors });
   return [
-    ...steps,
+    ...(neighbors.length > 0 ? [{ kind: 'migrate-neighbors', neighbors } as const] : []),
     ...migrations.flatMap(listStaleRecordSteps),
     ...listHostSteps(succeeded, spec.target !== undefined, decisions),
   ];

@@ -80,15 +80,15 @@ export function describeLastStall(
   migration: Migration,
   migrationIndex: number,
 ): Problem | undefined {
-  const { stall, retriedAt } = migration.history;
+  const { stall, retriedAt, firstStallAt } = migration.history;
   if (stall === undefined) return undefined;
-  const isBlocked = !mayHaveLeftSource(migration);
+
   return {
     ...classifyStall(route, stall),
     migrationIndex,
-    state: isBlocked ? 'blocked' : 'stalled',
+    state: mayHaveLeftSource(migration) ? 'stalled' : 'blocked',
     since: stall.at,
-    firstStallAt: migration.history.firstStallAt,
+    firstStallAt,
     failure: stall.failure,
     task: findTask(route, stall.operationBefore, stall.failure),
     retryUntil: isPending(migration)
@@ -111,7 +111,8 @@ function findTask(
 
 function classifyStall(route: Route, stall: StallDetails): ProblemCause {
   const { reason, failure, task, state, hosts = [] } = stall;
-  const intent = stall.operationBefore.kind === 'none' ? undefined : stall.operationBefore.intent;
+  const subtasks = task?.subtasks ?? [];
+  const { intent } = stall.operationBefore;
   const { kind, ocp: role } = getAttemptedOperation(state, intent?.ocp);
   const attempt = {
     ocp: failure?.ocp ?? getOcpName(route, role),
@@ -137,14 +138,14 @@ function classifyStall(route: Route, stall: StallDetails): ProblemCause {
     case 'listing-mismatch':
       return { code: reason, ...attempt };
     case 'task-failed':
-      return classifyTaskFailure(failure, task?.subtasks ?? [], attempt);
+      return classifyFailure(failure, subtasks, attempt) ?? { code: reason, subtasks, ...attempt };
     case 'blocked':
     case 'rejected':
       if (isCredentialFailure(failure)) return { code: 'credentials-rejected', ...attempt };
-      if (failure?.kind === 'record-exists') return { code: failure.kind, ...attempt };
-      if (failure?.kind === 'clock-skew' || failure?.kind === 'host-check-failed')
-        return { code: failure.kind, subtasks: [], ...attempt };
-      return reason === 'blocked' ? { code: 'preflight-failed' } : { code: 'rejected', ...attempt };
+      return (
+        classifyFailure(failure, [], attempt) ??
+        (reason === 'blocked' ? { code: 'preflight-failed' } : { code: reason, ...attempt })
+      );
   }
 }
 
@@ -168,22 +169,21 @@ function classifyError(failure: Failure | undefined, ocp: string): ProblemCause 
   return { code: hasResponded ? 'ocp-inconclusive' : 'ocp-unreachable', ocp };
 }
 
-function classifyTaskFailure(
+/** Finds the specific cause of a rejection or a failed task, or returns undefined if it has none. */
+function classifyFailure(
   failure: Failure | undefined,
   subtasks: readonly FailedSubtask[],
   attempt: OperationProblem,
-): ProblemCause {
+): ProblemCause | undefined {
   const offlineHosts = subtasks.flatMap(({ host, isOffline }) =>
     isOffline && host !== undefined ? [host] : [],
   );
   if (offlineHosts.length > 0) return { code: 'host-offline', hosts: [...new Set(offlineHosts)], ...attempt };
   const kind = failure?.kind;
   if (kind === 'record-exists') return { code: kind, ...attempt };
-  return {
-    code: kind === 'clock-skew' || kind === 'host-check-failed' ? kind : 'task-failed',
-    subtasks,
-    ...attempt,
-  };
+  return kind === 'clock-skew' || kind === 'host-check-failed'
+    ? { code: kind, subtasks, ...attempt }
+    : undefined;
 }
 
 export function listMigrationProblems(

@@ -2,7 +2,7 @@
 import { listSkippableSubtasks } from '../actions/recovery.ts';
 import type { ActionKind, Operation, RequestSpec } from '../events/events.ts';
 import type { FailedSubtask } from '../failure/failure.ts';
-import type { Migration } from '../migration/migration.ts';
+import { choosesDestination, type Migration } from '../migration/migration.ts';
 import { findActiveMigration, getOcpName, type MigrationRequest } from '../request/request.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';
 import { describeLastStall, getProblemOcp } from './problem.ts';
@@ -68,7 +68,7 @@ function findDoubts(
 
 /** Lists the OCPs that may have the clusters unseen, apart from the one that an action sends them to. */
 export function listRivalOcps(kind: ActionKind, { source, target, recovery }: RecoveryContext): string[] {
-  if (kind !== 'roll-back' && kind !== 'roll-forward') return [];
+  if (!choosesDestination(kind)) return [];
   const destination = kind === 'roll-back' ? source : target;
   return recovery?.ocpsInDoubt.filter((ocp) => ocp !== destination) ?? [];
 }

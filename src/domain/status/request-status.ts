@@ -68,7 +68,7 @@ export function deriveRequestStatus(
   return {
     id,
     phase,
-    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt, target: request.spec.target }),
+    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt, target: spec.target }),
     source: spec.source,
     target: spec.target,
     requestedAt,
@@ -83,7 +83,7 @@ export function deriveRequestStatus(
     pause,
     pauses,
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
-    closed: closed && { outcome: closed.outcome, by: closed.by },
+    closed,
     progress: {
       done: clusters.filter((cluster) => isAtDestination(cluster, spec)).length,
       total: clusters.length,
@@ -178,6 +178,7 @@ function listProblems(
   clusters: readonly ClusterStatus[],
   now: Date,
 ): Problem[] {
+  const activeIndex = findActiveMigrationIndex(request);
   const problems = request.migrations.flatMap((migration, index) =>
     // After an internal error, the timers behind the delays are no longer updated.
     listMigrationProblems(
@@ -192,13 +193,12 @@ function listProblems(
     problems.push({
       code: 'internal-error',
       state: 'delayed',
-      migrationIndex: findActiveMigrationIndex(request) ?? 0,
+      migrationIndex: activeIndex ?? 0,
     });
   // At the same severity, a stall comes first, because it delays the whole request.
   const rank = (problem: Problem) =>
     2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
   // Among equals, the headline and the reminders follow the buttons.
-  const activeIndex = findActiveMigrationIndex(request);
   const activeFirst = sortBy(problems, ({ migrationIndex }) => Number(migrationIndex !== activeIndex));
   return sortBy(sortBy(activeFirst, rank), (problem) => Number(!isEndangering(problem, { clusters })));
 }
@@ -242,8 +242,7 @@ function deriveSeverity(
   const hasWarning =
     problems.length > 0 ||
     phase === 'incomplete' ||
-    (phase === 'paused' && !followUps.every(isRoutine)) ||
-    (endedAt !== undefined && !followUps.every(isRoutine));
+    ((phase === 'paused' || endedAt !== undefined) && !followUps.every(isRoutine));
   return hasWarning ? 'warning' : 'none';
 }
 
@@ -256,13 +255,13 @@ function deriveApproval(
 }
 
 /** For a request that awaits approval or is paused, this assumes that it is approved or resumed now. */
-function findFutureStart(request: MigrationRequest, context: StatusContext): string | undefined {
+function findFutureStart(request: MigrationRequest, { now, calendar }: StatusContext): string | undefined {
   if (hasEnded(request) || findActiveMigrationIndex(request) !== undefined) return undefined;
-  const { now } = context;
+
   const at = now.toISOString();
   const approvals = request.isApproved ? request.approvals : [{ user: request.spec.requester, at }];
   const since = request.isApproved && request.paused === undefined ? request.since : at;
-  const start = getNextStartTime({ spec: request.spec, approvals, since }, now, context);
+  const start = getNextStartTime({ spec: request.spec, approvals, since }, now, calendar);
   return start !== 'never' && start > now ? start.toISOString() : undefined;
 }
 
@@ -303,19 +302,16 @@ function findAttentionStart(
 
 function deriveEstimate(
   request: MigrationRequest,
-  context: StatusContext,
+  { now, calendar }: StatusContext,
   problems: readonly Problem[],
 ): Estimate | undefined {
-  const schedule = estimateSchedule(request, context.now, context);
+  const schedule = estimateSchedule(request, now, calendar);
   if (schedule === undefined) return undefined;
   const isRollingBack = request.migrations.some(
     ({ outcome, destination }) => !outcome && destination === 'source',
   );
   return {
-    endsAt: schedule.end.toISOString(),
-    durationMs: schedule.ms,
-    isGuess: schedule.isGuess,
-    nights: schedule.nights.map(({ begin, clusters }) => ({ startsAt: begin.toISOString(), clusters })),
+    ...schedule,
     isLowerBound:
       request.paused !== undefined || isCanaryPending(request) || isRollingBack || problems.length > 0,
   };

@@ -7,12 +7,7 @@ import type {
   ReadResult,
   Snapshot,
 } from '../../domain/observation/snapshot.ts';
-import {
-  createSnapshot,
-  getQueryKey,
-  IncompleteSnapshotError,
-  UnknownFactError,
-} from '../../domain/observation/snapshot.ts';
+import { getQueryKey, IncompleteSnapshotError, UnknownFactError } from '../../domain/observation/snapshot.ts';
 import { isStorageError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import {
@@ -65,7 +60,7 @@ function runQuery<Kind extends QueryKind>(readers: Readers, query: Query<Kind>):
 
 /** Starts a snapshot that has no reads yet. */
 export function startSnapshot({ monotonicClock }: Pick<EngineContext, 'monotonicClock'>): Snapshot {
-  return createSnapshot(monotonicClock.now().getTime());
+  return { scope: {}, startedAt: monotonicClock.now().getTime(), reads: new Map() };
 }
 
 /**

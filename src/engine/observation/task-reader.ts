@@ -1,6 +1,6 @@
 import { toOperationTask } from '../../domain/planner/tasks.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { findActiveMigrationIndex, getOcpName } from '../../domain/request/request.ts';
+import { findActiveMigrationIndex, getMigration, getOcpName } from '../../domain/request/request.ts';
 import type { EngineContext } from '../context.ts';
 import { getMemory } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
@@ -10,9 +10,9 @@ export async function fetchTaskReport(engine: EngineContext, request: MigrationR
   const { id, spec, migrations } = request;
   const lastStartedIndex = migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
   const migrationIndex = findActiveMigrationIndex(request) ?? Math.max(0, lastStartedIndex);
-  const migration = migrations[migrationIndex];
-  const operation = migration?.history.task;
-  if (migration === undefined || operation === undefined) return { migrationIndex };
+  const migration = getMigration(request, migrationIndex);
+  const operation = migration.history.task;
+  if (operation === undefined) return { migrationIndex };
   const ocp = getOcpName(spec, operation.intent.ocp);
   try {
     const task = await getOcpByName(engine, ocp).fetchTask(operation.id);

@@ -34,7 +34,7 @@ export async function runPrecheck(
   ocp: OcpClient,
   clusterSpec: ClusterSpec,
   secrets: RequestSecrets,
-  stage: PrecheckStage = { kind: 'before-takeover' },
+  stage: PrecheckStage,
   shouldGiveUp = async () => false,
 ): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
   const key = getClusterKey(clusterSpec);
@@ -127,7 +127,7 @@ export async function precheckWithStoredSecrets(
   { engine, request }: { readonly engine: EngineContext; readonly request: MigrationRequest },
   ocp: OcpClient,
   clusterSpec: ClusterSpec,
-  stage?: PrecheckStage,
+  stage: PrecheckStage,
 ): Promise<TakeoverParams | FailedCheck> {
   const key = getClusterKey(clusterSpec);
   const { spec } = request;

@@ -6,11 +6,7 @@ import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
 import type { DatabaseAccount } from '../../domain/failure/database-account.ts';
 import { listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import type {
-  PasswordPrompt,
-  TakeoverPrompts,
-  TakeoverRequirements,
-} from '../../domain/request/takeover-prompts.ts';
+import type { PasswordPrompt, TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
@@ -27,7 +23,7 @@ async function fetchTakeoverRequirements(
   ocp: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
   proxied: readonly string[],
-): Promise<TakeoverRequirements> {
+): Promise<Omit<TakeoverPrompts, 'passwords'>> {
   const { known: knownHosts, ...hostOptions } = await ocp.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');

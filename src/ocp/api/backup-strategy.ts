@@ -68,18 +68,17 @@ export function toBackupReport(
   data: z.infer<typeof strategyResponseSchema>,
   scope = CLUSTER_SCOPE,
 ): BackupReport {
-  if (data === undefined) return mergeBackups([]);
-  const { backupDimension, secondaryBackupEnabled } = data;
-  const settings = backupSettingsSchema.parse(data);
   // A tenant that only inherits the cluster's strategy has none of its own.
-  if (!isClusterScope(scope) && backupDimension === 'CLUSTER') return mergeBackups([]);
+  if (data === undefined || (!isClusterScope(scope) && data.backupDimension === 'CLUSTER'))
+    return mergeBackups([]);
+  const settings = backupSettingsSchema.parse(data);
   const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   const isKeyMissing = !hasStorageKey(storage);
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
   const summary = formatStrategySummary(settings, logStorage);
   const { storageId } = data.obBackupServiceStorageConfig;
   // OCP does not expose the settings of a secondary backup.
-  const unreadable = secondaryBackupEnabled === true ? [getSecondCopyScope(scope)] : [];
+  const unreadable = data.secondaryBackupEnabled ? [getSecondCopyScope(scope)] : [];
   return {
     strategies: [
       {

@@ -3,7 +3,9 @@ import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
 import {
   getClusterKey,
   hasStableStatus,
+  type InventoryHost,
   isMovedOut,
+  runsCluster,
   UNREPORTED_ADDRESS,
   UNREPORTED_CLUSTER_ID,
 } from '../../domain/cluster/cluster.ts';
@@ -48,7 +50,7 @@ export function createClusterApi(
       return records.map((record) => toClusterSummary(ocp, record, records));
     },
     async listHosts(scope) {
-      return (await getLists(scope).hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
+      return (await getLists(scope).hosts()).map(toInventoryHost);
     },
     async fetchCluster(id, scope) {
       const lists = getLists(scope);
@@ -176,8 +178,9 @@ export function toCluster(
       hostId === undefined ? ip === address : hostId === host.id,
     );
     const { zone = 'no zone', sqlPort = 2_881, hostId } = server ?? {};
-    const listsCluster = host.services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key);
-    return listsCluster || hostId !== undefined ? [{ ...host, address, zone, sqlPort, sshPort }] : [];
+    return runsCluster(host, key) || hostId !== undefined
+      ? [{ ...host, address, zone, sqlPort, sshPort }]
+      : [];
   });
   return {
     ...toClusterSummary(ocp, record, lists.clusters),
@@ -186,4 +189,8 @@ export function toCluster(
     hasArbitration: arbitrationServiceInfo !== undefined,
     ...(usesSharedStorage(record.startupParameters) && { usesSharedStorage: true }),
   };
+}
+
+export function toInventoryHost(host: ApiHost): InventoryHost {
+  return { ...host, address: host.innerIpAddress };
 }

@@ -5,19 +5,18 @@ import { ignoreReportedFailure } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { fetchFirstPage } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
-import { HOSTS_PATH } from './clusters.ts';
+import { HOSTS_PATH, toInventoryHost } from './clusters.ts';
 
 /** Creates the `OcpClient` methods that list an OCP's remaining resources and delete hosts. */
 export function createHostApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
     async fetchResources(): Promise<OcpResources> {
-      const [proxies, hostRecords, arbitration] = await Promise.all([
+      const [proxies, hosts, arbitration] = await Promise.all([
         lists.proxies(),
         lists.hosts(),
         fetchArbitrationServices(api),
       ]);
-      const hosts = hostRecords.map((host) => ({ ...host, address: host.innerIpAddress }));
-      return { proxies, hosts, arbitration };
+      return { proxies, hosts: hosts.map(toInventoryHost), arbitration };
     },
     async deleteHosts(hostIdList: readonly number[]) {
       await api.post(`${HOSTS_PATH}/batchDelete`, z.unknown(), { hostIdList });

@@ -1,7 +1,7 @@
 /** Who holds a role. `decision.test.ts` has what each role may do. */
 import { expect, it } from 'vitest';
 import {
-  checkOperatorPermission,
+  checkPermission,
   checkRoleMembership,
   type RoleDenial,
   splitUsersAndGroups,
@@ -55,7 +55,7 @@ it.each<RoleDenial>(['unknown', 'channel-inaccessible', 'slack-app-misconfigured
   'reports the failed lookup of either role as %s',
   (failure) => {
     const check = (requesterDenial: RoleDenial, approverDenial: RoleDenial) =>
-      checkOperatorPermission(ADA, { id: GRACE, isAdmin: false, requesterDenial, approverDenial });
+      checkPermission(ADA, 'retry', { id: GRACE, isAdmin: false, requesterDenial, approverDenial });
     expect(check(failure, 'not-on-allowlist')).toBe(failure);
     expect(check('not-on-allowlist', failure)).toBe(failure);
   },

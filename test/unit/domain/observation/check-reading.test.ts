@@ -1,5 +1,5 @@
 import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/check-reading.ts';
-import { createSnapshot, getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
+import { getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
 import {
   answer,
@@ -59,7 +59,12 @@ function check(script: string, hz: string, sh: string, bj: string) {
     ),
   ]);
   const reads = new Map(queries.map((query) => [getQueryKey(query), answer(situation, query)]));
-  const reading = checkCluster({ ...createSnapshot(0), reads }, SOURCES, buildSubject(script), atMinute(30));
+  const reading = checkCluster(
+    { scope: {}, startedAt: 0, reads },
+    SOURCES,
+    buildSubject(script),
+    atMinute(30),
+  );
   if (reading === undefined) return 'no result';
   const {
     check: { ocps, backups, hasLeft },

@@ -8,13 +8,7 @@ import {
   isUnresponsive,
   mayHaveCluster,
 } from '../../../../src/domain/observation/presence.ts';
-import {
-  createSnapshot,
-  getPrechecks,
-  getQueryKey,
-  read,
-  readEach,
-} from '../../../../src/domain/observation/snapshot.ts';
+import { getPrechecks, getQueryKey, read, readEach } from '../../../../src/domain/observation/snapshot.ts';
 import {
   answer,
   buildTask,
@@ -71,7 +65,8 @@ function buildSnapshot(hz: OcpState) {
     ...(['cluster', 'tasks', 'backups'] as const).map((kind) => ({ kind, ...HZ })),
   ];
   return {
-    ...createSnapshot(0),
+    scope: {},
+    startedAt: 0,
     reads: new Map(queries.map((query) => [getQueryKey(query), answer({ hz }, query)])),
   };
 }
@@ -164,7 +159,8 @@ it("collects a cluster's facts without the settings of its strategies, which may
 
 it('asks for the missing reads of all OCPs at once', () => {
   const queries = ['hz', 'sh'].map((ocp) => ({ kind: 'clusters', ocp }) as const);
-  expect(() => readEach(queries, (query) => read(createSnapshot(0), query))).toThrow(
+  const empty = { scope: {}, startedAt: 0, reads: new Map() };
+  expect(() => readEach(queries, (query) => read(empty, query))).toThrow(
     expect.objectContaining({ queries }),
   );
 });

@@ -8,10 +8,14 @@ import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 testRule(
   'estimates the duration, the end and each night at 10:10, given the off-peak hours',
   (script, hours) => {
-    const estimate = estimateSchedule(playScript(script).request, atMinute(10), {
-      calendar: createTestCalendar(hours),
-    });
-    return estimate && [`${estimate.ms / 60_000} min`, estimate.end, estimate.nights];
+    const estimate = estimateSchedule(playScript(script).request, atMinute(10), createTestCalendar(hours));
+    return (
+      estimate && [
+        `${estimate.durationMs / 60_000} min`,
+        estimate.endsAt,
+        estimate.nights.map(({ startsAt, clusters }) => ({ at: startsAt, clusters })),
+      ]
+    );
   },
   [
     'batch, two approvals: | | 45 min, 10:55, 10:10 3',
@@ -51,8 +55,8 @@ testRule(
     return estimateSchedule(
       { ...request, migrations: [...finished, getMigration(request, 1)] },
       atMinute(60),
-      UNRESTRICTED_SCHEDULE,
-    )?.end;
+      UNRESTRICTED_SCHEDULE.calendar,
+    )?.endsAt;
   },
   ['10, 50, 9 | 11:10', '10, 20 | 11:20'],
 );

@@ -78,9 +78,7 @@ testRule(
     const since = '2026-12-01T10:00Z';
     const approvals = ['2026-12-01T00:00Z', since].map((at) => ({ user: '', at }));
     return formatStart(
-      getNextStartTime({ spec, approvals, since }, parseTime(now), {
-        calendar: createTestCalendar(hours, freeze, zone),
-      }),
+      getNextStartTime({ spec, approvals, since }, parseTime(now), createTestCalendar(hours, freeze, zone)),
     );
   },
   [

@@ -52,6 +52,7 @@ async function precheck(responses: string, stored: RequestSecrets, readPassword?
     { engine: { ...engine, readPassword }, request },
     sh,
     cluster,
+    { kind: 'before-takeover' },
   ).catch(({ outcome }) => ({ failure: { outcome } }));
   expect(unused.join()).toBe('');
   return {
@@ -119,7 +120,9 @@ it("neither needs nor sends another cluster's proxyro password, and keeps a conc
   sh.precheckTakeover = () => store('new').then(() => VALID);
   for (const readPassword of [provideRoot, undefined]) {
     expect(
-      await precheckWithStoredSecrets({ engine: { ...engine, readPassword }, request }, sh, cluster),
+      await precheckWithStoredSecrets({ engine: { ...engine, readPassword }, request }, sh, cluster, {
+        kind: 'before-takeover',
+      }),
     ).toHaveProperty('proxyroPassword', undefined);
     expect(await secretStore.get(id)).toContain('new');
   }
