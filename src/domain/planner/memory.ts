@@ -118,7 +118,8 @@ export function toMigrationObservation(
     timeouts,
   }: { readonly now: number; readonly wallClock: Date; readonly timeouts: Timeouts },
 ): MigrationObservation {
-  const { surprises = [], delay, watchedSince, underControlAt } = memory;
+  const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, surprises = [], delay } = memory;
+  const { consoleTask, watchedSince, underControlAt } = memory;
   const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
   const isLasting = ({ failure, since, isStorage }: Delay) =>
     isStorage
@@ -126,10 +127,16 @@ export function toMigrationObservation(
       : // An unexpected observation must be confirmed before users are warned.
         now - since >= timeouts.warnAfterMs && failure.cause?.code !== 'unexpected-location';
   return {
-    ...memory,
+    locations,
+    thirdOcps,
+    databaseStates,
+    inconclusiveOcps,
+    missingClusters: memory.missingClusters,
     isUnconfirmed: surprises.length > 0,
+    task,
     watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),
     underControlAt: underControlAt === undefined ? undefined : toTimestamp(underControlAt),
     delay: delay && { ...delay, since: toTimestamp(delay.since), isLasting: isLasting(delay) },
+    consoleTask,
   };
 }
