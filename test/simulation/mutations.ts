@@ -37,7 +37,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'waits for cluster lists that lag behind their tasks',
     invariant: 'confirmsOnlyFinishedOperations',
     file: 'domain/planner/reports.ts',
-    search: 'return id === undefined || presence.record.id === id;',
+    search: 'return id === undefined || presence.entry.id === id;',
     replacement: 'return id === undefined;',
   },
   {
@@ -164,8 +164,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     situation: 'waits for a source that was taking the cluster back when it stopped responding',
     invariant: 'neverCausesTwoManagers',
     file: 'domain/observation/sightings.ts',
-    search: '!mayHaveCluster(presence) || isRemovedRecord',
-    replacement: "!mayHaveCluster(presence) || isRemovedRecord || presence.kind === 'arriving'",
+    search: '!mayHaveCluster(presence) || isRemovedEntry',
+    replacement: "!mayHaveCluster(presence) || isRemovedEntry || presence.kind === 'arriving'",
   },
   {
     title: "aborts a takeover although the source's precheck failed",

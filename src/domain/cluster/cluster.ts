@@ -78,10 +78,10 @@ export function getClusterKey(cluster: { readonly name: string; readonly obClust
   return `${cluster.name}:${cluster.obClusterId}`;
 }
 
-/** Whether a record has this key, or has its name and an unreported ID. */
-export function mayHaveKey(record: Pick<ClusterSummary, 'name' | 'obClusterId'>, key: string): boolean {
+/** Whether an entry has this key, or has its name and an unreported ID. */
+export function mayHaveKey(entry: Pick<ClusterSummary, 'name' | 'obClusterId'>, key: string): boolean {
   const { name, obClusterId } = parseClusterKey(key);
-  return record.name === name && [obClusterId, UNREPORTED_CLUSTER_ID].includes(record.obClusterId);
+  return entry.name === name && [obClusterId, UNREPORTED_CLUSTER_ID].includes(entry.obClusterId);
 }
 
 /** Reverses {@link getClusterKey}. */

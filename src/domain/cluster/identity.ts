@@ -1,4 +1,4 @@
-/** Decides whether two records describe the same cluster, by its key and its server addresses. */
+/** Decides whether two entries describe the same cluster, by its key and its server addresses. */
 
 import type { ClusterSummary } from './cluster.ts';
 import { getClusterKey, mayHaveKey } from './cluster.ts';
@@ -15,7 +15,7 @@ export function listServerAddresses(cluster: ClusterSpec | AddressedCluster): re
 }
 
 /**
- * Whether two records have the same key and share a server. The key alone is not enough, because two OCPs
+ * Whether two entries have the same key and share a server. The key alone is not enough, because two OCPs
  * often each have an `obcluster:1`.
  *
  * @returns `undefined` if the keys may match, but `other` lacks its ID or its addresses.

@@ -28,9 +28,9 @@ export function listRemainingResources(
   formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses' | 'status'>[] = [],
 ) {
   const { proxies, arbitration = [], hosts } = resources;
-  const isStale = (record: ClusterSummary) =>
-    record.status === 'TAKINGOVER' &&
-    formerClusters.some((other) => hasStableStatus(other) && isSameCluster(other, record));
+  const isStale = (entry: ClusterSummary) =>
+    entry.status === 'TAKINGOVER' &&
+    formerClusters.some((other) => hasStableStatus(other) && isSameCluster(other, entry));
   const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
@@ -87,8 +87,8 @@ export function findStrayClusters(
     .map((entry) => entries.find(({ cluster }) => isSameCluster(entry.cluster, cluster)) ?? entry);
   return [...new Set(newestEntries)].flatMap(({ request, cluster }) => {
     const key = getClusterKey(cluster);
-    const ocps = listed.flatMap((record) =>
-      record.status !== 'TAKINGOVER' && isSameCluster(cluster, record) !== false ? record.ocp : [],
+    const ocps = listed.flatMap((entry) =>
+      entry.status !== 'TAKINGOVER' && isSameCluster(cluster, entry) !== false ? entry.ocp : [],
     );
     const isTakeoverConfirmed =
       ocps.length === 0 && includesFollowUp(request.closedFollowUps, { kind: 'unmanaged', cluster: key });

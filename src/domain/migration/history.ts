@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../events/events.ts';
 import type { Failure } from '../failure/failure.ts';
 
-type OperationRecord =
+type PastOperation =
   | { readonly kind: 'none'; readonly intent?: undefined }
   | { readonly kind: 'sent' | 'succeeded'; readonly intent: Operation }
   | { readonly kind: 'task'; readonly intent: Operation; readonly id: number };
@@ -16,10 +16,10 @@ export type StallDetails = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 't
   /** When it failed. For a repeated failure to start, when the first one happened. */
   readonly at: string;
   /** The operation that was open before the stall. */
-  readonly operationBefore: OperationRecord;
+  readonly operationBefore: PastOperation;
   /** The migration as the stall left it. Descriptions use this, so that later events do not change them. */
   readonly state: {
-    readonly operation: OperationRecord;
+    readonly operation: PastOperation;
     readonly knownLocations: Readonly<Record<string, ClusterLocation>>;
     readonly destination: OcpRole | 'none';
   };
@@ -78,7 +78,7 @@ export interface MigrationHistory {
   readonly lastTaskId: number;
   /** Each cluster's ID in the source and in the target, by cluster key. */
   readonly ids: Readonly<Record<string, Partial<Record<OcpRole, number>>>>;
-  /** The source's ID of each record that a move-out has removed, by cluster key. */
+  /** The source's ID of each entry that a move-out has removed, by cluster key. */
   readonly removedIds: Readonly<Record<string, number | undefined>>;
   /** The clusters that have left the source, even if they have returned since. */
   readonly departed: readonly string[];

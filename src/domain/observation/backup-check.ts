@@ -16,7 +16,7 @@ interface BackupCheckContext {
   readonly request: MigrationRequest;
   readonly migration: Migration;
   readonly clusterSpec: ClusterSpec;
-  readonly record: ClusterSummary;
+  readonly entry: ClusterSummary;
   readonly now: Date;
 }
 
@@ -24,12 +24,10 @@ type BackupCheck = Pick<ClusterCheck, 'backups' | 'firstBackups'>;
 
 /** Checks each strategy. One that cannot be read keeps its `earlier` result. */
 export function checkBackups(context: BackupCheckContext, earlier: BackupCheck | undefined): BackupCheck {
-  const { snapshot, migration, clusterSpec, record } = context;
+  const { snapshot, migration, clusterSpec, entry } = context;
   const previous = listPreviousStrategies(migration.history, clusterSpec);
   if (previous.length === 0) return { backups: {} };
-  const report = deriveIfKnown(() =>
-    read(snapshot, { kind: 'first-backups', ocp: record.ocp, id: record.id }),
-  );
+  const report = deriveIfKnown(() => read(snapshot, { kind: 'first-backups', ocp: entry.ocp, id: entry.id }));
   const tenants = report?.firstBackups?.map(({ scope }) => scope) ?? [];
   const strategies = addConvertedStrategies(previous, [...Object.keys(earlier?.backups ?? {}), ...tenants]);
   const backups: Record<string, ObservedBackup> = {};
@@ -68,7 +66,7 @@ function checkStrategy(
 
 /** Returns why the task that prepares a backup has failed: the subtask, and its error if the log is safe to show. */
 function readTaskFailure(
-  { snapshot, request, clusterSpec, record: { ocp } }: BackupCheckContext,
+  { snapshot, request, clusterSpec, entry: { ocp } }: BackupCheckContext,
   taskId: number | undefined,
   isLogSafe: boolean,
 ): string | undefined {

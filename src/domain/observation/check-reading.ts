@@ -44,19 +44,19 @@ export function checkCluster(
   const { source } = request.spec;
   const key = getClusterKey(clusterSpec);
   const last = request.checks[key];
-  const { ocps, silentOcps, record, hasMoved, isListEmpty } = readManagers(snapshot, sources, subject);
+  const { ocps, silentOcps, entry, hasMoved, isListEmpty } = readManagers(snapshot, sources, subject);
   if (ocps === undefined && !hasMoved) return undefined;
 
   // A takeover assigns a new ID, which reveals a cluster that has left and returned between two checks.
   const isOriginal =
-    record === undefined
+    entry === undefined
       ? ocps === undefined || ocps.includes(source)
-      : record.ocp === source && record.id === clusterSpec.id;
+      : entry.ocp === source && entry.id === clusterSpec.id;
   const hasLeft = last?.hasLeft || migration.history.departed.includes(key) || !isOriginal;
   const earlier = hasMoved ? undefined : last;
   const observed =
-    hasLeft && record ? checkBackups({ snapshot, ...subject, record, now }, earlier) : { backups: {} };
-  const hasArrived = listExpectedOcps(subject).length === 0 && record !== undefined && record.ocp !== source;
+    hasLeft && entry ? checkBackups({ snapshot, ...subject, entry, now }, earlier) : { backups: {} };
+  const hasArrived = listExpectedOcps(subject).length === 0 && entry !== undefined && entry.ocp !== source;
   const hasWorseBackups = Object.entries<ObservedBackup>(observed.backups).some(
     ([scope, state]) => rank(state) > rank(earlier?.backups[scope] ?? state),
   );
@@ -112,7 +112,7 @@ function readManagers(snapshot: Snapshot, sources: readonly ReadSource[], subjec
           ({ ocp, presence }) => ocp === name && presence.kind !== 'unknown' && !hasEmptyList(presence),
         ),
     ),
-    record: isCertain && managers.length === 1 ? managers[0]?.presence.record : undefined,
+    entry: isCertain && managers.length === 1 ? managers[0]?.presence.entry : undefined,
     hasMoved: answers.some(({ ocp, isManaged }) => isManaged !== expected.includes(ocp)),
     isListEmpty: reports.some(({ ocp, presence }) => expected.includes(ocp) && hasEmptyList(presence)),
   };

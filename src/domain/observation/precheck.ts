@@ -121,23 +121,23 @@ export function findMissingPassword(
 
 /** If a stale cluster record caused the failure, adds that record to it as the cause. */
 export function explainStaleRecord(
-  records: readonly ClusterSummary[],
+  entries: readonly ClusterSummary[],
   clusterSpec: ClusterSpec,
   failure: Failure,
 ): Failure {
   if (failure.kind !== 'record-exists') return failure;
   const cluster = getClusterKey(clusterSpec);
-  const record = records.find(
+  const entry = entries.find(
     (listed) => mayHaveKey(listed, cluster) && ['MOVED_OUT', 'TAKINGOVER'].includes(listed.status),
   );
-  if (record === undefined) return failure;
-  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
-  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
+  if (entry === undefined) return failure;
+  const proxies = isMovedOut(entry) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
+  const status = isMovedOut(entry) ? 'moved-out' : 'taking-over';
   // OCP's own words would only repeat the cause.
   const { detail: _, ...classified } = failure;
   return {
     ...classified,
-    ocp: record.ocp,
-    cause: { code: 'stale-record', ocp: record.ocp, cluster, status, proxies },
+    ocp: entry.ocp,
+    cause: { code: 'stale-record', ocp: entry.ocp, cluster, status, proxies },
   };
 }

@@ -29,19 +29,19 @@ type UnknownReason =
   /** It lists the cluster, but its status or its hosts say nothing definite. */
   | 'unconfirmed';
 
-/** What one OCP reports about one cluster. `record` is the entry in its cluster list. */
+/** What one OCP reports about one cluster. `entry` is from its cluster list. */
 export type Presence =
-  | { readonly kind: 'managed'; readonly record: ClusterSummary }
+  | { readonly kind: 'managed'; readonly entry: ClusterSummary }
   /** A takeover or a move-out is running or has failed. */
-  | { readonly kind: 'arriving' | 'leaving'; readonly record: ClusterSummary; readonly task: Task }
+  | { readonly kind: 'arriving' | 'leaving'; readonly entry: ClusterSummary; readonly task: Task }
   /** An aborted takeover has left only this record behind. */
-  | { readonly kind: 'stale-record'; readonly record: ClusterSummary }
-  | { readonly kind: 'absent'; readonly record?: undefined; readonly isListEmpty: boolean }
+  | { readonly kind: 'stale-record'; readonly entry: ClusterSummary }
+  | { readonly kind: 'absent'; readonly entry?: undefined; readonly isListEmpty: boolean }
   | {
       readonly kind: 'unknown';
       readonly reason: UnknownReason;
       readonly failure: Failure;
-      readonly record?: ClusterSummary | undefined;
+      readonly entry?: ClusterSummary | undefined;
     };
 
 /** What Moveout already knows about a cluster in one OCP. */
@@ -81,17 +81,17 @@ export function classifyPresence(
   expectation: Expectation,
 ): Presence {
   const result = attempt(() => {
-    const record = findRecord(snapshot, source, cluster, expectation.id);
-    return record === undefined
+    const entry = findEntry(snapshot, source, cluster, expectation.id);
+    return entry === undefined
       ? classifyUnlisted(snapshot, source, cluster, expectation)
-      : classifyListed(snapshot, source, record, expectation);
+      : classifyListed(snapshot, source, entry, expectation);
   });
   if ('value' in result) return result.value;
   const { failure } = result;
   const listing = readListing(snapshot, source);
-  const record = listManagedClusters([listing]).find((listed) => isSameCluster(cluster, listed) !== false);
+  const entry = listManagedClusters([listing]).find((listed) => isSameCluster(cluster, listed) !== false);
   const reason = failure.cause === undefined ? 'no-response' : 'unconfirmed';
-  return { kind: 'unknown', reason, failure, record };
+  return { kind: 'unknown', reason, failure, entry };
 }
 
 /** Whether the OCP manages the cluster; `undefined` if that is unknown. It does until a move-out has finished. */
@@ -102,8 +102,8 @@ export function isManaging({ kind }: Presence): boolean | undefined {
 /** Whether the OCP has shown that it manages or is receiving the cluster, or may be. */
 export function mayHaveCluster(presence: Presence): boolean {
   if (presence.kind !== 'unknown') return presence.kind !== 'absent' && presence.kind !== 'stale-record';
-  const { reason, record } = presence;
-  return reason === 'hidden' || (record !== undefined && reason !== 'hosts-offline');
+  const { reason, entry } = presence;
+  return reason === 'hidden' || (entry !== undefined && reason !== 'hosts-offline');
 }
 
 /** Whether the OCP lists no clusters at all, as it does while it restarts. */
@@ -142,36 +142,36 @@ function classifyUnlisted(
 function classifyListed(
   snapshot: Snapshot,
   source: ReadSource,
-  record: ClusterSummary,
+  entry: ClusterSummary,
   { location, isOperating }: Expectation,
 ): Presence {
-  const presence = classifyStatus(snapshot, source, record);
+  const presence = classifyStatus(snapshot, source, entry);
   if (!isManaging(presence) || location === 'here' || isOperating) return presence;
-  if (!readHosts(snapshot, source, record).every(isOffline)) return presence;
-  const cause = { code: 'hosts-unreachable', ocp: source.ocp, cluster: getClusterKey(record) } as const;
-  return { kind: 'unknown', reason: 'hosts-offline', failure: { cause }, record };
+  if (!readHosts(snapshot, source, entry).every(isOffline)) return presence;
+  const cause = { code: 'hosts-unreachable', ocp: source.ocp, cluster: getClusterKey(entry) } as const;
+  return { kind: 'unknown', reason: 'hosts-offline', failure: { cause }, entry };
 }
 
-function classifyStatus(snapshot: Snapshot, source: ReadSource, record: ClusterSummary): Presence {
-  const { status } = record;
-  if (MANAGED_STATUSES.includes(status)) return { kind: 'managed', record };
+function classifyStatus(snapshot: Snapshot, source: ReadSource, entry: ClusterSummary): Presence {
+  const { status } = entry;
+  if (MANAGED_STATUSES.includes(status)) return { kind: 'managed', entry };
   const isMoving = status === 'MOVINGOUT' || status === 'TAKINGOVER';
-  const task = isMoving ? readCurrentTask(snapshot, source, record) : undefined;
+  const task = isMoving ? readCurrentTask(snapshot, source, entry) : undefined;
   if (task === undefined)
     throw new UnknownFactError({
-      cause: { code: 'task-missing', ocp: source.ocp, cluster: getClusterKey(record), status },
+      cause: { code: 'task-missing', ocp: source.ocp, cluster: getClusterKey(entry), status },
     });
-  if (task.state === 'aborted') return { kind: status === 'MOVINGOUT' ? 'managed' : 'stale-record', record };
-  return { kind: status === 'MOVINGOUT' ? 'leaving' : 'arriving', record, task };
+  if (task.state === 'aborted') return { kind: status === 'MOVINGOUT' ? 'managed' : 'stale-record', entry };
+  return { kind: status === 'MOVINGOUT' ? 'leaving' : 'arriving', entry, task };
 }
 
 /**
- * Finds a cluster in an OCP's list by its key and server addresses, ignoring records of moved-out clusters.
+ * Finds a cluster in an OCP's list by its key and server addresses, ignoring entries of moved-out clusters.
  *
  * @param knownId See {@link Expectation.id}.
- * @throws {UnknownFactError} If a read has failed, or a record that may be the cluster's has no ID or no hosts.
+ * @throws {UnknownFactError} If a read has failed, or an entry that may be the cluster's has no ID or no hosts.
  */
-export function findRecord(
+export function findEntry(
   snapshot: Snapshot,
   source: ReadSource,
   cluster: ClusterSpec,
@@ -180,29 +180,29 @@ export function findRecord(
   const key = getClusterKey(cluster);
   const { obClusterId } = cluster;
   const candidates = read(snapshot, { kind: 'clusters', ...source }).filter(
-    (record) => mayHaveKey(record, key) && !isMovedOut(record),
+    (entry) => mayHaveKey(entry, key) && !isMovedOut(entry),
   );
-  const match = candidates.find((record) => {
-    if (record.id === knownId) return true;
-    if (record.obClusterId !== obClusterId) return false;
+  const match = candidates.find((entry) => {
+    if (entry.id === knownId) return true;
+    if (entry.obClusterId !== obClusterId) return false;
     // If the list omits the server addresses, those of the hosts are used.
     const addresses =
-      record.addresses.length > 0
-        ? record.addresses
-        : readHosts(snapshot, source, record).map(({ address }) => address);
-    return isSameCluster(cluster, { ...record, addresses });
+      entry.addresses.length > 0
+        ? entry.addresses
+        : readHosts(snapshot, source, entry).map(({ address }) => address);
+    return isSameCluster(cluster, { ...entry, addresses });
   });
   if (match !== undefined) return { ...match, obClusterId };
-  if (candidates.every((record) => record.obClusterId === obClusterId)) return undefined;
+  if (candidates.every((entry) => entry.obClusterId === obClusterId)) return undefined;
   throw new UnknownFactError({ cause: { code: 'id-unreported', ocp: source.ocp, cluster: key } });
 }
 
-function readHosts(snapshot: Snapshot, source: ReadSource, record: ClusterSummary): readonly Host[] {
-  const hosts = read(snapshot, { kind: 'cluster', ...source, id: record.id })?.hosts ?? [];
+function readHosts(snapshot: Snapshot, source: ReadSource, entry: ClusterSummary): readonly Host[] {
+  const hosts = read(snapshot, { kind: 'cluster', ...source, id: entry.id })?.hosts ?? [];
   if (hosts.length > 0) return hosts;
   const { ocp } = source;
   throw new UnknownFactError({
-    cause: { code: 'hosts-unreported', ocp, cluster: getClusterKey(record) },
+    cause: { code: 'hosts-unreported', ocp, cluster: getClusterKey(entry) },
     ocp,
   });
 }

@@ -46,10 +46,10 @@ function isSighting(
   { history, waivedOcps }: Migration,
   { ocp, role, key, presence }: PresenceReport,
 ): boolean {
-  // A list that shows the very record that Moveout's move-out has removed is out of date.
-  const isRemovedRecord =
-    role === 'source' && presence.record !== undefined && presence.record.id === history.removedIds[key];
-  if (!mayHaveCluster(presence) || isRemovedRecord) return false;
+  // A list that shows the very entry that Moveout's move-out has removed is out of date.
+  const isRemovedEntry =
+    role === 'source' && presence.entry !== undefined && presence.entry.id === history.removedIds[key];
+  if (!mayHaveCluster(presence) || isRemovedEntry) return false;
   // An operator's waiver covers doubts, but not an OCP that is seen at work.
   const isAtWork = isManaging(presence) || ('task' in presence && presence.task.state === 'running');
   return isAtWork || !waivedOcps?.includes(ocp);

@@ -19,7 +19,7 @@ export function observeForAction(
   // If no OCP lists them, only a `primary-first` rejection shows that the roles have changed.
   // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
   const isStandby = (key: string) =>
-    reports.findLast((report) => report.key === key && report.presence.record)?.presence.record?.type ===
+    reports.findLast((report) => report.key === key && report.presence.entry)?.presence.entry?.type ===
       'STANDBY' ||
     (key === migration.clusters.at(-1) && history.stall?.failure?.kind === 'primary-first');
   const clusters = sortBy(migration.clusters, (key) => Number(!isStandby(key)));

@@ -62,7 +62,7 @@ function listArrivedClusters(
     const key = getClusterKey(clusterSpec);
     const listed = reports.findLast(
       (report) => report.key === key && report.role !== undefined && isManaging(report.presence),
-    )?.presence.record;
+    )?.presence.entry;
     return listed === undefined
       ? []
       : { key, clusterSpec, strategies: listPreviousStrategies(history, clusterSpec), listed };

@@ -12,7 +12,7 @@ import { getLastAttempt } from './memory.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import type { Write, WriteResult } from './write.ts';
 
-/** A cluster that has been taken over. `listed` is its record in the OCP that manages it now. */
+/** A cluster that has been taken over. `listed` is its entry in the OCP that manages it now. */
 export interface ArrivedCluster {
   readonly clusterSpec: ClusterSpec;
   readonly key: string;

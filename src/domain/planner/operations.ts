@@ -11,7 +11,7 @@ import { listRemainingHosts, retainHostsInUse } from '../migration/approved-host
 import { listPreviousStrategies } from '../migration/history.ts';
 import { listSpecsInSource, needsPreparation } from '../migration/migration.ts';
 import { readClusterFacts } from '../observation/cluster-facts.ts';
-import { findRecord } from '../observation/presence.ts';
+import { findEntry } from '../observation/presence.ts';
 import type { Snapshot } from '../observation/snapshot.ts';
 import { read, UnknownFactError } from '../observation/snapshot.ts';
 import { shouldKeepClusterInfo } from '../preflight/cluster-plan.ts';
@@ -36,7 +36,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
 
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
-  const listed = requireRecord(snapshot, ocp, clusterSpec);
+  const listed = requireEntry(snapshot, ocp, clusterSpec);
   const sources = context.ocps.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
   const facts = readClusterFacts(snapshot, sources, listed);
   if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
@@ -71,7 +71,7 @@ function saveStrategies(
   { request, migration: { history }, snapshot }: PlannerContext,
   clusterSpec: ClusterSpec,
 ): Command[] {
-  const { ocp, id } = requireRecord(snapshot, request.spec.source, clusterSpec);
+  const { ocp, id } = requireEntry(snapshot, request.spec.source, clusterSpec);
   const cluster = getClusterKey(clusterSpec);
   const report = read(snapshot, { kind: 'backups', ocp, id });
   const known = listPreviousStrategies(history, clusterSpec);
@@ -106,8 +106,8 @@ function describeIntent(snapshot: Snapshot, intent: Operation, listed: ClusterSu
   return { type: 'operation-intended', intent, lastTaskId: newest?.id ?? 0 } as const;
 }
 
-function requireRecord(snapshot: Snapshot, ocp: string, clusterSpec: ClusterSpec): ClusterSummary {
-  const listed = findRecord(snapshot, { ocp }, clusterSpec);
+function requireEntry(snapshot: Snapshot, ocp: string, clusterSpec: ClusterSpec): ClusterSummary {
+  const listed = findEntry(snapshot, { ocp }, clusterSpec);
   if (listed === undefined) throw createNotListedError(ocp, clusterSpec);
   return listed;
 }

@@ -12,7 +12,7 @@ import type { Migration } from '../migration/migration.ts';
 import { listSpecsInSource, mayHaveLeftSource } from '../migration/migration.ts';
 import { readClusterFacts } from '../observation/cluster-facts.ts';
 import type { PrecheckStage } from '../observation/precheck.ts';
-import { findRecord } from '../observation/presence.ts';
+import { findEntry } from '../observation/presence.ts';
 import { deriveIfKnown, read, UnknownFactError } from '../observation/snapshot.ts';
 import { isUnreadBackupApproved, listAddedHosts, listLinkedProxies } from '../preflight/cluster-plan.ts';
 import type { ClusterFacts } from '../preflight/preflight.ts';
@@ -49,7 +49,7 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
       kind: 'deliver-credentials',
       ocp: request.spec.source,
       clusterSpec,
-      record: facts.cluster,
+      entry: facts.cluster,
     } as const;
     return { commands: [{ kind: 'send', write }] };
   }
@@ -106,7 +106,7 @@ function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[
   const { source: ocp } = request.spec;
   const checked: CheckedCluster[] = [];
   for (const clusterSpec of listSpecsInSource(migration)) {
-    const listed = findRecord(snapshot, { ocp }, clusterSpec);
+    const listed = findEntry(snapshot, { ocp }, clusterSpec);
     const facts = listed && readClusterFacts(snapshot, sources, listed);
     if (facts === undefined)
       return { failure: { cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } } };

@@ -103,11 +103,11 @@ function planRejection(context: PlannerContext, write: Write, failure: Failure):
     );
   const { ocp } = write;
   const { cluster } = operation.intent;
-  const records = deriveIfKnown(() => read(snapshot, { kind: 'clusters', ocp })) ?? [];
+  const entries = deriveIfKnown(() => read(snapshot, { kind: 'clusters', ocp })) ?? [];
   const events: MigrationEvent[] = [
     {
       type: 'operation-rejected',
-      failure: explainStaleRecord(records, getClusterSpec(migration, cluster), failure),
+      failure: explainStaleRecord(entries, getClusterSpec(migration, cluster), failure),
     },
   ];
   // A metadata cluster can never move out. If its standby already has, ending would leave that one unmanaged.

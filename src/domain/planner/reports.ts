@@ -123,8 +123,8 @@ export function resolveReports(
     const report = clusterReports.find((candidate) => candidate.role === role);
     return report !== undefined && isManaging(report.presence);
   };
-  // After a move-out, the source may still list the record that it removed, which would pass for a managed cluster.
-  const isLagging = hasJustMovedOut(migration, key) && isRecordListed(migration, clusterReports) === true;
+  // After a move-out, the source may still list the entry that it removed, which would pass for a managed cluster.
+  const isLagging = hasJustMovedOut(migration, key) && isResultListed(migration, clusterReports) === true;
   return resolveLocation(migration, key, {
     source: isLagging ? undefined : isManagedBy('source'),
     target: isManagedBy('target'),
@@ -143,7 +143,7 @@ export function hasJustMovedOut({ operation }: Migration, key: string): boolean 
 }
 
 /** Returns {@link Observation.isListed}. */
-export function isRecordListed(
+export function isResultListed(
   { operation, history }: Migration,
   reports: readonly PresenceReport[],
 ): boolean | undefined {
@@ -151,17 +151,17 @@ export function isRecordListed(
   const { kind, cluster, ocp } = operation.intent;
   const presence = reports.find(({ key, role }) => key === cluster && role === ocp)?.presence;
   const isManaged = presence && isManaging(presence);
-  if (presence?.record === undefined || !isManaged) return isManaged;
+  if (presence?.entry === undefined || !isManaged) return isManaged;
   if (kind === 'takeover') {
     // If someone is already moving the cluster out again, a wait for a stable status would never end.
-    if (hasStableStatus(presence.record) || presence.record.status === 'MOVINGOUT') return true;
+    if (hasStableStatus(presence.entry) || presence.entry.status === 'MOVINGOUT') return true;
     // While OCP is still operating on the cluster, the result of its task is not known.
     return operation.kind === 'task' ? undefined : false;
   }
   // After a successful move-out, a different ID means that the cluster was taken over again. Before that, it may
   // only mean that the OCP was reinstalled.
   const id = operation.kind === 'succeeded' ? history.ids[cluster]?.[ocp] : undefined;
-  return id === undefined || presence.record.id === id;
+  return id === undefined || presence.entry.id === id;
 }
 
 /**
@@ -199,7 +199,7 @@ export function findBusyState(
 ): Failure | undefined {
   const busy = reports.find(
     ({ key, role, presence }) =>
-      presence.kind === 'managed' && knownLocations[key] !== role && !hasStableStatus(presence.record),
+      presence.kind === 'managed' && knownLocations[key] !== role && !hasStableStatus(presence.entry),
   );
   return busy && describeStatus(busy);
 }
@@ -207,20 +207,20 @@ export function findBusyState(
 /** Returns the stable statuses, by cluster key. During an operation, OCP's status says nothing about the database. */
 export function getDatabaseStates(reports: readonly PresenceReport[]): Record<string, string> {
   return Object.fromEntries(
-    reports.flatMap(({ key, presence: { record } }) =>
-      record && hasStableStatus(record) ? [[key, record.status]] : [],
+    reports.flatMap(({ key, presence: { entry } }) =>
+      entry && hasStableStatus(entry) ? [[key, entry.status]] : [],
     ),
   );
 }
 
 function describeStatus({ ocp, key, presence }: PresenceReport): Failure {
-  return { cause: { code: 'cluster-busy', ocp, cluster: key, status: presence.record?.status ?? '' }, ocp };
+  return { cause: { code: 'cluster-busy', ocp, cluster: key, status: presence.entry?.status ?? '' }, ocp };
 }
 
 /** Finds what an aborted task has left behind. */
 export function findLeftover(reports: readonly PresenceReport[]): Failure | undefined {
   const aborted = reports.find(
-    ({ presence }) => presence.kind === 'managed' && presence.record.status === 'MOVINGOUT',
+    ({ presence }) => presence.kind === 'managed' && presence.entry.status === 'MOVINGOUT',
   );
   if (aborted !== undefined)
     return { cause: { code: 'move-out-aborted', ocp: aborted.ocp, cluster: aborted.key } };
@@ -240,7 +240,7 @@ export function listReturns(
   return reports.flatMap(({ key, role, presence }) => {
     if (role !== 'source' || presence.kind !== 'managed' || history.departed.includes(key)) return [];
     const { id } = getClusterSpec({ clusterSpecs }, key);
-    return presence.record.id === id ? [] : [{ type: 'cluster-returned', cluster: key }];
+    return presence.entry.id === id ? [] : [{ type: 'cluster-returned', cluster: key }];
   });
 }
 

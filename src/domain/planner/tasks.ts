@@ -75,14 +75,14 @@ export function findConsoleTask(
 /** Returns the task with which a cluster is leaving or arriving in the source or the target. */
 export function toListedTask({ key, role, presence }: PresenceReport): ObservedTask | undefined {
   if (role === undefined || !('task' in presence)) return undefined;
-  const { task, record } = presence;
+  const { task, entry } = presence;
   const intent = {
     kind: presence.kind === 'leaving' ? 'move-out' : 'takeover',
     cluster: key,
     ocp: role,
   } as const;
   const activeKind = task.isRollback ? 'rolling-back' : 'running';
-  return { id: task.id, clusterId: record.id, intent, kind: task.state === 'failed' ? 'failed' : activeKind };
+  return { id: task.id, clusterId: entry.id, intent, kind: task.state === 'failed' ? 'failed' : activeKind };
 }
 
 /** Selects the task that matters to the migration. During an operation, only a newer task for that operation counts. */

@@ -16,7 +16,7 @@ export type Write = { readonly ocp: string } & (
   | {
       readonly kind: 'deliver-credentials';
       readonly clusterSpec: ClusterSpec;
-      readonly record: ClusterSummary;
+      readonly entry: ClusterSummary;
     }
   | { readonly kind: 'move-out'; readonly clusterId: number; readonly params: MoveOutParams }
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }

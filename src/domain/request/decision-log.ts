@@ -1,4 +1,4 @@
-/** The one record of what users decided about a request. The thread, the summary and the audit log read it. */
+/** The one log of what users decided about a request. The thread, the summary and the audit log read it. */
 
 import type { ActionKind, RequestEvent } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';

@@ -15,7 +15,7 @@ export interface RecoveryStatus {
     | undefined;
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
-  /** The names of the OCPs that may have the clusters: those with an unfinished operation, a sighting or a record. */
+  /** The names of the OCPs that may have the clusters: those with an unfinished operation, a sighting or an entry. */
   readonly possibleManagers: readonly string[];
   /** The possible managers that give no clear answer now. */
   readonly ocpsInDoubt: readonly string[];

@@ -105,7 +105,7 @@ async function callOcp(
     case 'deliver-credentials': {
       const { key } = await loadRequestSecrets(engine.secretStore, request.id);
       if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
-      const { name, bytes } = await ocp.exportCredentials(write.record, key);
+      const { name, bytes } = await ocp.exportCredentials(write.entry, key);
       const file = { name: `${request.id}-${name}`, bytes };
       await engine.delivery.deliver(
         request,

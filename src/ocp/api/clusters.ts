@@ -46,8 +46,8 @@ export function createClusterApi(
   const { name: ocp } = api.connection;
   return {
     async listClusters(scope) {
-      const records = await getLists(scope).clusters();
-      return records.map((record) => toClusterSummary(ocp, record, records));
+      const entries = await getLists(scope).clusters();
+      return entries.map((entry) => toClusterSummary(ocp, entry, entries));
     },
     async listHosts(scope) {
       return (await getLists(scope).hosts()).map(toInventoryHost);
@@ -56,15 +56,15 @@ export function createClusterApi(
       const lists = getLists(scope);
       // OCP documents the list endpoint, but not the one for a single cluster.
       const clusters = await lists.clusters();
-      const record = clusters.find((cluster) => cluster.id === id);
-      if (record === undefined) return undefined;
-      if (isMovedOut(record)) return toCluster(ocp, record, { clusters, hosts: [] });
-      const missingField = hasStableStatus(record) ? findMissingField(record) : undefined;
+      const entry = clusters.find((cluster) => cluster.id === id);
+      if (entry === undefined) return undefined;
+      if (isMovedOut(entry)) return toCluster(ocp, entry, { clusters, hosts: [] });
+      const missingField = hasStableStatus(entry) ? findMissingField(entry) : undefined;
       if (missingField !== undefined) throw new UnexpectedResponseError(ocp, CLUSTERS_PATH, [missingField]);
       const [servers, hosts, proxyClusters] = await Promise.all([
         api.find(`${CLUSTERS_PATH}/${id}/servers`, createListSchema(apiZonedServerSchema)),
         lists.hosts(),
-        fetchLinkedProxyNames(lists, record),
+        fetchLinkedProxyNames(lists, entry),
       ]);
       if (servers === undefined) return undefined;
       // Only a running task removes hosts, so otherwise a missing host means that the list is incomplete.
@@ -72,13 +72,13 @@ export function createClusterApi(
       const isHostMissing = servers.some(
         ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
       );
-      if (hasStableStatus(record) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
+      if (hasStableStatus(entry) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
       const zoneNames = [...new Set(servers.map(({ zoneName }) => zoneName))];
       const zones = zoneNames.map((name) => ({
         name,
         servers: servers.filter((server) => server.zoneName === name),
       }));
-      const cluster = toCluster(ocp, { ...record, zones }, { clusters, hosts });
+      const cluster = toCluster(ocp, { ...entry, zones }, { clusters, hosts });
       if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS))
         throw new UnexpectedResponseError(ocp, HOSTS_PATH, ['innerIpAddress']);
       return { ...cluster, proxyClusters };
@@ -95,8 +95,8 @@ function findMissingField({ obClusterId, type, standbyClusters = [] }: ApiCluste
 }
 
 async function fetchProxies(api: OcpHttpClient) {
-  const records = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
-  return records.map(({ name, obLinks }) => ({
+  const entries = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
+  return entries.map(({ name, obLinks }) => ({
     name,
     serves: (obLinks ?? []).map((link) => getClusterKey({ ...link, name: link.clusterName })),
     ...(obLinks === undefined && { areLinksUnknown: true }),
@@ -125,8 +125,8 @@ async function fetchLinkedProxyNames(
  * @param allClusters All clusters of the same OCP, needed because a primary may refer to a standby by ID
  * only.
  */
-function toClusterSummary(ocp: string, record: ApiCluster, allClusters: readonly ApiCluster[]) {
-  const { id, name, obClusterId, type, status, obVersion } = record;
+function toClusterSummary(ocp: string, entry: ApiCluster, allClusters: readonly ApiCluster[]) {
+  const { id, name, obClusterId, type, status, obVersion } = entry;
   return {
     ocp,
     id,
@@ -135,9 +135,9 @@ function toClusterSummary(ocp: string, record: ApiCluster, allClusters: readonly
     type,
     status,
     obVersion,
-    standbys: listStandbys(record, allClusters),
-    addresses: listServerAddresses(record),
-    listedTenants: record.tenants?.map((tenant) => tenant.name),
+    standbys: listStandbys(entry, allClusters),
+    addresses: listServerAddresses(entry),
+    listedTenants: entry.tenants?.map((tenant) => tenant.name),
   };
 }
 
@@ -148,8 +148,8 @@ function listServerAddresses({ zones, rootServers }: ApiCluster): readonly strin
   return [...new Set([...servers, ...rootAddresses])];
 }
 
-function listStandbys(record: ApiCluster, allClusters: readonly ApiCluster[]): ClusterSummary['standbys'] {
-  return (record.standbyClusters ?? []).flatMap((standby) => {
+function listStandbys(entry: ApiCluster, allClusters: readonly ApiCluster[]): ClusterSummary['standbys'] {
+  return (entry.standbyClusters ?? []).flatMap((standby) => {
     const listed = allClusters.find(({ id }) => id === standby.id);
     const { name, obClusterId } = { ...listed, ...standby };
     if (listed !== undefined && isMovedOut(listed)) return [];
@@ -166,11 +166,11 @@ function listStandbys(record: ApiCluster, allClusters: readonly ApiCluster[]): C
  */
 export function toCluster(
   ocp: string,
-  record: ApiCluster,
+  entry: ApiCluster,
   lists: { readonly clusters: readonly ApiCluster[]; readonly hosts: readonly ApiHost[] },
 ): Cluster {
-  const { zones, arbitrationServiceInfo } = record;
-  const key = getClusterKey(record);
+  const { zones, arbitrationServiceInfo } = entry;
+  const key = getClusterKey(entry);
   const servers = zones.flatMap((zone) => zone.servers.map((server) => ({ ...server, zone: zone.name })));
   // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
   const hosts = lists.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {
@@ -183,11 +183,11 @@ export function toCluster(
       : [];
   });
   return {
-    ...toClusterSummary(ocp, record, lists.clusters),
+    ...toClusterSummary(ocp, entry, lists.clusters),
     zones: zones.map(({ name }) => name),
     hosts,
     hasArbitration: arbitrationServiceInfo !== undefined,
-    ...(usesSharedStorage(record.startupParameters) && { usesSharedStorage: true }),
+    ...(usesSharedStorage(entry.startupParameters) && { usesSharedStorage: true }),
   };
 }
 

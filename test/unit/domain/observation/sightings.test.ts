@@ -20,18 +20,18 @@ import {
 import { buildTask } from '../../../fixtures/planner.ts';
 import { PAYMENTS } from '../../../fixtures/requests.ts';
 
-const record = ORDERS_CLUSTER;
-const MANAGED: Presence = { kind: 'managed', record };
+const entry = ORDERS_CLUSTER;
+const MANAGED: Presence = { kind: 'managed', entry };
 const ABSENT: Presence = { kind: 'absent', isListEmpty: false };
 const SILENT: Presence = { kind: 'unknown', reason: 'no-response', failure: {} };
 const HIDDEN: Presence = { ...SILENT, reason: 'hidden' };
 const arriving = (state: Task['state']): Presence => ({
   kind: 'arriving',
-  record,
+  entry,
   task: buildTask(8, state),
 });
 const WAIVED = { ...UNMANAGED, waivedOcps: ['hz'] };
-const REMOVED = { ...UNMANAGED, history: { ...EMPTY_HISTORY, removedIds: { [PAYMENTS]: record.id } } };
+const REMOVED = { ...UNMANAGED, history: { ...EMPTY_HISTORY, removedIds: { [PAYMENTS]: entry.id } } };
 const UNRELATED = [
   { ocp: 'bj', cluster: PAYMENTS },
   { ocp: 'hz', cluster: STANDBY },
@@ -69,14 +69,8 @@ it.each<SightingRow<'begins' | 'ends' | 'is unchanged'>>([
   ['the OCP does not respond', UNMANAGED, 'source', SILENT, 'is unchanged'],
   ['the OCP lists no clusters', UNMANAGED, 'source', { ...ABSENT, isListEmpty: true }, 'is unchanged'],
   ['the OCP is seen without the cluster', UNMANAGED, 'source', ABSENT, 'ends'],
-  ['only a stale record is left', UNMANAGED, 'source', { kind: 'stale-record', record }, 'ends'],
-  [
-    'the source lists a new record',
-    REMOVED,
-    'source',
-    { ...MANAGED, record: { ...record, id: 2 } },
-    'begins',
-  ],
+  ['only a stale record is left', UNMANAGED, 'source', { kind: 'stale-record', entry }, 'ends'],
+  ['the source lists a new record', REMOVED, 'source', { ...MANAGED, entry: { ...entry, id: 2 } }, 'begins'],
   ['the OCP has become the recorded location', WAITING, 'source', MANAGED, 'ends'],
 ])('when %s, a sighting $4', (_, migration, role, presence, expected) => {
   const report = buildReport(role, presence);

@@ -156,7 +156,7 @@ describe('the preparation of a move-out', () => {
     [
       'delivers a file for each cluster',
       [{ ...PAIR, spec: { ...PAIR.spec, exportedInConsole: undefined } }, {}, accepted(), {}],
-      { kind: 'deliver-credentials', record: { id: 1 } },
+      { kind: 'deliver-credentials', entry: { id: 1 } },
     ],
     ['is blocked by a rejected delivery', [STARTED, rejected()], stalled('blocked', FAILURE)],
     ['retries an unanswered delivery', [STARTED, UNANSWERED], RETRIES],

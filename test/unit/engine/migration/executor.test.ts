@@ -68,7 +68,7 @@ it('exports nothing without the key, and does not take a storage error for a fai
       kind: 'deliver-credentials',
       ocp: 'hz',
       clusterSpec: buildClusterSpec(),
-      record: ORDERS_CLUSTER,
+      entry: ORDERS_CLUSTER,
     },
   };
   expect(await execute(deliver)).toHaveProperty('result.failure.cause.code', 'encryption-key-lost');
