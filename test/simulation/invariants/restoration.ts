@@ -160,19 +160,26 @@ function isReleased(subject: ShownSubject, world: World): boolean {
   // A console's task takes a while, so it may have begun shortly before the last check.
   const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;
   const isDone = !hasLeft || wasClosed({ kinds: ['credential-import'] }, subject, world);
-  return isDone && (wasConsoleUsed([key], world, endedAt - MINUTE) || wasTakenByRemovedOcp(key, world));
+  return isDone && (wasConsoleUsed([key], world, endedAt - MINUTE) || wasTakenOverUnseen(subject, world));
 }
 
-/** Moveout knows nothing of an OCP outside the request that is not in its settings. */
-function wasTakenByRemovedOcp(key: string, { journal }: World): boolean {
+/**
+ * Whether someone has used the console of an OCP that Moveout could not ask, and had no reason to wait for: one that is
+ * not in its settings, or one that an operator went on without and that was never seen with the cluster.
+ */
+function wasTakenOverUnseen(subject: Subject, world: World): boolean {
+  const { journal } = world;
   const removal = journal
     .list('step')
     .find(({ action }) => action.do === 'remove-ocp' && action.ocp === 'bj');
-  return journal
-    .list('console')
-    .some(
-      ({ ocp, cluster, at }) => ocp === 'bj' && cluster === key && at >= (removal?.at ?? Infinity) - MINUTE,
-    );
+  const sighted = listEvents(subject, world, 'sightings-changed').flatMap(({ event }) => event.sightings);
+  const waived = listEvents(subject, world, 'recovery-chosen').flatMap(({ event }) =>
+    event.isOcpAbandoned ? [] : (event.waivedOcps ?? []),
+  );
+  const isUnseen = ({ ocp, at }: Entry<'console'>) =>
+    (ocp === 'bj' && at >= (removal?.at ?? Infinity) - MINUTE) ||
+    (waived.includes(ocp) && !sighted.some((sighting) => sighting.ocp === ocp));
+  return journal.list('console').some((use) => use.cluster === subject.key && isUnseen(use));
 }
 
 /** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */
