@@ -15,6 +15,7 @@ import {
   listEvents,
   listOperators,
   listPosts,
+  listWrites,
   wasClockSet,
   wasRedirected,
 } from './history.ts';
@@ -50,7 +51,15 @@ export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World)
   const isAlertUnderWay = (listEvents(subject, world, 'stalled').at(-1)?.at ?? 0) > now() - 5 * SECOND;
   if (isAlertUnderWay || isEmptyListUnconfirmed(subject, world)) return true;
   const tasks = migration.clusters.flatMap((key) => listTasks(states, key));
-  return tasks.some(({ status }) => status === 'RUNNING') || findOpenAlert(subject, world) !== undefined;
+  // A retried task may run and fail again between two samples, which are 20 seconds apart.
+  const wasJustRetried = listWrites(migration.clusters, world, 'retry').some(
+    ({ at, outcome }) => outcome === 'accepted' && at >= now() - 20 * SECOND,
+  );
+  return (
+    wasJustRetried ||
+    tasks.some(({ status }) => status === 'RUNNING') ||
+    findOpenAlert(subject, world) !== undefined
+  );
 }
 
 /** Whether the source has a fault, other than one that leaves its lists of clusters and hosts readable. */
