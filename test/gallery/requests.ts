@@ -121,6 +121,12 @@ const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}
     .begin()
     .moveOut({ deletesHosts: false })
     .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
+function stallOnBackups(story: Story, attempt: { rejection: string } | { taskId: number }) {
+  const [cluster = ''] = story.begin().moveOut().takeOver().keys;
+  return story
+    .record({ type: 'strategies-read', cluster, strategies: [{ scope: 'pay', ...attempt }] })
+    .stall({ reason: 'backups-failed', missingBackups: [{ kind: 'backups-off', cluster, scope: 'pay' }] });
+}
 const withFinding =
   (finding: Partial<ClusterCheck>): Tell =>
   (story) =>
@@ -234,13 +240,8 @@ export const PROBLEM_SCENARIOS = {
     }),
   'problem-hosts-not-deleted': (story) => stallOnHosts(story),
   'problem-hosts-unreadable': (story) => stallOnHosts(story, { isInventoryUnreadable: true }),
-  'problem-backups-failed': (story) => {
-    const [cluster = ''] = story.begin().moveOut().takeOver().keys;
-    const rejection = 'OCP sh reported: The hosts cannot reach /obbackup/pay.';
-    return story
-      .record({ type: 'strategies-read', cluster, strategies: [{ scope: 'pay', rejection }] })
-      .stall({ reason: 'backups-failed', missingBackups: [{ kind: 'backups-off', cluster, scope: 'pay' }] });
-  },
+  'problem-backups-failed': (story) =>
+    stallOnBackups(story, { rejection: 'OCP sh reported: The hosts cannot reach /obbackup/pay.' }),
   'problem-managed-twice': (story) =>
     takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
@@ -339,6 +340,7 @@ const UNUSUAL_SPEC: Partial<RequestSpec> = {
 };
 
 const OTHER_SCENARIOS = {
+  'backups-task-unfinished': (story) => stallOnBackups(story, { taskId: 77 }),
   unusual: { spec: UNUSUAL_SPEC, tell: (story) => story },
   'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (story) => story },
   'unusual-completed': {

@@ -1,10 +1,10 @@
 /** A batch whose backups the target does not set up. It cannot reach the backup storage of `loyalty`. */
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { loadStatusReport } from '../../src/engine/status-reader.ts';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
-import { MINUTE } from '../simulation/virtual-time.ts';
-import { when } from './ocp-variation.ts';
+import { MINUTE, sleep } from '../simulation/virtual-time.ts';
+import { accepting, patch, respondWith, showTask, type Variation, when } from './ocp-variation.ts';
 import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
 
 it('stalls on a rejected strategy, sends nothing more, and finishes after a repair and Retry Backups', () =>
@@ -52,6 +52,18 @@ it('repeats only the first backup that was rejected', () =>
     expect([story.countWrites('backupStrategy'), story.countWrites('backupNow')]).toEqual([2, 2]);
   }));
 
+it('does not repeat an accepted first backup that it could not read when it stalled', () =>
+  runStory({ clusters: ['billing'] }, async (story) => {
+    const backupNow = vi.fn(respondWith(accepting(77)));
+    story.vary({ backupNow, 'instances/77': () => ({ status: 502 }) });
+    await story.request();
+    await expectState(story, 'backups-failed', { afterMinutes: 7 });
+    await story.click('retry-backups');
+    story.vary({ backupNow, ...showTask(77, 'RUNNING') });
+    await expectState(story, 'migrated');
+    expect(backupNow).toHaveBeenCalledOnce();
+  }));
+
 it('stalls five minutes after it began to wait, even across a restart', () =>
   runStory({}, async (story) => {
     await story.cause(breakOcp('sh', 'refused', 'backups'));
@@ -60,6 +72,47 @@ it('stalls five minutes after it began to wait, even across a restart', () =>
     await story.restart();
     expect(story.getState()).toBe('open');
     await expectState(story, 'backups-failed', { afterMinutes: 3 });
+  }));
+
+it.each<[string, Variation]>([
+  ['accepts a strategy, but never lists it', { 'POST .*backupStrategy': respondWith(accepting()) }],
+  ['does not respond to a first backup, and starts none', { backupNow: () => ({ status: 502 }) }],
+])('stalls until Retry Backups if the target %s', (_, variation) =>
+  runStory({ clusters: ['payments', 'billing', 'logistics'] }, async (story) => {
+    story.vary(variation);
+    await story.request();
+    await story.waitMinutes(8);
+    expect(story.getState()).toContain('backups-failed, open');
+    await story.repair();
+    await story.click('retry-backups');
+    await expectState(story, 'migrated, migrated, migrated');
+  }),
+);
+
+it('stays stalled on a listed strategy until its failed task has succeeded', () =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    story.vary({ 'POST .*backupStrategy': patch(() => accepting(77)), ...showTask(77, 'FAILED') });
+    await story.request();
+    await expectState(story, 'backups-failed, open', { afterMinutes: 7 });
+    await story.restart();
+    await story.click('retry-backups');
+    await expectState(story, 'backups-failed, open', { afterMinutes: 6 });
+    expect(story.countWrites('backupStrategy')).toBe(1);
+    story.vary(showTask(77, 'SUCCESSFUL'));
+    await expectState(story, 'migrated, migrated');
+  }));
+
+it('needs no click if the target lists a strategy a minute after accepting it', () =>
+  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+    story.vary({
+      'POST .*backupStrategy'({ forward }) {
+        void sleep(MINUTE).then(() => forward());
+        return respondWith(accepting())();
+      },
+    });
+    await story.request();
+    await expectState(story, 'migrated, migrated');
+    expect(story.listMentions('alert')).toEqual([]);
   }));
 
 it('continues without a click once someone has set the backups up in the console', () =>

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { HOUR } from '../simulation/virtual-time.ts';
-import { type ApiData, patchRows, respondWith } from './ocp-variation.ts';
+import { type ApiData, accepting, patchRows, respondWith, showTask } from './ocp-variation.ts';
 import { runStory, type StoryDriver } from './story.ts';
 
 /** Migrates `payments`, with these changes to its only strategy, and waits for the next check. */
@@ -59,14 +59,22 @@ it('shows why a first backup failed, without the keys of its storage', () =>
 
 it('links the failed task of a first backup that never began', () =>
   runStory({}, async (story) => {
-    const subtasks = [{ id: 1, name: 'Start log backup', status: 'FAILED' }];
     story.vary({
-      backupNow: respondWith({ backupObjectOpsResultList: [{ beSuccessful: true, taskIdList: [77] }] }),
-      'instances/77': respondWith({ id: 77, name: 'Back up', status: 'FAILED', subtasks }),
+      backupNow: respondWith(accepting(77)),
+      ...showTask(77, 'FAILED'),
       '77/subtasks/1/log': respondWith({ log: '2026-01-06 02:41:00.000 ERROR OB-9011' }),
     });
     await migrate(story);
     expect(readThread(story)).toMatch(/task 77[^"]*Start log backup[^"]*OB-9011/);
+  }));
+
+it('counts a first backup as running while its task prepares it', () =>
+  runStory({}, async (story) => {
+    story.vary({ backupNow: respondWith(accepting(77)), ...showTask(77, 'RUNNING') });
+    await migrate(story);
+    expect(story.listFollowUps()).toContain('backup-pending');
+    await story.waitHours(25);
+    expect(story.listFollowUps()).toContain('backup-overdue');
   }));
 
 it('recreates a paused schedule as paused, without a first backup', () =>

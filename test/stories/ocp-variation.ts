@@ -48,6 +48,20 @@ export const patch =
       : response;
   };
 
+/** OCP's acceptance of a backup operation. Its samples have a task for a backup, and for a cluster's strategy. */
+export const accepting = (...taskIdList: number[]) => ({
+  backupObjectOpsResultList: [{ beSuccessful: true, taskIdList }],
+});
+
+export const showTask = (id: number, status: string): Variation => ({
+  [`instances/${id}`]: respondWith({
+    id,
+    name: 'Back up',
+    status,
+    subtasks: [{ id: 1, name: 'Start log backup', status }],
+  }),
+});
+
 /** Makes a precheck fail with this objection. */
 export const object = (message: string) => patch(() => ({ result: { valid: false, messages: [message] } }));
 

@@ -17,7 +17,7 @@ export const observedBackupSchema = z.enum([
 export type ObservedBackup = z.infer<typeof observedBackupSchema>;
 
 /**
- * How long OCP may take to list a backup that Moveout has asked for. OCP first prepares it in a task. This time is an
+ * How long OCP may take to list a backup whose task it has started, unless that task is seen running. This time is an
  * assumption that has not been confirmed with a real OCP.
  */
 const BACKUP_START_MS = 10 * 60_000;
@@ -45,16 +45,20 @@ export function classifyBackup(
     return summary === undefined ? 'backups-unknown' : 'backups-off';
   }
   if (isAtOrAfter(activity.succeededAt, takeoverAt)) return 'on';
-  if (activity.isRunning) {
-    const startedAt = activity.runningSince ?? new Date(firstBackup?.requestedAt ?? takeoverAt);
-    return now.getTime() - startedAt.getTime() > BACKUP_OVERDUE_MS ? 'backup-overdue' : 'backup-pending';
-  }
+  if (activity.isRunning)
+    return classifyRunningBackup(
+      activity.runningSince ?? new Date(firstBackup?.requestedAt ?? takeoverAt),
+      now,
+    );
   const isStarting =
-    firstBackup !== undefined &&
-    firstBackup.rejection === undefined &&
+    firstBackup?.taskId !== undefined &&
     !isAtOrAfter(activity.failedAt, firstBackup.requestedAt) &&
     Math.abs(now.getTime() - Date.parse(firstBackup.requestedAt)) < BACKUP_START_MS;
   return isStarting ? 'backup-pending' : 'first-backup';
+}
+
+export function classifyRunningBackup(startedAt: Date, now: Date): ObservedBackup {
+  return now.getTime() - startedAt.getTime() > BACKUP_OVERDUE_MS ? 'backup-overdue' : 'backup-pending';
 }
 
 export function isAtOrAfter(time: Date | undefined, start: string): boolean {

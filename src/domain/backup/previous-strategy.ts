@@ -16,6 +16,8 @@ export const previousStrategySchema = z.object({
   isConverted: z.literal(true).optional(),
   /** What the cluster's new OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
+  /** The task with which the new OCP sets the strategy up. */
+  taskId: z.number().optional(),
   obstacle: backupObstacleSchema.optional(),
   /** Stored before Moveout asks for the tenant's first backup, so that it never asks twice. */
   firstBackup: z
@@ -65,6 +67,13 @@ export function addConvertedStrategies(
   if (origin === undefined) return previous;
   const converted = [...new Set(tenants)]
     .filter((tenant) => !previous.some(({ scope }) => scope === tenant))
-    .map((scope): PreviousStrategy => ({ scope, summary: origin.summary, isConverted: true }));
+    .map(
+      (scope): PreviousStrategy => ({
+        scope,
+        summary: origin.summary,
+        taskId: origin.taskId,
+        isConverted: true,
+      }),
+    );
   return [...previous, ...converted];
 }

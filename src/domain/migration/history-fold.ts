@@ -95,11 +95,14 @@ function foldDeletedHosts(migration: Migration, clusters: readonly string[], sti
   };
 }
 
-/** Forgets the failed attempts of a stall on backups, so that each may be made once more. */
+/**
+ * Forgets the failed attempts of a stall on backups, so that each may be made once more. A first backup that could not
+ * be read may be running, so it is not forgotten.
+ */
 function resetMissingBackups({ history }: Migration): Partial<MigrationHistory> {
   const strategies = { ...history.strategies };
-  for (const { cluster = '', scope } of history.stall?.missingBackups ?? [])
-    if (strategies[cluster] !== undefined)
+  for (const { kind, cluster = '', scope } of history.stall?.missingBackups ?? [])
+    if (kind !== 'backups-unknown' && strategies[cluster] !== undefined)
       strategies[cluster] = strategies[cluster].map((strategy) =>
         strategy.scope === scope
           ? { ...strategy, rejection: undefined, obstacle: undefined, firstBackup: undefined }

@@ -3,6 +3,7 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { isClusterScope } from '../backup/backup-scope.ts';
 import type { BackupStrategy } from '../backup/backup-strategy.ts';
+import type { ObservedBackup } from '../backup/observed-backup.ts';
 import { addConvertedStrategies, type PreviousStrategy } from '../backup/previous-strategy.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { MigrationEvent } from '../events/events.ts';
@@ -13,8 +14,8 @@ import { isManaging } from '../observation/presence.ts';
 import type { PresenceReport } from '../observation/sightings.ts';
 import { deriveIfKnown, read, readEach } from '../observation/snapshot.ts';
 import { isBackupWaived } from '../request/unapproved-results.ts';
-import { type ArrivedCluster, type BackupStep, observeBackup, planFirstBackups } from './first-backups.ts';
-import { getAttemptKey, getLastAttempt, type MigrationMemory } from './memory.ts';
+import { type ArrivedCluster, type BackupStep, checkBackup, planFirstBackups } from './first-backups.ts';
+import { getAttemptKey, getLastAttempt, type MigrationMemory, wasAccepted } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, store } from './plan.ts';
@@ -33,6 +34,9 @@ export function planBackups(input: PlannerContext, { reports, locations }: Detai
 
   const memory = { ...input.memory, backups: listAttempts(input) };
   const context = { ...input, memory };
+  const taskEvents = clusters.flatMap((cluster) => noteSetupTasks(context, cluster));
+  if (taskEvents.length > 0) return { ...store(...taskEvents), memory };
+
   const steps = readEach(clusters, (cluster) => planSetup(context, cluster)).flat();
   const commands = steps.find((step) => Array.isArray(step));
   if (commands !== undefined) return { commands, memory };
@@ -95,11 +99,33 @@ function listAttempts({ memory, result, snapshot }: PlannerContext): MigrationMe
 
 /** Plans a cluster's strategies and, once there is none to send, its first backups. After a failed read, it waits. */
 function planSetup(context: PlannerContext, cluster: ArrivedCluster): BackupStep[] {
-  const steps = deriveIfKnown(() => {
+  const steps = deriveIfKnown((): BackupStep[] => {
     const step = planStrategies(context, cluster);
-    return Array.isArray(step) ? [step] : [step, ...planFirstBackups(context, cluster)];
+    if (Array.isArray(step)) return [step];
+    const isAwaiting = cluster.strategies.some((strategy) => isUnconfirmed(context, cluster, strategy));
+    return [isAwaiting ? 'waiting' : step, ...planFirstBackups(context, cluster)];
   });
   return steps ?? ['waiting'];
+}
+
+/** Whether OCP has neither rejected a strategy or its first backup, nor shown what became of it. */
+function isUnconfirmed(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  strategy: PreviousStrategy,
+): boolean {
+  const { scope, taskId, firstBackup } = strategy;
+  const { state, result } = checkBackup(context, cluster, strategy);
+  if (state === 'backups-off') return taskId !== undefined || wasAccepted(context.memory, cluster.key, scope);
+  return state === 'first-backup' && firstBackup !== undefined && !firstBackup.rejection && !result;
+}
+
+function observeBackup(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  strategy: PreviousStrategy,
+): ObservedBackup {
+  return deriveIfKnown(() => checkBackup(context, cluster, strategy).state) ?? 'backups-unknown';
 }
 
 /** Plans the next strategy to send. Tenants come first, because they would otherwise inherit the cluster's. */
@@ -210,6 +236,15 @@ function hasSetupFailed(
   if (firstBackup?.rejection !== undefined) return true;
   const last = getLastAttempt(memory, key, scope);
   return last === undefined ? isClusterScope(scope) && memory.backups !== undefined : !('set' in last);
+}
+
+/** Builds the events that store the task of each accepted strategy, in place of an earlier attempt's. */
+function noteSetupTasks({ memory }: PlannerContext, { key, strategies }: ArrivedCluster): MigrationEvent[] {
+  return strategies.flatMap((strategy) => {
+    const last = getLastAttempt(memory, key, strategy.scope);
+    if (last === undefined || !('set' in last) || last.set.taskId === strategy.taskId) return [];
+    return { type: 'strategy-updated', cluster: key, strategy: { ...strategy, taskId: last.set.taskId } };
+  });
 }
 
 /** Builds the events that store why strategies were not recreated. */

@@ -1,14 +1,13 @@
 /** Starts the first backups that a target needs before it runs the recreated strategies of tenants. */
 
 import { CLUSTER_SCOPE } from '../backup/backup-scope.ts';
-import { classifyBackup, type ObservedBackup } from '../backup/observed-backup.ts';
 import { addConvertedStrategies, type PreviousStrategy } from '../backup/previous-strategy.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getFailureDescription } from '../failure/failure.ts';
-import { getTakeoverTime } from '../migration/history.ts';
-import { deriveIfKnown, read } from '../observation/snapshot.ts';
-import { getLastAttempt } from './memory.ts';
+import { checkStrategy } from '../observation/backup-check.ts';
+import { read } from '../observation/snapshot.ts';
+import { wasAccepted } from './memory.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import type { Write, WriteResult } from './write.ts';
 
@@ -49,15 +48,13 @@ function getSavedScope({ scope, isConverted }: PreviousStrategy): string {
   return isConverted ? CLUSTER_SCOPE : scope;
 }
 
-/** Returns what has become of a strategy in the OCP that has taken its cluster over. */
-export function observeBackup(
-  { request, migration, snapshot, wallClock }: PlannerContext,
-  { listed: { ocp, id } }: ArrivedCluster,
+/** Applies {@link checkStrategy} in the OCP that has taken the cluster over. */
+export function checkBackup(
+  context: PlannerContext,
+  { clusterSpec, listed }: ArrivedCluster,
   strategy: PreviousStrategy,
-): ObservedBackup {
-  const report = deriveIfKnown(() => read(snapshot, { kind: 'first-backups', ocp, id }));
-  const takeoverAt = getTakeoverTime(migration.history, request.requestedAt);
-  return report ? classifyBackup(strategy, report, { takeoverAt, now: wallClock }) : 'backups-unknown';
+) {
+  return checkStrategy({ ...context, clusterSpec, entry: listed, now: context.wallClock }, strategy);
 }
 
 function planFirstBackup(
@@ -69,14 +66,10 @@ function planFirstBackup(
   const { key, listed } = cluster;
   const { ocp, id } = listed;
   if (memory.backoff !== undefined && now <= memory.backoff.until) return 'waiting';
-  const last = getLastAttempt(memory, key, getSavedScope(previous));
-  const setup = last !== undefined && 'set' in last ? last.set : undefined;
-  if (setup?.taskId && read(snapshot, { kind: 'task', ocp, id: setup.taskId })?.state === 'running')
-    return 'waiting';
+  const { state } = checkBackup(context, cluster, previous);
+  if (state === 'backups-unknown') return 'waiting';
 
   const report = read(snapshot, { kind: 'first-backups', ocp, id });
-  const state = observeBackup(context, cluster, previous);
-  if (state === 'backups-unknown' || (state === 'backups-off' && setup !== undefined)) return 'waiting';
   const hasScope = (item: { readonly scope: string }) => item.scope === previous.scope;
   const tenant = report.firstBackups?.find(hasScope);
   const current = report.strategies.find(hasScope);
@@ -84,7 +77,9 @@ function planFirstBackup(
   // was made from them: any other may use another storage.
   const withKeys = current?.isKeyMissing
     ? read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
-        ({ scope, summary }) => scope === getSavedScope(previous) && (setup || summary === current.summary),
+        ({ scope, summary }) =>
+          scope === getSavedScope(previous) &&
+          (wasAccepted(memory, key, scope) || summary === current.summary),
       )
     : current;
   if (state !== 'first-backup' || tenant === undefined || withKeys === undefined) return 'done';

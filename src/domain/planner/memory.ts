@@ -84,6 +84,11 @@ export function getLastAttempt({ backups }: MigrationMemory, cluster: string, sc
   return backups?.[getAttemptKey(cluster, scope)];
 }
 
+/** Whether OCP has accepted the last attempt to recreate a strategy. */
+export function wasAccepted(memory: MigrationMemory, cluster: string, scope: string): boolean {
+  return 'set' in (getLastAttempt(memory, cluster, scope) ?? {});
+}
+
 /** Returns `previous` if it times the same condition, and otherwise starts a new timer. */
 export function trackCondition(condition: string, now: number, previous?: Timer): Timer {
   return previous?.condition === condition ? previous : { condition, since: now };

@@ -143,7 +143,7 @@ export function formatChecklistLines(view: RequestView, formatLine = formatFollo
 
 function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
   const { status, spec } = view;
-  const [{ kind }] = group;
+  const [{ kind, ocps }] = group;
   const clusters = listAffectedClusters(status, group);
   if (kind === 'credential-import') {
     const requester = formatUser(spec.requester, view);
@@ -159,34 +159,45 @@ function listGroupDetails(group: FollowUpGroup, view: RequestView): string[] {
   return clusters.flatMap(({ key, label, strategies }) =>
     strategies
       .filter(({ scope }) => kind === 'unmanaged' || includesFollowUp(group, { kind, cluster: key, scope }))
-      .map((strategy) => formatPreviousStrategy(formatBackupScope(label, strategy.scope), strategy)),
+      .map((strategy) =>
+        compact([formatPreviousStrategy(label, strategy), formatSetupProblem(strategy, ocps[0], view)]).join(
+          ' ',
+        ),
+      ),
   );
 }
 
 /** Names the backups that a migration has stalled on, and gives the reason for the first. */
-export function formatMissingBackups(missing: readonly FollowUpRef[], status: RequestStatus): string {
+export function formatMissingBackups(missing: readonly FollowUpRef[], view: RequestView): string {
   const [first] = missing;
-  const { rejection, obstacle, firstBackup } =
-    status.clusters
-      .find(({ key }) => key === first?.cluster)
-      ?.strategies.find(({ scope }) => scope === first?.scope) ?? {};
+  const strategy = view.status.clusters
+    .find(({ key }) => key === first?.cluster)
+    ?.strategies.find(({ scope }) => scope === first?.scope);
   const reason =
-    formatFailure(firstBackup?.rejection) ||
-    escapeText(rejection ?? '', 300) ||
-    (obstacle
-      ? BACKUP_OBSTACLES[obstacle]
-      : 'OCP did not confirm them within five minutes. Its Task Center may show why.');
-  return `Backups ${first?.kind === 'backups-unknown' ? 'may be' : 'are'} off for ${formatAffected(missing, status)}. ${reason}`;
+    formatFailure(strategy?.firstBackup?.rejection) ||
+    (strategy && formatSetupProblem(strategy, view.spec.target, view)) ||
+    'OCP did not confirm them within five minutes. Its Task Center may show why.';
+  return `Backups ${first?.kind === 'backups-unknown' ? 'may be' : 'are'} off for ${formatAffected(missing, view.status)}. ${reason}`;
 }
 
-function formatPreviousStrategy(subject: string, { summary, rejection, obstacle }: PreviousStrategy): string {
-  return compact([
-    summary === undefined
-      ? `Moveout could not read the previous backup strategy for ${subject}.`
-      : `Previous backup strategy for ${subject}: ${escapeText(summary, 400)}.`,
-    rejection !== undefined && escapeText(rejection, 300),
-    obstacle !== undefined && BACKUP_OBSTACLES[obstacle],
-  ]).join(' ');
+/** Says why an OCP has not set a strategy up, or which task may show that. */
+function formatSetupProblem(
+  { rejection, obstacle, taskId: id }: PreviousStrategy,
+  ocp: string | undefined,
+  view: RequestView,
+) {
+  if (rejection !== undefined) return escapeText(rejection, 300);
+  if (obstacle !== undefined) return BACKUP_OBSTACLES[obstacle];
+  return ocp && id
+    ? `They need ${formatTaskLink({ ocp, id }, view)} to succeed. If it has failed, retry it there.`
+    : undefined;
+}
+
+function formatPreviousStrategy(label: string, { scope, summary }: PreviousStrategy): string {
+  const subject = formatBackupScope(label, scope);
+  return summary === undefined
+    ? `Moveout could not read the previous backup strategy for ${subject}.`
+    : `Previous backup strategy for ${subject}: ${escapeText(summary, 400)}.`;
 }
 
 export function formatFirstBackup(followUp: FollowUp, view: RequestView): string {

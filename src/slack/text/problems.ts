@@ -129,8 +129,8 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     [`Moveout cannot read OCP ${source}'s host list, so the takeover cannot start.`, detail],
     [`Check that the *Hosts* page opens in ${ocpLink}.`, escalate],
   ],
-  'backups-failed': ({ missingBackups }, { status, ocpLink, button }) => [
-    [formatMissingBackups(missingBackups, status)],
+  'backups-failed': ({ missingBackups }, { view, ocpLink, button }) => [
+    [formatMissingBackups(missingBackups, view)],
     [
       button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
       `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery. Moveout then continues.`,

@@ -5,7 +5,8 @@ import { combine, testRule } from '../../../fixtures/rule-table.ts';
 
 const firstBackup = { requestedAt: atMinute(5).toISOString() };
 const STRATEGIES: Record<string, object> = {
-  requested: { firstBackup },
+  unanswered: { firstBackup },
+  requested: { firstBackup: { ...firstBackup, taskId: 7 } },
   rejected: { firstBackup: { ...firstBackup, rejection: {} } },
   unreported: { summary: undefined },
   cluster: { scope: 'the cluster' },
@@ -53,6 +54,7 @@ testRule(
     'requested | old results | 14 | backup-pending',
     'requested | no backup | 15 | first-backup',
     'requested | no backup | -60 | first-backup',
+    'unanswered | no backup | 7 | first-backup',
     'rejected | no backup | 7 | first-backup',
     'rejected | running | 7 | backup-pending',
   ],

@@ -115,9 +115,10 @@ describe('a backup strategy', () => {
     ],
     [
       'of a tenant does not wait for the setup of another',
-      [arrivedWith(TENANT, CRM), SETTING_UP],
+      [arrivedWith(TENANT, CRM), SETTING_UP, {}],
       { strategy: { scope: 'crm' } },
     ],
+    ['has its task stored', [BOTH, SETTING_UP], { strategy: { scope: 'pay', taskId: 20 } }],
     ['of the cluster waits for the setup of a tenant', [BOTH, SETTING_UP, { atSecond: 299 }], RETRIES],
     [
       'of the cluster waits for five minutes at most',
@@ -131,7 +132,7 @@ describe('a backup strategy', () => {
       'stalled',
     ],
     ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
-    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP], { clusterId: 2, strategy: CRM }],
+    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP, {}], { clusterId: 2, strategy: CRM }],
     [
       'is sent while the target is busy with the cluster',
       { ...BOTH, sh: managing({ status: 'OPERATING' }) },
@@ -139,7 +140,7 @@ describe('a backup strategy', () => {
     ],
     [
       'does not wait for a setup that cannot be observed',
-      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }],
+      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }, {}],
       { strategy: WHOLE_CLUSTER },
     ],
   ]);
@@ -179,7 +180,7 @@ describe('a first backup', () => {
       { ...DUE, events: [choose('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
       FINISHES,
     ],
-    ['is never requested twice', [DUE, { atSecond: 900 }], FINISHES],
+    ['is never requested twice', [DUE, { atSecond: 900 }], 'stalled'],
     ['is not started while one runs', { ...DUE, sh: listing(TENANT, { isRunning: true }) }, FINISHES],
     ['waits while the backups are unreadable', { ...DUE, sh: listing(TENANT, 'unreadable') }, RETRIES],
     ['waits until its strategy is listed', [MISSING, accepted({ strategy: { set: {} } })], RETRIES],
@@ -191,12 +192,12 @@ describe('a first backup', () => {
     ],
     [
       'waits for the setup of its strategy',
-      [MISSING, { ...SETTING_UP, sh: { ...DUE.sh, tasks: [buildTask(20, 'running')] } }],
+      [MISSING, { ...SETTING_UP, sh: { ...DUE.sh, tasks: [buildTask(20, 'running')] } }, {}],
       RETRIES,
     ],
     [
       'uses the saved key for a recreated strategy',
-      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: { [PAYMENTS]: [WHOLE_CLUSTER, TENANT] } }],
+      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: { [PAYMENTS]: [WHOLE_CLUSTER, TENANT] } }, {}],
       'strategy-updated',
       { strategy: { ...TENANT, storageId: 40 } },
     ],
