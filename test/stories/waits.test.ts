@@ -13,6 +13,14 @@ it('offers the rollback within five minutes of a hanging precheck, and starts it
     await expectState(story, 'rolled-back', { afterMinutes: 1 });
   }));
 
+it('counts a wait from the start of the first call that hangs', () =>
+  runStory({}, async (story) => {
+    await story.submit();
+    await story.cause(breakOcp('sh', 'timeout', 'precheck'));
+    await story.click('approve');
+    await expectState(story, 'unreachable', { afterMinutes: 10 });
+  }));
+
 it('reports a slow takeover in the console, instead of recommending a button', () =>
   runStory({}, async (story) => {
     await stallOnRejectedTakeover(story);
@@ -31,8 +39,8 @@ it('counts downtime during a move-out as time without an OCP', () =>
     story.on('move-out-accepted', { do: 'restart', seconds: 600 });
     await story.request();
     await expectState(story, 'migrated', { afterMinutes: 14 });
-    const { moveOutSentAt = '', endedAt = '' } = story.getStatus().clusters[0] ?? {};
-    expect(Math.ceil((Date.parse(endedAt) - Date.parse(moveOutSentAt)) / MINUTE)).toBe(11);
+    const { moveOutSentAt = '', managedAgainAt = '' } = story.getStatus().clusters[0] ?? {};
+    expect(Math.ceil((Date.parse(managedAgainAt) - Date.parse(moveOutSentAt)) / MINUTE)).toBe(11);
   }));
 
 it('keeps the time limit of a subtask across a restart', () =>

@@ -28,10 +28,14 @@ export function isOverdue({ memory, timeouts }: PlannerContext, waitedMs: number
 }
 
 /** Notes a failure for the card, and tries again shortly. */
-export function planRetry({ migration, memory, timeouts, now }: PlannerContext, failure: Failure): Plan {
+export function planRetry(
+  { migration, memory, timeouts, now }: PlannerContext,
+  failure: Failure,
+  since = now,
+): Plan {
   return {
     waitMs: migration.stallReason === undefined ? timeouts.retryDelayMs : timeouts.stalledPollMs,
-    memory: { delay: { failure, since: memory.delay?.since ?? now } },
+    memory: { delay: { failure, since: memory.delay?.since ?? since } },
   };
 }
 
@@ -47,7 +51,7 @@ export function planOutage(context: PlannerContext, cause: Failure, since?: numb
   const start = since ?? context.memory.delay?.since ?? context.snapshot.startedAt;
   return hasDelayLasted(context, start) && context.migration.stallReason !== 'unreachable'
     ? store({ type: 'stalled', reason: 'unreachable', failure })
-    : planRetry(context, failure);
+    : planRetry(context, failure, start);
 }
 
 /** Returns the name of the open operation's OCP, or else of the source. */
