@@ -14,7 +14,7 @@ groups:
           description: Check the process and its log, then run `moveout doctor` on its machine.
 
       - alert: MoveoutNeedsAttention
-        # This includes failed backups, and the pause after a result that is worse than approved.
+        # This includes failed backups, and any other result that is worse than approved.
         expr: probe_success{job=~".*moveout.*"} == 0
         for: 2m
         labels: { severity: critical }

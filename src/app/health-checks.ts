@@ -123,7 +123,7 @@ async function assertSlackConnected(
   });
 }
 
-/** Throws if a request is unreadable or needs an operator, or if two OCPs manage a cluster. Names only codes. */
+/** Throws if a request is unreadable, needs an operator or has an unapproved result. Names only codes. */
 export async function assertNoStalledRequests(
   engine: EngineContext,
   damagedFiles: ReadonlySet<string>,
@@ -135,9 +135,9 @@ export async function assertNoStalledRequests(
       const causes = problems.map(({ code, clusters }) => `${code} (${clusters.join(', ')})`);
       return `${id}: ${causes.join(', ') || phase}`;
     });
-  const conflicts = followUps
-    .filter(({ kind }) => kind === 'managed-twice')
+  const results = followUps
+    .filter(({ isAlerting }) => isAlerting)
     .map(({ request, kind, cluster }) => `${request}: ${kind} (${cluster})`);
-  const faults = [...damagedFiles, ...alerting, ...conflicts];
+  const faults = [...damagedFiles, ...alerting, ...results];
   if (faults.length > 0) throw new CheckFailedError(faults.join('\n'));
 }

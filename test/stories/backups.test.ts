@@ -1,7 +1,6 @@
 /** A batch whose backups the target does not set up. It cannot reach the backup storage of `loyalty`. */
 
 import { expect, it, vi } from 'vitest';
-import { loadStatusReport } from '../../src/engine/status-reader.ts';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
 import { MINUTE, sleep } from '../simulation/virtual-time.ts';
 import { accepting, patch, respondWith, showTask, type Variation, when } from './ocp-variation.ts';
@@ -18,7 +17,7 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
     expect(story.countWrites('backupStrategy')).toBe(sent);
     expect(story.listOperations()).toEqual(ONE_OF_EACH);
     expect(story.listMentions('alert')).toHaveLength(2);
-    expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
+    expect(await story.isHealthy()).toBe(false);
 
     await story.click('retry-backups');
     await expectState(story, 'backups-failed, open');
@@ -152,3 +151,13 @@ it('starts no cluster while a second read confirms that an earlier first backup 
       expect(story.getStatus().pause?.reason).toBe('unapproved-result');
     },
   ));
+
+it("starts no cluster on Resume if the canary's first backup has failed since the last check", () =>
+  runStory({ clusters: ['billing', 'payments'], hasFailingBackups: true }, async (story) => {
+    await story.request({ hasCanary: true });
+    await story.waitMinutes(10);
+    await story.click('resume');
+    await expectState(story, 'migrated, open');
+    await story.click('resume');
+    await expectState(story, 'migrated, migrated');
+  }));

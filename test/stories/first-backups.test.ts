@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { HOUR } from '../simulation/virtual-time.ts';
 import { type ApiData, accepting, patchRows, respondWith, showTask } from './ocp-variation.ts';
-import { runStory, type StoryDriver } from './story.ts';
+import { refuse, runStory, type StoryDriver } from './story.ts';
 
 /** Migrates `payments`, with these changes to its only strategy, and waits for the next check. */
 async function migrate(story: StoryDriver, change = (_: ApiData): ApiData => ({ tenantName: 'checkout' })) {
@@ -49,12 +49,25 @@ it('mentions everyone once a first backup has run for a day, and starts no secon
     expect(story.countWrites('backupNow')).toBe(1);
   }));
 
-it('shows why a first backup failed, without the keys of its storage', () =>
+it('stops waiting for a first backup that it still cannot read after a day', () =>
+  runStory({ durations: { backupMs: 7 * 24 * HOUR } }, async (story) => {
+    await migrate(story);
+    story.vary({ dataBackupTasks: refuse });
+    await story.waitHours(21);
+    expect(story.listFollowUps()).toContain('backup-pending');
+    await story.waitHours(4);
+    expect(story.listFollowUps()).toContain('backups-unknown');
+  }));
+
+it('pages about a failed first backup, and shows why without the keys of its storage', () =>
   runStory({ hasFailingBackups: true }, async (story) => {
     story.vary({ dataBackupTasks: patchRows(() => ({ errorMsg: 'OB-9011 s3://pay?access_id=hidden' })) });
     await migrate(story);
     expect(readThread(story)).toContain('OB-9011');
     expect(readThread(story)).not.toContain('hidden');
+    expect(await story.isHealthy()).toBe(false);
+    await story.closeFollowUps('first-backup');
+    expect(await story.isHealthy()).toBe(true);
   }));
 
 it('links the failed task of a first backup that never began', () =>
@@ -85,6 +98,7 @@ it('recreates a paused schedule as paused, without a first backup', () =>
     }));
     expect(story.countWrites('backupNow')).toBe(0);
     expect(story.getStatus().backupCounts).toMatchObject({ recreated: 1, paused: 1, needed: 0 });
+    expect(readThread(story)).toContain('1 paused');
   }));
 
 it.each([[[]], [['checkout', 'ledger']]])(

@@ -1,7 +1,6 @@
 /** Slow OCPs, batches and requests that run side by side, within one night. */
 
 import { expect, it } from 'vitest';
-import { loadStatusReport } from '../../src/engine/status-reader.ts';
 import { type Action, OCP_SCOPES } from '../simulation/scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
@@ -154,12 +153,24 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
       await expectState(story, 'migrated, open, open', { afterMinutes: 25 });
       await story.useConsole('sh', 'move-out');
       await story.checkFollowUps();
-      await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
+      await expectState(story, 'migrated, open, open');
+      expect(await story.isHealthy()).toBe(false);
+      await expectState(story, 'migrated, migrated, open', { afterMinutes: 21 });
       expect(story.getStatus()).toMatchObject({ phase: 'paused', pause: { reason: 'unapproved-result' } });
       // The second one is the reminder of the pause.
       expect(story.listMentions('unapproved-result')).toHaveLength(2);
     },
   ));
+
+it('reminds about an unmanaged earlier cluster while a later migration is stalled', () =>
+  runStory({ clusters: ['payments', 'loyalty', 'billing'] }, async (story) => {
+    await story.request();
+    await expectState(story, 'migrated, backups-failed, open');
+    await story.useConsole('sh', 'move-out');
+    await story.checkFollowUps();
+    await story.waitMinutes(20);
+    expect(story.listMentions('unapproved-result')).toHaveLength(2);
+  }));
 
 it.each([{ isStalled: true }, { isStalled: false }])(
   'gives an unmanaged cluster the buttons, the reminders and the pager (the earlier migration is stalled: $isStalled)',
@@ -177,7 +188,7 @@ it.each([{ isStalled: true }, { isStalled: false }])(
         const reminders = story.listMentions('alert').filter(({ notified }) => notified.includes(ADMIN));
         expect(reminders).toMatchObject([{ topic: { migrationIndex: 1 } }]);
         expect(story.getStatus().activeMigrationIndex).toBe(1);
-        expect((await loadStatusReport(story.getContext())).requests).toMatchObject([{ isAlerting: true }]);
+        expect(await story.isHealthy()).toBe(false);
       },
     ),
 );

@@ -1,6 +1,7 @@
 /** Runs a script of ordinary use in the simulated world. Its hours and days pass in virtual time. */
 
 import { assert, expect } from 'vitest';
+import { assertNoStalledRequests } from '../../src/app/health-checks.ts';
 import { type ActionInput, createVersionToken } from '../../src/domain/actions/decision.ts';
 import type { ActionKind } from '../../src/domain/events/events.ts';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
@@ -103,6 +104,12 @@ function createQueries({ bot, journal, ocps, storage }: World) {
         .join(', '),
     isArchived: () => !storage.files.has(`active/${getRequest().id}.json`),
     loadSecrets: () => loadRequestSecrets(getContext().secretStore, getRequest().id),
+    /** Whether the requests let `/healthz` pass. */
+    isHealthy: () =>
+      assertNoStalledRequests(getContext(), new Set()).then(
+        () => true,
+        () => false,
+      ),
     fetchVerdict: async () => (await getEngine().assessOcp('hz')).verdict,
     /** Lists the kinds of the open follow-ups. */
     listFollowUps: (id?: string) => getStatus(id).followUps.map(({ kind }) => kind),

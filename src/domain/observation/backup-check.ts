@@ -41,11 +41,21 @@ export function checkBackups(context: BackupCheckContext, earlier: BackupCheck |
     const { scope } = strategy;
     const reading = deriveIfKnown(() => checkStrategy(context, strategy));
     const isKnown = reading !== undefined && reading.state !== 'backups-unknown';
-    backups[scope] = isKnown ? reading.state : (earlier?.backups[scope] ?? 'backups-unknown');
+    backups[scope] = isKnown ? reading.state : carryOver(context, earlier?.backups[scope]);
     const result = isKnown ? reading.result : earlier?.firstBackups?.[scope];
     if (result !== undefined) firstBackups[scope] = result;
   }
   return { backups, ...(Object.keys(firstBackups).length > 0 && { firstBackups }) };
+}
+
+/** Returns the state of a strategy that cannot be read. A running backup is routine, so it must not stand forever. */
+function carryOver(
+  { migration, now }: BackupCheckContext,
+  state: ObservedBackup = 'backups-unknown',
+): ObservedBackup {
+  const isOverdue =
+    classifyRunningBackup(new Date(migration.history.endedAt ?? now), now) === 'backup-overdue';
+  return state === 'backup-pending' && isOverdue ? 'backups-unknown' : state;
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import type { ClusterLocation } from '../events/events.ts';
 import type { FollowUpKind } from '../events/follow-up-ref.ts';
+import { includesFollowUp } from '../follow-up/follow-up.ts';
 import type { Problem, ProblemCode } from './problem.ts';
 import { isBriefOutage } from './problem-rules.ts';
 import { getProblemSeverity } from './request-status.ts';
@@ -55,6 +56,8 @@ export interface StatusReport {
     readonly kind: FollowUpKind;
     readonly cluster: string | undefined;
     readonly request: string;
+    /** Whether someone should be paged, because no one has approved or accepted this result. */
+    readonly isAlerting: boolean;
   }[];
 }
 
@@ -68,8 +71,13 @@ export function createStatusReport(
     requests: statuses
       .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
       .map(toRequestReport),
-    followUps: statuses.flatMap(({ id, followUps }) =>
-      followUps.map(({ kind, cluster }) => ({ kind, cluster, request: id })),
+    followUps: statuses.flatMap(({ id, followUps, unapprovedResults }) =>
+      followUps.map((followUp) => ({
+        kind: followUp.kind,
+        cluster: followUp.cluster,
+        request: id,
+        isAlerting: includesFollowUp(unapprovedResults, followUp),
+      })),
     ),
   };
 }

@@ -32,8 +32,8 @@ export async function checkFollowUps(
 }
 
 /**
- * Runs the checks that are due if these events end a migration. They are stored together with its end, so that
- * the message about it can list the follow-ups.
+ * Runs the checks that are due if these events end a migration or a pause, before the next migration can start.
+ * They are stored together with the events, so that the message about an end can list the follow-ups.
  *
  * @returns A function that gives the events of the checks, for the request as it is when they are stored.
  */
@@ -43,10 +43,10 @@ export function checkBeforeEnd(
   events: readonly EventBody[],
 ) {
   const at = engine.clock.now().toISOString();
-  const isEnd = events.some((event) => event.type === 'ended');
+  const isDue = events.some(({ type }) => type === 'ended' || type === 'resumed');
   const apply = (state: MigrationRequest, event: EventBody) =>
     applyEvent(state, { ...event, at, actor: 'moveout' });
-  return readChecks(engine, isEnd ? [events.reduce(apply, request)] : []);
+  return readChecks(engine, isDue ? [events.reduce(apply, request)] : []);
 }
 
 /** Returns how long until a cluster must be read again, because it is unknown or awaits a second read; `undefined` if none does. */

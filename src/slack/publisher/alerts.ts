@@ -119,7 +119,7 @@ function toResultAlert(
     causes: results.map(getResultKey),
     isCritical,
     migrations: listAffectedClusters(status, results).map(({ migrationIndex }) => migrationIndex),
-    needsReminders: status.phase === 'paused' && status.pause?.reason === 'unapproved-result',
+    needsReminders: status.pause?.reason === 'unapproved-result',
     summary: formatResultHeadline(results, view),
     format: () => formatResultAlert(results, view, formatOperatorMentions(view, admins)),
   };

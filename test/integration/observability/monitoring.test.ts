@@ -125,6 +125,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
       kind,
       cluster: 'payments:1001',
       request: id,
+      isAlerting: false,
     })),
   });
   expect(await fetchGauges()).toEqual([

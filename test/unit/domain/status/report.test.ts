@@ -39,7 +39,7 @@ testRule('reports the estimated end', (script) => createReport(script).requests[
 ]);
 
 testRule(
-  'reports only the kind, cluster and request of an open follow-up',
+  'reports only the kind, cluster and request of an open follow-up, and whether to page',
   (script) => createReport(script).followUps,
-  ['settle, check sh backups-off | backups-off payments:1001 MO-7K3F2A'],
+  ['settle, check sh backups-off | backups-off payments:1001 isAlerting MO-7K3F2A'],
 );
