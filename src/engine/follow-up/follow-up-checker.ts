@@ -37,11 +37,7 @@ export async function checkFollowUps(
  *
  * @returns A function that gives the events of the checks, for the request as it is when they are stored.
  */
-export function checkBeforeEnd(
-  engine: EngineContext,
-  request: MigrationRequest,
-  events: readonly EventBody[],
-) {
+export function runDueChecks(engine: EngineContext, request: MigrationRequest, events: readonly EventBody[]) {
   const at = engine.clock.now().toISOString();
   const isDue = events.some(({ type }) => type === 'ended' || type === 'resumed');
   const apply = (state: MigrationRequest, event: EventBody) =>

@@ -14,7 +14,7 @@ import { toFailure } from '../../ports/failure-mapping.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { checkBeforeEnd } from '../follow-up/follow-up-checker.ts';
+import { runDueChecks } from '../follow-up/follow-up-checker.ts';
 import { observe, startSnapshot } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { writeHeartbeatAndPauseIfLate } from '../request/downtime-guard.ts';
@@ -153,7 +153,7 @@ async function storeEvents(
   // Downtime must pause the request before a migration can start. The pause then supersedes these events.
   if (isPending(migration)) await writeHeartbeatAndPauseIfLate(engine);
   const bodies = events.map((event) => ({ ...event, migration: index }));
-  const toChecks = await checkBeforeEnd(engine, expected, bodies);
+  const toChecks = await runDueChecks(engine, expected, bodies);
   const isNext = (request: MigrationRequest) =>
     isPending(migration) && selectNextMigration(request) === index;
   const isUnaffected = (current: MigrationRequest) =>

@@ -17,7 +17,7 @@ import { getApprovalDeadline } from '../../domain/schedule/deadlines.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { type EngineContext, getMemory } from '../context.ts';
-import { checkBeforeEnd } from '../follow-up/follow-up-checker.ts';
+import { runDueChecks } from '../follow-up/follow-up-checker.ts';
 import { createPlannerContext, saveMemory } from '../migration/reconciler.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
@@ -76,7 +76,7 @@ export async function handleAction(
       if ('denial' in decision) return decision;
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
-      const toChecks = await checkBeforeEnd(engine, request, decision.events);
+      const toChecks = await runDueChecks(engine, request, decision.events);
       const checks = action.kind === 'cancel' ? markMissingClusters(engine, request) : toChecks(request);
       return { events: [...checks, ...decision.events] };
     },
