@@ -204,7 +204,7 @@ function listProblems(
 }
 
 /**
- * Returns the problem that a request's headline is about.
+ * Returns the problem that a request waits for.
  * A blocked migration is that problem only if nothing else in the request can proceed.
  */
 export function findMainProblem({
@@ -215,6 +215,12 @@ export function findMainProblem({
     problems.find(({ state }) => state !== 'blocked') ??
     (phase === 'needs-attention' ? problems[0] : undefined)
   );
+}
+
+/** Returns the main problem, unless a follow-up is more severe. */
+export function findHeadlineProblem(status: RequestStatus): Problem | undefined {
+  const problem = findMainProblem(status);
+  return problem && getProblemSeverity(problem, status) === status.severity ? problem : undefined;
 }
 
 /** Without a target, it was approved that a cluster waits for its takeover. */

@@ -1,4 +1,4 @@
-import { findMainProblem } from '../../domain/status/request-status.ts';
+import { findHeadlineProblem } from '../../domain/status/request-status.ts';
 import { type ClusterStatus, findSetbackIndex, listMisplacedClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatDecision } from './decisions.ts';
@@ -27,7 +27,7 @@ function formatNote(cluster: ClusterStatus, names: string, view: RequestView): s
   const { phase, migrationIndex, reason, handedOffBy = '' } = cluster;
   if (phase === 'blocked') {
     const problem = status.problems.find((candidate) => candidate.migrationIndex === migrationIndex);
-    if (problem === undefined || problem === findMainProblem(status)) return undefined;
+    if (problem === undefined || problem === findHeadlineProblem(status)) return undefined;
     const sentences = [formatProblem(problem, view).problem, formatRetryDeadline(problem, view)];
     return compact([`Blocked: ${names}.`, ...sentences]).join(' ');
   }

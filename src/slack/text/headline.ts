@@ -3,7 +3,11 @@
 import { type FollowUp, isRoutine } from '../../domain/follow-up/follow-up.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
-import { findMainProblem, getProblemSeverity, isEndangering } from '../../domain/status/request-status.ts';
+import {
+  findHeadlineProblem,
+  getProblemSeverity,
+  isEndangering,
+} from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
@@ -26,7 +30,7 @@ const MAX_HEADLINE_NAMES = 2;
 /** Formats a request's headline in mrkdwn, without its icon. */
 export function formatHeadline(view: RequestView): string {
   const { status } = view;
-  const problem = findMainProblem(status);
+  const problem = findHeadlineProblem(status);
   // The facts below a headline concern the main problem, so the headline must not be about another cluster.
   const subjects =
     problem === undefined ? status.clusters : listMigrationClusters(status, problem.migrationIndex);
@@ -87,6 +91,9 @@ function formatOpenHeadline(view: RequestView): string {
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
   if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view);
+  // Without a problem, only a cluster that is unmanaged after its migration makes an open request critical.
+  if (status.severity === 'critical')
+    return formatAwaitedTakeover(listMisplacedClusters(status).filter(isUnmanaged));
   if (phase === 'scheduled' && startsAt !== undefined) {
     const queued = formatHeadlineNames(listClustersInPhase(status, 'queued'));
     return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;

@@ -6,7 +6,7 @@ import type { RequestSpec } from '../../../domain/events/events.ts';
 import { isRoutine } from '../../../domain/follow-up/follow-up.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
-import { findMainProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
@@ -109,31 +109,25 @@ function renderFields(fields: readonly Field[]): SectionBlock[] {
 
 function describeRequest(view: RequestView): CardBody {
   const { status } = view;
-  const problem = findMainProblem(status);
+  const problem = findHeadlineProblem(status);
   if (problem !== undefined) return describeProblem(problem, view);
   if (status.endedAt !== undefined) return describeEnded(view);
   if (status.phase === 'awaiting-approval') return describeApproval(view);
-  if (status.clusters.some(isManagedTwice) && status.severity === 'critical')
-    return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatClusterNotes(view)] };
+  if (status.severity === 'critical' && (status.phase !== 'paused' || status.clusters.some(isManagedTwice)))
+    return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatOpenNotes(view)] };
   return status.phase === 'paused' ? describePause(view) : describeProgress(view);
 }
 
 function describeProblem(problem: Problem, view: RequestView): CardBody {
   const { status } = view;
   const text = formatProblem(problem, view);
-  // A more urgent follow-up takes the next step. That of the problem is in its alert.
-  const isOutranked = status.severity !== getProblemSeverity(problem, status);
   return {
     fields: listFacts(describeProblemClusters(problem, status)),
-    lines: [`*Problem:* ${text.problem}`, ...(isOutranked ? formatTopFollowUps(view) : [text.nextStep])],
+    lines: [`*Problem:* ${text.problem}`, text.nextStep],
     notes: [
       hasSeveralMigrations(status) && formatProgressLine(view),
-      ...(isOutranked
-        ? []
-        : [
-            formatManualOwner(listMisplacedClusters(status), view),
-            ...formatTasks(view, listPlacementFollowUps(status)),
-          ]),
+      formatManualOwner(listMisplacedClusters(status), view),
+      ...formatTasks(view, listPlacementFollowUps(status)),
       ...formatOpenNotes(view),
     ],
   };
@@ -218,7 +212,7 @@ function describePause(view: RequestView): CardBody {
 /** Formats what an open request has to say about anything other than its headline. */
 function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
-  const mainProblem = findMainProblem(status);
+  const mainProblem = findHeadlineProblem(status);
   const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
   return [
     ...others.map((problem) => formatOtherProblem(problem, view)),

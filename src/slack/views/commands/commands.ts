@@ -9,7 +9,7 @@ import {
   type OcpListing,
 } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
-import { findMainProblem } from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem } from '../../../domain/status/request-status.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
 import { naturalCollator } from '../../../lib/text.ts';
 import {
@@ -122,7 +122,7 @@ export function renderRequestStatus(request: ListedRequest, query: string): Mess
     .map(getClusterKey);
   const affected = status.problems.flatMap((problem) => describeProblemClusters(problem, status));
   // The card already shows the clusters of the main problem.
-  const shownIndex = findMainProblem(status)?.migrationIndex;
+  const shownIndex = findHeadlineProblem(status)?.migrationIndex;
   const lines = status.clusters
     .filter(
       ({ key, migrationIndex }) =>

@@ -1,7 +1,7 @@
 /** Formats requests for lists, such as command responses and App Home. */
 
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
-import { findMainProblem, SEVERITY_RANK } from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem, SEVERITY_RANK } from '../../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isWatchedCluster,
@@ -73,7 +73,7 @@ export function formatListEntry(request: ListedRequest): string {
 
 function formatMainProblem(request: ListedRequest): string[] {
   const { status } = request;
-  const mainProblem = findMainProblem(status);
+  const mainProblem = findHeadlineProblem(status);
   if (mainProblem === undefined) return [];
   const clusters = describeProblemClusters(mainProblem, status);
   const { problem, nextStep } = formatProblem(mainProblem, request);
