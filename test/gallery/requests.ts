@@ -124,7 +124,7 @@ const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}
 function stallOnBackups(story: Story, attempt: { rejection: string } | { taskId: number }) {
   const [cluster = ''] = story.begin().moveOut().takeOver().keys;
   return story
-    .record({ type: 'strategies-read', cluster, strategies: [{ scope: 'pay', ...attempt }] })
+    .record({ type: 'strategies-read', cluster, strategies: [{ ...STRATEGY, scope: 'pay', ...attempt }] })
     .stall({ reason: 'backups-failed', missingBackups: [{ kind: 'backups-off', cluster, scope: 'pay' }] });
 }
 const withFinding =
@@ -390,6 +390,10 @@ const OTHER_SCENARIOS = {
         .begin()
         .migrate()
         .recheck({ ocps: ['hz', 'sh'] }),
+  },
+  'obproxy-still-listed': {
+    tell: (story) => story.approve().migrate(),
+    spec: { connectionMode: 'direct', migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
   },
   'paused-before-canary': {
     needsQueue: true,

@@ -36,13 +36,17 @@ export function formatSchedules(spec: RequestSpec): string {
   return `*Backups:* ${sentences.join(' ')}`;
 }
 
-function formatFirstBackups(spec: RequestSpec): string | undefined {
-  const count = countFirstBackups(spec);
-  if (count === 0) return undefined;
+/** Counts the tenants that need a first backup. One that uses its cluster's strategy may turn out to need none. */
+export function formatFirstBackupTenants(spec: RequestSpec): string {
   const isCertain = spec.migrations
     .flat()
     .every(({ backups }) => backups.firstBackups.every((scope) => backups.recreated.includes(scope)));
-  const backup = `a full backup of ${isCertain ? '' : 'up to '}${formatCount(count, 'tenant')}`;
+  return `${isCertain ? '' : 'up to '}${formatCount(countFirstBackups(spec), 'tenant')}`;
+}
+
+function formatFirstBackups(spec: RequestSpec): string | undefined {
+  if (countFirstBackups(spec) === 0) return undefined;
+  const backup = `a full backup of ${formatFirstBackupTenants(spec)}`;
   return spec.startsFirstBackups
     ? `Moveout starts ${backup} after the takeover. This adds load.`
     : `*Someone must start ${backup} in ${formatTarget(spec)}.* Schedules run only after that.`;

@@ -84,10 +84,10 @@ function formatProxyTakeover(view: RequestView): string {
   const proxies = listKnownProxies(view.spec);
   const ocp = phase === 'completed' ? formatOcpLink(target, view) : 'one OCP';
   return compact([
-    `For each OBProxy of this request, check that all clusters that it serves are in ${ocp}. *The next step interrupts connections:* open or create an OBProxy cluster there, and click Take over OBProxy.`,
-    '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
     proxies.length > 0 &&
-      `If OCP ${source} still lists ${formatNames(proxies)}, choose a quiet hour and follow the OBProxy steps in ${formatCode(`/moveout status ${source}`)}.`,
+      `Run ${formatCode(`/moveout status ${source}`)}. If it still lists ${formatNames(proxies)}, follow its OBProxy steps at a quiet hour.`,
+    `For each OBProxy that has moved out, check that all of its clusters are in ${ocp}. Then open or create an OBProxy cluster there, and click Take over OBProxy. *That interrupts connections.*`,
+    '*Do not restart an OBProxy before its takeover*, or applications lose the database.',
   ]).join('\n');
 }
 
@@ -193,7 +193,7 @@ function formatSetupProblem(
     : undefined;
 }
 
-function formatPreviousStrategy(label: string, { scope, summary }: PreviousStrategy): string {
+export function formatPreviousStrategy(label: string, { scope, summary }: PreviousStrategy): string {
   const subject = formatBackupScope(label, scope);
   return summary === undefined
     ? `Moveout could not read the previous backup strategy for ${subject}.`

@@ -134,17 +134,16 @@ function formatFinalHeadline(view: RequestView): string {
   const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
   const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
   if (worst === undefined || isRoutine(worst)) return outcome;
-  // The outcome already names the clusters, unless the follow-up concerns only some of them.
-  const isAboutAll = status.clusters.length === 1 || worst.cluster === undefined;
-  return `${outcome} · ${isAboutAll ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
+  // The outcome already names a single cluster.
+  return `${outcome} · ${status.clusters.length === 1 ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
 }
 
 /** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
 export function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
+  // Moveout may not know which clusters an OBProxy serves.
+  if (worst.cluster === undefined) return FOLLOW_UP_STATES[worst.kind];
   const sameKind = status.followUps.filter(({ kind }) => kind === worst.kind);
-  // The OBProxy takeover belongs to the whole request.
-  const clusters = worst.cluster === undefined ? status.clusters : listAffectedClusters(status, sameKind);
-  return `${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(clusters)}`;
+  return `${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(listAffectedClusters(status, sameKind))}`;
 }
 
 function formatOutcome({ status }: RequestView): string {

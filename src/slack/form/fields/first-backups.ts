@@ -1,7 +1,6 @@
-import { countFirstBackups } from '../../../domain/preflight/backup-forecast.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
+import { formatFirstBackupTenants } from '../../text/backups.ts';
 import { buildCheckbox } from '../../text/blocks.ts';
-import { formatCount } from '../../text/lists.ts';
 import { type FormField, needsFirstBackups, toRequestPreview } from '../model.ts';
 
 const BLOCK_ID = 'first-backups';
@@ -12,10 +11,9 @@ export const FIRST_BACKUPS_FIELD: FormField = {
   isVisible: needsFirstBackups,
   render: (form) => {
     const { startsFirstBackups = true } = form.values;
-    const count = countFirstBackups(toRequestPreview(form).spec);
     const hint = 'Schedules run only after this backup. It adds load.';
     const field = { id: BLOCK_ID, label: 'First backups', hint, optional: true };
-    const text = `Start a full backup of ${formatCount(count, 'tenant')}`;
+    const text = `Start a full backup of ${formatFirstBackupTenants(toRequestPreview(form).spec)}`;
     return [{ ...buildCheckbox(field, text, startsFirstBackups), dispatch_action: true }];
   },
   parse: (state) => ({ startsFirstBackups: getSelectedValues(state, BLOCK_ID).length > 0 }),

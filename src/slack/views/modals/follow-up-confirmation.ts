@@ -56,7 +56,7 @@ export function renderClosingInputs({ status, spec }: RequestView): KnownBlock[]
       {
         id: KINDS_BLOCK_ID,
         label: 'Follow-ups to close',
-        hint: 'Closing only stops the reminders, and cannot be undone. It does not take over a cluster or turn on backups.',
+        hint: 'Closing cannot be undone. It stops the reminders, but does not take over a cluster or turn on backups.',
       },
       buildCheckboxes(KINDS_BLOCK_ID, options, () => false),
     ),

@@ -8,6 +8,7 @@ import {
 } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';
+import { formatPreviousStrategy } from '../../text/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatNames, formatOnHost } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
@@ -28,11 +29,23 @@ function formatMigration(view: RequestView, index: number): string[] {
   const clusters = listMigrationClusters(status, index);
   const icon = getActiveIcon(view, index);
   const steps = (status.steps[index] ?? []).map((step) => `${INDENT}${formatStep(step, icon, view)}`);
-  if (clusters[0]?.endedAt === undefined) return [`${icon} ${formatClusters(clusters)}`, ...steps];
+  if (clusters[0]?.endedAt === undefined)
+    return [`${icon} ${formatClusters(clusters)}`, ...steps, ...formatStalledStrategies(view, index)];
   return [
     ...clusters.map((cluster) => formatResult(cluster, view)),
     ...(status.steps.length === 1 ? steps : []),
   ];
+}
+
+/** The source has deleted the strategies, so whoever sets them up in the console needs their settings. */
+function formatStalledStrategies({ status }: RequestView, index: number): string[] {
+  if (
+    !status.problems.some(({ code, migrationIndex }) => code === 'backups-failed' && migrationIndex === index)
+  )
+    return [];
+  return listMigrationClusters(status, index).flatMap(({ label, strategies }) =>
+    strategies.map((strategy) => formatPreviousStrategy(label, strategy)),
+  );
 }
 
 function getActiveIcon({ status }: RequestView, active: number | undefined): string {
