@@ -1,6 +1,7 @@
 /** Backup strategies as an OCP reports and creates them. */
 
 import * as z from 'zod';
+import { flagSchema } from '../../lib/schemas.ts';
 import type { BackupObstacle } from './backup-obstacle.ts';
 
 export const backupStrategySchema = z.object({
@@ -13,9 +14,9 @@ export const backupStrategySchema = z.object({
   /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
   isKeyMissing: z.boolean(),
   /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
-  hasSeparateLogStorage: z.literal(true).optional(),
+  hasSeparateLogStorage: flagSchema,
   /** Its schedule is switched off. */
-  isPaused: z.literal(true).optional(),
+  isPaused: flagSchema,
   /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
   summary: z.string(),
 });

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { groupBy } from '../../lib/grouping.ts';
+import { flagSchema } from '../../lib/schemas.ts';
 import { failureSchema } from '../failure/failure.ts';
 import { backupObstacleSchema } from './backup-obstacle.ts';
 import { coversBackupScope, isClusterScope } from './backup-scope.ts';
@@ -11,9 +12,9 @@ export const previousStrategySchema = z.object({
   scope: z.string(),
   /** A description without keys; absent if the source did not report the strategy. */
   summary: z.string().optional(),
-  isPaused: z.literal(true).optional(),
+  isPaused: flagSchema,
   /** The tenant used the cluster's strategy, which its new OCP has turned into one of its own. */
-  isConverted: z.literal(true).optional(),
+  isConverted: flagSchema,
   /** What the cluster's new OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
   /** The task with which the new OCP sets the strategy up. */

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { namesSchema } from '../../lib/schemas.ts';
 import { observedBackupSchema } from '../backup/observed-backup.ts';
 
 const firstBackupResultSchema = z.discriminatedUnion('kind', [
@@ -10,9 +11,9 @@ export type FirstBackupResult = z.infer<typeof firstBackupResultSchema>;
 
 export const clusterCheckSchema = z.object({
   /** The OCPs that manage the cluster; absent if that is unknown. */
-  ocps: z.array(z.string()).readonly().optional(),
+  ocps: namesSchema.optional(),
   /** The migration's `doubtedOcps` that have given no clear answer since. They may manage it too. */
-  silentOcps: z.array(z.string()).optional(),
+  silentOcps: namesSchema.optional(),
   /** Whether it has left the source, even if it is back. It has then lost its credentials and backup strategies. */
   hasLeft: z.boolean(),
   /** The state of each previous strategy, by scope key. Empty unless it has left, and exactly one OCP manages it. */

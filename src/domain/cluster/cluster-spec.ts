@@ -1,6 +1,7 @@
 /** A cluster and its hosts as they are stored with a request. */
 
 import * as z from 'zod';
+import { flagSchema, namesSchema } from '../../lib/schemas.ts';
 import { previousStrategySchema } from '../backup/previous-strategy.ts';
 import { clusterWarningSchema } from './warning.ts';
 
@@ -12,11 +13,11 @@ const hostRefSchema = z.object({
   zone: z.string(),
   sqlPort: z.number(),
   sshPort: z.number(),
-  isOffline: z.literal(true).optional(),
+  isOffline: flagSchema,
   /** Set on an unchecked offline host: the approval covers its deletion if it is back online before the takeover. */
-  deleteIfOnline: z.literal(true).optional(),
+  deleteIfOnline: flagSchema,
   /** Set on a host that is retained only because Moveout could not check what else runs on it. */
-  isUseUnknown: z.literal(true).optional(),
+  isUseUnknown: flagSchema,
 });
 /** A cluster's host as it was when the request was made. */
 export type HostRef = Readonly<z.infer<typeof hostRefSchema>>;
@@ -34,15 +35,15 @@ export const clusterSpecSchema = z.object({
   /** Its backup strategies, and the scope keys of each forecast; see `backup-scope.ts`. */
   backups: z.object({
     strategies: z.array(previousStrategySchema),
-    recreated: z.array(z.string()),
-    manual: z.array(z.string()),
+    recreated: namesSchema,
+    manual: namesSchema,
     /** The tenants that need a first backup. Those not in `recreated` do only if the target converts the cluster's strategy. */
-    firstBackups: z.array(z.string()),
+    firstBackups: namesSchema,
   }),
   /** Set if the takeover adds hosts to the target, which then checks their clocks. */
-  addsHosts: z.literal(true).optional(),
+  addsHosts: flagSchema,
   /** The OBProxy clusters linked to the cluster; absent if OCP did not report them. */
-  proxyClusters: z.array(z.string()).readonly().optional(),
+  proxyClusters: namesSchema.optional(),
 });
 /** What was requested and approved for one cluster. `id` is its ID in the source. */
 export type ClusterSpec = Readonly<z.infer<typeof clusterSpecSchema>>;

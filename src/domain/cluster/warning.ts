@@ -1,12 +1,8 @@
 /** The warnings about a cluster, as codes. `slack/text/findings.ts` words them. */
 import * as z from 'zod';
+import { namesSchema } from '../../lib/schemas.ts';
 import { permanentObstacleSchema } from '../backup/backup-obstacle.ts';
-import {
-  defineCode,
-  namesSchema,
-  unrecognizedCodeSchema,
-  withUnrecognizedCodes,
-} from '../failure/failure-cause.ts';
+import { defineCode, unrecognizedCodeSchema, withUnrecognizedCodes } from '../failure/failure-cause.ts';
 
 const ocp = z.string();
 

@@ -1,6 +1,7 @@
 /** The stored events of a request. They are the source of truth, and all other state is folded from them. */
 
 import * as z from 'zod';
+import { flagSchema, namesSchema } from '../../lib/schemas.ts';
 import { previousStrategySchema } from '../backup/previous-strategy.ts';
 import { clusterCheckSchema } from '../cluster/cluster-check.ts';
 import { clusterSpecSchema } from '../cluster/cluster-spec.ts';
@@ -44,20 +45,20 @@ const requestSpecSchema = z.object({
   /** The OCP that takes the clusters over; absent if the request only moves them out. */
   target: z.string().optional(),
   /** Set if the target looked like a new installation, which may not be set up yet. */
-  isTargetEmpty: z.literal(true).optional(),
+  isTargetEmpty: flagSchema,
   /** The keys (`name:obClusterId`) of the clusters that may use an OBProxy, and so need their proxyro password. */
-  proxied: z.array(z.string()).optional(),
+  proxied: namesSchema.optional(),
   /** How applications connect to the clusters without a linked OBProxy, if the requester was asked. */
   connectionMode: z.enum(['direct', 'proxy']).optional(),
   /** The migrations in execution order. Each is one cluster, or standbys followed by their primary. */
   migrations: z.array(z.array(clusterSpecSchema).min(1)).min(1),
   excluded: z.array(excludedClusterSchema),
-  exportedInConsole: z.literal(true).optional(),
-  keepClusterInfo: z.literal(true).optional(),
+  exportedInConsole: flagSchema,
+  keepClusterInfo: flagSchema,
   /** Lets Moveout start the `firstBackups` of each cluster in the target. */
-  startsFirstBackups: z.literal(true).optional(),
+  startsFirstBackups: flagSchema,
   /** Makes the first migration a canary: the others wait until an operator resumes the request. */
-  pauseAfterFirst: z.literal(true).optional(),
+  pauseAfterFirst: flagSchema,
 });
 /** What was requested and approved. It never changes, and Moveout never does more than this. */
 export type RequestSpec = Readonly<z.infer<typeof requestSpecSchema>>;
@@ -84,7 +85,7 @@ export type Operation = Readonly<z.infer<typeof operationSchema>>;
 const deletionRequestSchema = z.object({
   cluster: clusterKeySchema,
   name: z.string(),
-  isOffline: z.literal(true).optional(),
+  isOffline: flagSchema,
 });
 /** A host whose deletion the source was asked for, and whether it was offline at that time. */
 export type DeletionRequest = Readonly<z.infer<typeof deletionRequestSchema>>;
@@ -96,7 +97,7 @@ export type Sighting = Readonly<z.infer<typeof sightingSchema>>;
 const retentionReasonSchema = z.discriminatedUnion('code', [
   z.object({ code: z.literal('in-use') }),
   /** Occurs only in requests without a target. */
-  z.object({ code: z.literal('unknown'), unreadableOcps: z.array(z.string()) }),
+  z.object({ code: z.literal('unknown'), unreadableOcps: namesSchema }),
 ]);
 
 const stallReasonSchema = z.enum([
@@ -175,7 +176,7 @@ const migrationEventSchemas = [
   /** The preflight checks passed and the start time has come. `clusters` is in the current move-out order. */
   defineEvent('started', { clusters: z.array(clusterKeySchema) }),
   /** These hosts were approved for deletion, but stay in the source. */
-  defineEvent('hosts-retained', { hosts: z.array(z.string()), reason: retentionReasonSchema }),
+  defineEvent('hosts-retained', { hosts: namesSchema, reason: retentionReasonSchema }),
   /** The requester received the credential file named `file` in a direct message. */
   defineEvent('credentials-delivered', { cluster: clusterKeySchema, file: z.string() }),
   /**
@@ -192,7 +193,7 @@ const migrationEventSchemas = [
     /** The hosts that the move-out itself deletes. */
     hostsToDelete: z.array(deletionRequestSchema).optional(),
     /** The source has no hosts other than those to be deleted with this cluster, or by other open requests. */
-    hasOnlyTheseHosts: z.literal(true).optional(),
+    hasOnlyTheseHosts: flagSchema,
   }),
   /** OCP accepted the operation. `clusterId` is the cluster's ID in that OCP. */
   defineEvent('operation-accepted', { taskId: z.number(), clusterId: z.number().optional() }),
@@ -209,7 +210,7 @@ const migrationEventSchemas = [
   /** Stored before the source is asked to delete these hosts with a separate call. */
   defineEvent('host-deletion-requested', {
     hosts: z.array(deletionRequestSchema),
-    hasOnlyTheseHosts: z.literal(true).optional(),
+    hasOnlyTheseHosts: flagSchema,
   }),
   /** The source has accepted or rejected that call. Without this event, its outcome is unknown. */
   defineEvent('host-deletion-answered', { rejection: failureSchema.optional() }),
@@ -219,9 +220,9 @@ const migrationEventSchemas = [
   defineEvent('hosts-deleted', {
     clusters: z.array(clusterKeySchema),
     /** The hosts that the source still lists, such as offline ones. */
-    remainingHosts: z.array(z.string()),
+    remainingHosts: namesSchema,
     /** They are deleted if they come back online before the takeover. */
-    isProvisional: z.literal(true).optional(),
+    isProvisional: flagSchema,
   }),
   /** The source lists a host of these clusters again, for example after a rollback that failed. */
   defineEvent('hosts-reappeared', { clusters: z.array(clusterKeySchema) }),
@@ -254,9 +255,9 @@ const migrationEventSchemas = [
     locations: locationsSchema.optional(),
     missingBackups: z.array(followUpRefSchema).optional(),
     /** Names of hosts that should have been deleted. */
-    hosts: z.array(z.string()).optional(),
+    hosts: namesSchema.optional(),
     /** The source's inventory could not be read, so these hosts may already be gone. */
-    isInventoryUnreadable: z.literal(true).optional(),
+    isInventoryUnreadable: flagSchema,
   }),
   /**
    * The migration continues without a decision: the cause has disappeared, or someone fixed it in a console.
@@ -272,11 +273,11 @@ const migrationEventSchemas = [
     clusters: z.array(clusterKeySchema),
     skip: z.array(z.number()).optional(),
     /** The unreachable OCPs that the confirmation named. The operator continues without them. */
-    waivedOcps: z.array(z.string()).readonly().optional(),
+    waivedOcps: namesSchema.optional(),
     /** The OCP of the open operation is unreachable, and the operator continues without it. */
-    isOcpAbandoned: z.literal(true).optional(),
+    isOcpAbandoned: flagSchema,
     /** The operator also accepts missing backups in the migrations that have not ended yet. */
-    coversRest: z.literal(true).optional(),
+    coversRest: flagSchema,
   }),
   /** Stored before OCP is asked to retry, skip or roll back a failed task, so that it is asked only once. */
   defineEvent('task-recovery-sent', {}),

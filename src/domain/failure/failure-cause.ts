@@ -1,12 +1,11 @@
 /** The causes of failure that Moveout detects itself, as codes. `slack/text/failures.ts` words them. */
 import * as z from 'zod';
+import { namesSchema } from '../../lib/schemas.ts';
 import { databaseAccountSchema } from './database-account.ts';
 
 /** Defines one member of a union of codes with parameters. */
 export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
   z.object({ code: z.literal(code), ...shape });
-
-export const namesSchema = z.array(z.string()).readonly();
 
 /** Stands in for a code that a later release has added. Its parameters are dropped. */
 export const unrecognizedCodeSchema = defineCode('unrecognized', { storedCode: z.string() });

@@ -1,6 +1,7 @@
 /** The stored form of a failure: its description, its classification, and the failed subtasks. */
 
 import * as z from 'zod';
+import { flagSchema } from '../../lib/schemas.ts';
 import type { DatabaseAccount } from './database-account.ts';
 import { failureCauseSchema } from './failure-cause.ts';
 
@@ -76,8 +77,8 @@ const failedSubtaskSchema = z.object({
   name: z.string(),
   host: z.string().optional(),
   /** The host is offline, so a retry would fail again. */
-  isOffline: z.literal(true).optional(),
-  prohibitSkip: z.literal(true).optional(),
+  isOffline: flagSchema,
+  prohibitSkip: flagSchema,
 });
 /** A failed subtask of an OCP task, as events store it. */
 export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
@@ -85,7 +86,7 @@ export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
 export const taskFailureSchema = z.object({
   prohibitRollback: z.boolean(),
   /** The OCP no longer manages the cluster, even though the task failed. */
-  isGone: z.literal(true).optional(),
+  isGone: flagSchema,
   subtasks: z.array(failedSubtaskSchema),
 });
 
