@@ -1,5 +1,4 @@
 /** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
-import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/backup/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../domain/backup/backup-strategy.ts';
@@ -97,31 +96,6 @@ export function toBackupReport(
 
 export function createUnreadableBackups(scope: string, reason?: string): BackupReport {
   return { strategies: [], unreadable: [scope], parseError: reason };
-}
-
-/**
- * Whether two strategies have the same schedule and storage. Keys and the storage name are ignored, because
- * OCP may mask or change them.
- */
-export function isSameStrategy(first: BackupStrategy, second: BackupStrategy): boolean {
-  const identity = getStrategyIdentity(first);
-  return identity !== undefined && isDeepStrictEqual(identity, getStrategyIdentity(second));
-}
-
-function getStrategyIdentity({ settings }: BackupStrategy) {
-  const parsed = backupSettingsSchema.safeParse(settings);
-  if (!parsed.success) return undefined;
-  const { obBackupScheduleConfig: schedule, obBackupServiceStorageConfig } = parsed.data;
-  const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
-  return {
-    scheduleMode: schedule.backupScheduleMode,
-    days: schedule.dayAndDataBackupModelMap,
-    time: stripSeconds(schedule.backupScheduleTime),
-    hasLogBackup: schedule.startLogBackup === true,
-    retentionDays: schedule.cleanEnabled ? schedule.backupDataRetentionDays : undefined,
-    isPaused: schedule.backupScheduleEnabled === false,
-    storage: [backupStorageType, stripStorageKeys(storageUrl)],
-  };
 }
 
 /** Returns a strategy's settings with the ID and name of a listed storage at the same location, if there is one. */

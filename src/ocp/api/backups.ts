@@ -28,7 +28,6 @@ import { fetchBackupActivity } from './backup-activity.ts';
 import {
   backupSettingsSchema,
   createUnreadableBackups,
-  isSameStrategy,
   mergeBackups,
   strategyResponseSchema,
   toBackupReport,
@@ -230,8 +229,8 @@ async function postBackupOperation(api: OcpHttpClient, path: string, body: objec
 }
 
 /**
- * Sends a strategy once. After a rejection or a lost response, it still counts as created if OCP now lists
- * it.
+ * Sends a strategy once. After a rejection or a lost response, any strategy that OCP now lists for its owner counts,
+ * because Moveout never replaces one.
  */
 async function postStrategy(api: OcpHttpClient, owner: BackupObject, strategy: BackupStrategy) {
   const { scope, settings } = strategy;
@@ -242,7 +241,7 @@ async function postStrategy(api: OcpHttpClient, owner: BackupObject, strategy: B
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
     const { strategies } = await fetchStrategy(api, path, scope);
-    if (!strategies.some((listed) => isSameStrategy(listed, strategy))) throw error;
+    if (strategies.length === 0) throw error;
     return { set: {} };
   }
 }

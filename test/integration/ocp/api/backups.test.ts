@@ -158,11 +158,10 @@ it.each<[string, StubRoutes, object, object[]]>([
     { set: {} },
     [SETTINGS],
   ],
-  ['it exists already', { [PAY_STRATEGY]: SETTINGS }, { set: {} }, [SETTINGS]],
   [
     'another one exists',
     { [PAY_STRATEGY]: buildSettings({ schedule: { startLogBackup: true } }) },
-    { rejected: expect.stringContaining('29023') },
+    { set: {} },
     [SETTINGS],
   ],
   ['the 20th newest cluster has its storage', listClusters(20), { set: {} }, [SETTINGS, SHARED]],

@@ -1,13 +1,9 @@
 /** How backup strategies are summarized and compared. */
 import { expect, it } from 'vitest';
-import {
-  isSameStrategy,
-  stripStorageKeys,
-  withListedStorage,
-} from '../../../../src/ocp/api/backup-strategy.ts';
+import { stripStorageKeys, withListedStorage } from '../../../../src/ocp/api/backup-strategy.ts';
 import { parseStrategy, S3_KEY } from '../../../fixtures/ocp-strategy.ts';
 
-const STRATEGY = { ...parseStrategy(), summary: 'in the words of an earlier version' };
+const STRATEGY = parseStrategy();
 
 it.each([
   [
@@ -18,45 +14,38 @@ it.each([
       backupScheduleEnabled: true,
     },
     'full on Tuesday, 02:15 +08:00, S3 bucket',
-    true,
   ],
   [
     { dayAndDataBackupModelMap: { 1: 'FULL_BACKUP', 6: 'INCREMENTAL_BACKUP', 7: 'FULL_BACKUP' } },
     'full on Monday and Sunday, incremental on Saturday, 02:15',
-    false,
   ],
-  [{ dayAndDataBackupModelMap: { 2: 'INCREMENTAL_BACKUP' } }, 'incremental', false],
-  [{ backupScheduleMode: 'MONTH' }, 'full on day 2', false],
-  [{ backupScheduleTime: '02:15:00' }, '02:15, S3', false],
-  [{ startLogBackup: true }, 'logs', false],
-  [{ cleanEnabled: true, backupDataRetentionDays: 7 }, 'kept 7 days', false],
-  [{ backupScheduleEnabled: false }, 'paused', false],
-])('summarizes the schedule %j with "%s" (same strategy: %s)', (schedule, summary, isSame) => {
+  [{ dayAndDataBackupModelMap: { 2: 'INCREMENTAL_BACKUP' } }, 'incremental'],
+  [{ backupScheduleMode: 'MONTH' }, 'full on day 2'],
+  [{ backupScheduleTime: '02:15:00' }, '02:15, S3'],
+  [{ startLogBackup: true }, 'logs'],
+  [{ cleanEnabled: true, backupDataRetentionDays: 7 }, 'kept 7 days'],
+  [{ backupScheduleEnabled: false }, 'paused'],
+])('summarizes the schedule %j with "%s"', (schedule, summary) => {
   const strategy = parseStrategy({ schedule });
   expect(strategy.summary).toContain(summary);
-  expect(isSameStrategy(strategy, STRATEGY)).toBe(isSame);
 });
 
 it.each([
-  [{ s3AccessKey: { ...S3_KEY, accessKeySecret: '******' } }, true, true, true],
-  [{ s3AccessKey: { ...S3_KEY, accessKeyId: 'AK**77' } }, true, true, true],
-  [{ s3AccessKey: { ...S3_KEY, accessKeySecret: '' } }, true, true, true],
-  [{ s3AccessKey: { ...S3_KEY, endpoint: 'elsewhere' } }, false, true, false],
-  [{ s3AccessKey: { ...S3_KEY, appId: 'other' } }, false, true, false],
-  [{ storageUrl: 'bucket?key=***' }, false, true, false],
-  [{ storageUrl: 'other' }, false, false, false],
-  [{ backupStorageType: 'BACKUP_STORAGE_OSS' }, true, false, false],
-  [{ backupStorageType: 'BACKUP_STORAGE_FILE' }, false, false, false],
-])(
-  'compares the storage %j (key missing: %s, same strategy: %s, shared: %s)',
-  (storage, isKeyMissing, isSame, isShared) => {
-    const listed = parseStrategy({ storage, config: { storageId: 26, configName: 'renamed' } });
-    expect(listed.isKeyMissing).toBe(isKeyMissing);
-    expect(isSameStrategy(listed, STRATEGY)).toBe(isSame);
-    const sharedStorage = withListedStorage(STRATEGY, [STRATEGY, listed])?.obBackupServiceStorageConfig;
-    expect(sharedStorage?.obBackupStorageBaseInfo.s3AccessKey).toEqual(isShared ? S3_KEY : undefined);
-  },
-);
+  [{ s3AccessKey: { ...S3_KEY, accessKeySecret: '******' } }, true, true],
+  [{ s3AccessKey: { ...S3_KEY, accessKeyId: 'AK**77' } }, true, true],
+  [{ s3AccessKey: { ...S3_KEY, accessKeySecret: '' } }, true, true],
+  [{ s3AccessKey: { ...S3_KEY, endpoint: 'elsewhere' } }, false, false],
+  [{ s3AccessKey: { ...S3_KEY, appId: 'other' } }, false, false],
+  [{ storageUrl: 'bucket?key=***' }, false, false],
+  [{ storageUrl: 'other' }, false, false],
+  [{ backupStorageType: 'BACKUP_STORAGE_OSS' }, true, false],
+  [{ backupStorageType: 'BACKUP_STORAGE_FILE' }, false, false],
+])('compares the storage %j (key missing: %s, shared: %s)', (storage, isKeyMissing, isShared) => {
+  const listed = parseStrategy({ storage, config: { storageId: 26, configName: 'renamed' } });
+  expect(listed.isKeyMissing).toBe(isKeyMissing);
+  const sharedStorage = withListedStorage(STRATEGY, [STRATEGY, listed])?.obBackupServiceStorageConfig;
+  expect(sharedStorage?.obBackupStorageBaseInfo.s3AccessKey).toEqual(isShared ? S3_KEY : undefined);
+});
 
 it.each([
   ['s3://AK:K@EY/+=@bucket/pay?access_key=KEY', 'bucket/pay'],
@@ -86,10 +75,4 @@ it.each(['OSS', 'COS'])('finds the key and the endpoint of a bucket in %s', (typ
     });
   expect(parseAt('east').isKeyMissing).toBe(false);
   expect(withListedStorage(parseAt('east'), [parseAt('west')])).toBeUndefined();
-});
-
-it('tells strategies apart by how long they keep backups', () => {
-  const keepFor = (backupDataRetentionDays: number) =>
-    parseStrategy({ schedule: { cleanEnabled: true, backupDataRetentionDays } });
-  expect(isSameStrategy(keepFor(7), keepFor(30))).toBe(false);
 });
