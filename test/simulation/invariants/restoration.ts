@@ -164,7 +164,7 @@ function isReleased(subject: ShownSubject, world: World): boolean {
 }
 
 /**
- * Whether someone has used the console of an OCP that Moveout could not ask, and had no reason to wait for: one that is
+ * Whether someone has taken the cluster over in an OCP that Moveout could not ask, and had no reason to wait for: one that is
  * not in its settings, or one that an operator went on without and that was never seen with the cluster.
  */
 function wasTakenOverUnseen(subject: Subject, world: World): boolean {
@@ -179,7 +179,9 @@ function wasTakenOverUnseen(subject: Subject, world: World): boolean {
   const isUnseen = ({ ocp, at }: Entry<'console'>) =>
     (ocp === 'bj' && at >= (removal?.at ?? Infinity) - MINUTE) ||
     (waived.includes(ocp) && !sighted.some((sighting) => sighting.ocp === ocp));
-  return journal.list('console').some((use) => use.cluster === subject.key && isUnseen(use));
+  return journal
+    .list('console')
+    .some((use) => use.cluster === subject.key && use.action.endsWith('takeover') && isUnseen(use));
 }
 
 /** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */
