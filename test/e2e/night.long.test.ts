@@ -1,6 +1,6 @@
 /** One night in which a single request migrates 40 generated clusters, which have three OBProxies. */
 
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ocpSimulatorStateSchema } from '../../src/simulators/ocp/state/state.ts';
@@ -13,18 +13,15 @@ import {
   openCardModal,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { createTempDir } from '../support/temp-directory.ts';
-import { startApp } from '../support/test-app.ts';
+import { startApp, writeInventory } from '../support/test-app.ts';
 
 const INVENTORY = buildRehearsalInventory(40);
 const PATIENT = { timeoutMs: 300_000 };
 
-/** Requests every cluster of an inventory file with this text, and resumes the request after the canary. */
-async function startNight(inventory: string) {
-  const file = join(await createTempDir(), 'rehearsal.json');
-  await writeFile(file, inventory);
+/** Requests every cluster, and resumes the request after the canary. */
+async function startNight(inventory = INVENTORY) {
   const app = await startApp({
-    env: { MOVEOUT_INVENTORY: file, MOVEOUT_METRICS_PORT: '0' },
+    env: { MOVEOUT_INVENTORY: await writeInventory(inventory), MOVEOUT_METRICS_PORT: '0' },
     timeouts: { stallAfterMs: 60_000, unmanagedStallAfterMs: 60_000 },
   });
   const { ada, grace } = app;
@@ -38,7 +35,7 @@ async function startNight(inventory: string) {
 }
 
 it('needs no click between the canary and the end', { timeout: 600_000 }, async () => {
-  const { card, waitForStatus } = await startNight(JSON.stringify(INVENTORY));
+  const { card, waitForStatus } = await startNight();
   const { clusters } = await waitForStatus(card, 'completed', PATIENT);
   expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
 });
@@ -46,9 +43,7 @@ it('needs no click between the canary and the end', { timeout: 600_000 }, async 
 it('stops at the first rejected backup storage, and finishes after one repair', {
   timeout: 600_000,
 }, async () => {
-  // The storage of shop07 and of every later cluster is unreachable.
-  const inventory = JSON.stringify(INVENTORY).replaceAll(/\/obbackup(?!\/shop0[1-6])/g, '/unmounted');
-  const night = await startNight(inventory);
+  const night = await startNight(buildRehearsalInventory(40, 7));
   const { ada, card, controls, fetchHealthCode } = night;
   const stalledCard = await waitForCardAction(ada, 'retry-backups', card, PATIENT);
   await expect.poll(fetchHealthCode).toBe(503);
