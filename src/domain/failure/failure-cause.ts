@@ -32,7 +32,10 @@ const ocp = z.string();
 /** A cluster key, `name:obClusterId`. */
 const cluster = z.string();
 
-const preflightCauseSchemas = [
+const knownCauseSchema = z.discriminatedUnion('code', [
+  unrecognizedCodeSchema,
+
+  // Preflight checks
   defineCode('metadata-cluster', { ocp, cluster }),
   /** The cluster stays MOVINGOUT, so OCP rejects every further move-out. */
   defineCode('move-out-aborted', { ocp, cluster }),
@@ -54,17 +57,15 @@ const preflightCauseSchemas = [
   defineCode('proxy-linked', { cluster }),
   defineCode('encryption-key-lost', {}),
   defineCode('start-missed', {}),
-] as const;
 
-const selectionCauseSchemas = [
+  // The selection of clusters
   defineCode('already-requested', { requestId: z.string() }),
   /** Another request is migrating a cluster with the same key to or from `ocp`. */
   defineCode('name-reserved', { ocp, requestId: z.string() }),
   /** The form has no room for another password field. */
   defineCode('different-password', {}),
-] as const;
 
-const precheckCauseSchemas = [
+  // Prechecks
   /** OCP's objections, if it gave any, are the failure's `detail`. */
   defineCode('precheck-failed', { ocp, isStopped: z.boolean(), hasIdcMismatch: z.boolean() }),
   defineCode('stale-record', {
@@ -79,9 +80,8 @@ const precheckCauseSchemas = [
   /** `found` is the cluster that responded at the address; absent if OCP did not name it. */
   defineCode('identity-unconfirmed', { ocp, cluster, found: cluster.optional() }),
   defineCode('password-missing', { cluster, account: databaseAccountSchema }),
-] as const;
 
-const observationCauseSchemas = [
+  // Observations
   defineCode('not-listed', { ocp, cluster: cluster.optional() }),
   defineCode('id-unreported', { ocp, cluster }),
   defineCode('hosts-unreported', { ocp, cluster }),
@@ -98,14 +98,6 @@ const observationCauseSchemas = [
   defineCode('result-unlisted', { ocp }),
   defineCode('taken-over-elsewhere', { ocp, cluster }),
   defineCode('unexpected-location', { ocp }),
-] as const;
-
-const knownCauseSchema = z.discriminatedUnion('code', [
-  unrecognizedCodeSchema,
-  ...preflightCauseSchemas,
-  ...selectionCauseSchemas,
-  ...precheckCauseSchemas,
-  ...observationCauseSchemas,
 ]);
 
 export const failureCauseSchema = withUnrecognizedCodes(knownCauseSchema);
