@@ -101,6 +101,21 @@ it('stays stalled on a listed strategy until its failed task has succeeded', () 
     await expectState(story, 'migrated, migrated');
   }));
 
+it('sends no strategy again while its task runs, and accepts one from the console once that task has failed', () =>
+  runStory({}, async (story) => {
+    const create = vi.fn(respondWith(accepting(77)));
+    story.vary({ 'POST .*backupStrategy': create, ...showTask(77, 'RUNNING') });
+    await story.request();
+    await expectState(story, 'backups-failed', { afterMinutes: 7 });
+    await story.click('retry-backups');
+    await expectState(story, 'backups-failed', { afterMinutes: 6 });
+    expect(create).toHaveBeenCalledOnce();
+    story.vary(showTask(77, 'FAILED'));
+    await expectState(story, 'backups-failed');
+    await story.sh.setUpBackups();
+    await expectState(story, 'migrated');
+  }));
+
 it('needs no click if the target lists a strategy a minute after accepting it', () =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     story.vary({
@@ -152,12 +167,18 @@ it('starts no cluster while a second read confirms that an earlier first backup 
     },
   ));
 
-it("starts no cluster on Resume if the canary's first backup has failed since the last check", () =>
-  runStory({ clusters: ['billing', 'payments'], hasFailingBackups: true }, async (story) => {
-    await story.request({ hasCanary: true });
-    await story.waitMinutes(10);
-    await story.click('resume');
-    await expectState(story, 'migrated, open');
-    await story.click('resume');
-    await expectState(story, 'migrated, migrated');
-  }));
+it.each([false, true])(
+  "starts no cluster on Resume if the canary's first backup has failed since the last check (which failed: %s)",
+  (hasCheckFailed) =>
+    runStory({ clusters: ['billing', 'payments'], hasFailingBackups: true }, async (story) => {
+      const isEnding = () => story.getRequest().migrations[0]?.areBackupsRecreated === true;
+      if (hasCheckFailed) story.vary({ dataBackupTasks: when(isEnding, refuse) });
+      await story.request({ hasCanary: true });
+      await story.waitMinutes(10);
+      story.vary({});
+      await story.click('resume');
+      await expectState(story, 'migrated, open');
+      await story.click('resume');
+      await expectState(story, 'migrated, migrated');
+    }),
+);

@@ -17,7 +17,7 @@ export const previousStrategySchema = z.object({
   isConverted: flagSchema,
   /** What the cluster's new OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
-  /** The task with which the new OCP sets the strategy up. */
+  /** The task with which the new OCP sets the strategy up, until Moveout has seen it succeed. */
   taskId: z.number().optional(),
   obstacle: backupObstacleSchema.optional(),
   /** Stored before Moveout asks for the tenant's first backup, so that it never asks twice. */

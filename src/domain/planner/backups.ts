@@ -20,7 +20,7 @@ import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, store } from './plan.ts';
 
-type AttemptState = 'due' | 'not-ready' | 'failed' | 'setting-up' | 'set';
+type AttemptState = 'due' | 'awaited' | 'failed' | 'set';
 
 /**
  * Sends one missing strategy after another, and then starts their first backups. The migration stalls if an approved
@@ -29,13 +29,12 @@ type AttemptState = 'due' | 'not-ready' | 'failed' | 'setting-up' | 'set';
 export function planBackups(input: PlannerContext, { reports, locations }: DetailedObservation): Plan {
   const { migration, timeouts } = input;
   const clusters = listArrivedClusters(migration, reports);
-  if (migration.stallReason === 'backups-failed')
-    return hasMissingBackupChanged(input, clusters) ? planNewAttempt() : { waitMs: timeouts.stalledPollMs };
-
   const memory = { ...input.memory, backups: listAttempts(input) };
   const context = { ...input, memory };
   const taskEvents = clusters.flatMap((cluster) => noteSetupTasks(context, cluster));
   if (taskEvents.length > 0) return { ...store(...taskEvents), memory };
+  if (migration.stallReason === 'backups-failed')
+    return hasMissingBackupChanged(context, clusters) ? planNewAttempt() : { waitMs: timeouts.stalledPollMs };
 
   const steps = readEach(clusters, (cluster) => planSetup(context, cluster)).flat();
   const commands = steps.find((step) => Array.isArray(step));
@@ -102,14 +101,14 @@ function planSetup(context: PlannerContext, cluster: ArrivedCluster): BackupStep
   const steps = deriveIfKnown((): BackupStep[] => {
     const step = planStrategies(context, cluster);
     if (Array.isArray(step)) return [step];
-    const isAwaiting = cluster.strategies.some((strategy) => isUnconfirmed(context, cluster, strategy));
+    const isAwaiting = cluster.strategies.some((strategy) => isAwaitingResult(context, cluster, strategy));
     return [isAwaiting ? 'waiting' : step, ...planFirstBackups(context, cluster)];
   });
   return steps ?? ['waiting'];
 }
 
 /** Whether OCP has neither rejected a strategy or its first backup, nor shown what became of it. */
-function isUnconfirmed(
+function isAwaitingResult(
   context: PlannerContext,
   cluster: ArrivedCluster,
   strategy: PreviousStrategy,
@@ -144,7 +143,7 @@ function planStrategies(context: PlannerContext, cluster: ArrivedCluster): Backu
   const strategy = candidates.find(({ scope }) => classifyAttempt(context, cluster, scope) === 'due');
   if (strategy !== undefined)
     return [{ kind: 'send', write: { kind: 'create-strategy', ocp, clusterId: id, cluster: key, strategy } }];
-  return candidates.some(({ scope }) => isAwaited(classifyAttempt(context, cluster, scope)))
+  return candidates.some(({ scope }) => classifyAttempt(context, cluster, scope) === 'awaited')
     ? 'waiting'
     : 'done';
 }
@@ -174,30 +173,24 @@ function listMissingStrategies(
 /** Returns how far a missing strategy has come. One that OCP was not ready for is due again in the next snapshot. */
 function classifyAttempt(
   { memory, snapshot }: PlannerContext,
-  { key, listed: { ocp, id } }: ArrivedCluster,
+  { key, strategies }: ArrivedCluster,
   scope: string,
 ): AttemptState {
+  if (strategies.some((strategy) => strategy.scope === scope && strategy.taskId)) return 'awaited';
   const last = getLastAttempt(memory, key, scope);
   if (last === undefined) return 'due';
   if ('obstacle' in last && last.obstacle === 'not-ready')
-    return last.at < snapshot.startedAt ? 'due' : 'not-ready';
-  if (!('set' in last)) return 'failed';
-  // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
-  const { unreadable } = read(snapshot, { kind: 'backups', ocp, id });
-  return last.set.taskId !== undefined && unreadable.length === 0 ? 'setting-up' : 'set';
-}
-
-function isAwaited(state: AttemptState): boolean {
-  return state === 'not-ready' || state === 'setting-up';
+    return last.at < snapshot.startedAt ? 'due' : 'awaited';
+  return 'set' in last ? 'set' : 'failed';
 }
 
 /** Whether the cluster's strategy must wait for a tenant's, which is still awaited, or was approved and not set. */
 function blocksClusterStrategy(context: PlannerContext, cluster: ArrivedCluster, scope: string): boolean {
   const { request, migration } = context;
   const state = classifyAttempt(context, cluster, scope);
-  if (isAwaited(state) && !isSetupOverdue(context)) return true;
+  if (state === 'awaited' && !isSetupOverdue(context)) return true;
   return (
-    (state === 'failed' || state === 'not-ready') &&
+    (state === 'failed' || state === 'awaited') &&
     cluster.listed.ocp === request.spec.target &&
     !isBackupWaived(request, migration, { kind: 'backups-off', cluster: cluster.key, scope })
   );
@@ -238,13 +231,36 @@ function hasSetupFailed(
   return last === undefined ? isClusterScope(scope) && memory.backups !== undefined : !('set' in last);
 }
 
-/** Builds the events that store the task of each accepted strategy, in place of an earlier attempt's. */
-function noteSetupTasks({ memory }: PlannerContext, { key, strategies }: ArrivedCluster): MigrationEvent[] {
-  return strategies.flatMap((strategy) => {
-    const last = getLastAttempt(memory, key, strategy.scope);
-    if (last === undefined || !('set' in last) || last.set.taskId === strategy.taskId) return [];
-    return { type: 'strategy-updated', cluster: key, strategy: { ...strategy, taskId: last.set.taskId } };
+/** Builds the events that store the task of a strategy that was just sent, or drop one that no longer matters. */
+function noteSetupTasks(context: PlannerContext, cluster: ArrivedCluster): MigrationEvent[] {
+  return cluster.strategies.flatMap((strategy) => {
+    const taskId = findSetupTask(context, cluster, strategy);
+    return taskId === strategy.taskId
+      ? []
+      : { type: 'strategy-updated', cluster: cluster.key, strategy: { ...strategy, taskId } };
   });
+}
+
+/**
+ * Returns the ID of a strategy's task until that has ended. A failed task is kept only if it has left a strategy behind,
+ * because it says nothing about one that someone creates later.
+ */
+function findSetupTask(
+  context: PlannerContext,
+  cluster: ArrivedCluster,
+  { taskId: id, ...strategy }: PreviousStrategy,
+): number | undefined {
+  const { memory, snapshot } = context;
+  const last = getLastAttempt(memory, cluster.key, strategy.scope);
+  if (last?.at === snapshot.startedAt && 'set' in last) return last.set.taskId;
+  if (id === undefined) return undefined;
+  const hasEnded = deriveIfKnown(() => {
+    const state = read(snapshot, { kind: 'task', ocp: cluster.listed.ocp, id })?.state;
+    return state === 'failed'
+      ? observeBackup(context, cluster, strategy) === 'backups-off'
+      : state !== 'running';
+  });
+  return hasEnded ? undefined : id;
 }
 
 /** Builds the events that store why strategies were not recreated. */

@@ -78,7 +78,10 @@ export async function handleAction(
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
       const toChecks = await runDueChecks(engine, request, decision.events);
       const checks = action.kind === 'cancel' ? markMissingClusters(engine, request) : toChecks(request);
-      return { events: [...checks, ...decision.events] };
+      // Resume would otherwise end a pause that its own check has caused.
+      return {
+        events: action.kind === 'resume' ? [...decision.events, ...checks] : [...checks, ...decision.events],
+      };
     },
   });
   // A concurrent change may have denied the action after its secrets were saved, and they may be unneeded by now.

@@ -189,7 +189,7 @@ function formatSetupProblem(
   if (rejection !== undefined) return escapeText(rejection, 300);
   if (obstacle !== undefined) return BACKUP_OBSTACLES[obstacle];
   return ocp && id
-    ? `They need ${formatTaskLink({ ocp, id }, view)} to succeed. If it has failed, retry it there.`
+    ? `They need ${formatTaskLink({ ocp, id }, view)} to succeed. If it has failed, retry it or roll it back.`
     : undefined;
 }
 

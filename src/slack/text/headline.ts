@@ -91,7 +91,7 @@ function formatOpenHeadline(view: RequestView): string {
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
   if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view);
-  // Without a problem, only a cluster that is unmanaged after its migration makes an open request critical.
+  // A critical problem and two managers have their own headlines, so a cluster is unmanaged after its migration.
   if (status.severity === 'critical')
     return formatAwaitedTakeover(listMisplacedClusters(status).filter(isUnmanaged));
   if (phase === 'scheduled' && startsAt !== undefined) {

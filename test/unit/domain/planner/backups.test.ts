@@ -52,6 +52,7 @@ const SETTING_UP = accepted({ strategy: { set: { taskId: 20 } } });
 
 describe('a backup strategy', () => {
   const BOTH = arrivedWith(WHOLE_CLUSTER, TENANT);
+  const TENANT_RUNNING = [BOTH, { ...SETTING_UP, sh: { ...BOTH.sh, tasks: [buildTask(20, 'running')] } }];
   const backups = { ...REPLICA_SPEC.backups, strategies: [TENANT, CRM] };
   const IN_PAIR = [
     {
@@ -119,11 +120,11 @@ describe('a backup strategy', () => {
       { strategy: { scope: 'crm' } },
     ],
     ['has its task stored', [BOTH, SETTING_UP], { strategy: { scope: 'pay', taskId: 20 } }],
-    ['of the cluster waits for the setup of a tenant', [BOTH, SETTING_UP, { atSecond: 299 }], RETRIES],
+    ['of the cluster waits for the setup of a tenant', [...TENANT_RUNNING, { atSecond: 299 }], RETRIES],
     [
-      'of the cluster waits for five minutes at most',
-      [BOTH, SETTING_UP, { atSecond: 300 }],
-      { strategy: WHOLE_CLUSTER },
+      'of the cluster stalls with that tenant after five minutes',
+      [...TENANT_RUNNING, { atSecond: 300 }],
+      { missingBackups: [{ scope: CLUSTER_SCOPE }, { scope: 'pay' }] },
     ],
     [
       'stalls the migration after five minutes',
@@ -140,7 +141,7 @@ describe('a backup strategy', () => {
     ],
     [
       'does not wait for a setup that cannot be observed',
-      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }, {}],
+      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }, { atSecond: 2 }, {}],
       { strategy: WHOLE_CLUSTER },
     ],
   ]);
