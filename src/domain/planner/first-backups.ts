@@ -43,11 +43,6 @@ export function planFirstBackups(context: PlannerContext, cluster: ArrivedCluste
     .map((strategy) => planFirstBackup(context, cluster, strategy));
 }
 
-/** Returns the scope of the source's strategy from which this one was made. */
-function getSavedScope({ scope, isConverted }: PreviousStrategy): string {
-  return isConverted ? CLUSTER_SCOPE : scope;
-}
-
 /** Applies {@link checkStrategy} in the OCP that has taken the cluster over. */
 export function checkBackup(
   context: PlannerContext,
@@ -73,13 +68,13 @@ function planFirstBackup(
   const hasScope = (item: { readonly scope: string }) => item.scope === previous.scope;
   const tenant = report.firstBackups?.find(hasScope);
   const current = report.strategies.find(hasScope);
+  const savedScope = previous.isConverted ? CLUSTER_SCOPE : previous.scope;
   // If the target masks the storage key, the saved settings are sent instead. That is safe only for the strategy that
   // was made from them: any other may use another storage.
   const withKeys = current?.isKeyMissing
     ? read(snapshot, { kind: 'saved-strategies', id: request.id })?.[key]?.find(
         ({ scope, summary }) =>
-          scope === getSavedScope(previous) &&
-          (wasAccepted(memory, key, scope) || summary === current.summary),
+          scope === savedScope && (wasAccepted(memory, key, scope) || summary === current.summary),
       )
     : current;
   if (state !== 'first-backup' || tenant === undefined || withKeys === undefined) return 'done';

@@ -229,13 +229,11 @@ export function listWaitingClusters(status: RequestStatus): readonly ClusterStat
   return listClustersInPhase(status, 'queued', 'blocked');
 }
 
-/** Lists the keys of the clusters that have a tenant whose backups are off, even if a user has accepted that. */
-export function listClustersWithBackupsOff({ followUps, closedFollowUps }: RequestStatus): string[] {
-  return [
-    ...new Set(
-      [...followUps, ...closedFollowUps].filter(areBackupsOff).flatMap(({ cluster }) => cluster ?? []),
-    ),
-  ];
+/** Whether the cluster with this key has a tenant whose backups are off, even if a user has accepted that. */
+export function hasBackupsOff({ followUps, closedFollowUps }: RequestStatus, key: string): boolean {
+  return [...followUps, ...closedFollowUps].some(
+    (followUp) => followUp.cluster === key && areBackupsOff(followUp),
+  );
 }
 
 export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {

@@ -1,7 +1,6 @@
 /** The catalog of preflight findings, and the warnings that the requester and the approvers both see. */
 
 import type { PermanentObstacle } from '../../domain/backup/backup-obstacle.ts';
-import { type BackupScope, parseBackupScope } from '../../domain/backup/backup-scope.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
@@ -11,6 +10,7 @@ import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
+import { formatBackupScope } from './follow-up-names.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatHosts } from './links.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
@@ -113,22 +113,9 @@ function explainObstacle(obstacle: PermanentObstacle, source: string): string {
 /** Joins what backup strategies apply to, given their scope keys. */
 export function formatScopes(keys: readonly string[], max?: number): string {
   return joinItems(
-    keys.map((key) => formatScope(parseBackupScope(key))),
+    keys.map((key) => formatBackupScope(undefined, key)),
     max,
   );
-}
-
-function formatScope(scope: BackupScope): string {
-  switch (scope.kind) {
-    case 'cluster':
-      return 'the cluster';
-    case 'tenant':
-      return `tenant ${formatCode(scope.name)}`;
-    case 'all-tenants':
-      return "the cluster's tenants";
-    case 'second-copy':
-      return `the secondary backup of ${formatScope(scope.of)}`;
-  }
 }
 
 function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefined {

@@ -59,12 +59,12 @@ export function formatAffected(
   return joinItems(names, maxNames);
 }
 
-/** Names what a backup strategy of the named cluster applies to, such as ``tenant `points` of `loyalty` ``. */
-export function formatBackupScope(clusterName: string, scopeKey: string): string {
-  const name = formatCode(clusterName);
+/** Names what a backup strategy applies to, such as ``tenant `points` of `loyalty` ``. */
+export function formatBackupScope(clusterName: string | undefined, scopeKey: string): string {
+  const name = clusterName ? formatCode(clusterName) : 'the cluster';
   const format = (scope: BackupScope): string => {
     if (scope.kind === 'second-copy') return `the secondary backup of ${format(scope.of)}`;
-    if (scope.kind === 'tenant') return `tenant ${formatCode(scope.name)} of ${name}`;
+    if (scope.kind === 'tenant') return `tenant ${formatCode(scope.name)}${clusterName ? ` of ${name}` : ''}`;
     return scope.kind === 'cluster' ? name : `the tenants of ${name}`;
   };
   return format(parseBackupScope(scopeKey));

@@ -1,11 +1,7 @@
 /** The wording of the thread's progress message: a line for each result, and the steps of one migration. */
 import type { ProgressStep } from '../../../domain/status/progress-steps.ts';
 import { getProblemSeverity } from '../../../domain/status/request-status.ts';
-import {
-  type ClusterStatus,
-  listClustersWithBackupsOff,
-  listMigrationClusters,
-} from '../../../domain/status/status.ts';
+import { type ClusterStatus, hasBackupsOff, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';
 import { formatPreviousStrategy } from '../../text/follow-ups.ts';
@@ -65,7 +61,7 @@ function formatResult(cluster: ClusterStatus, view: RequestView): string {
       formatFailure(reason ?? lastProblem?.failure),
     ]).join(' ');
   const [icon, outcome] = describeOutcome(cluster, view);
-  return listClustersWithBackupsOff(view.status).includes(key)
+  return hasBackupsOff(view.status, key)
     ? `${SEVERITY_ICONS.warning} ${name} ${outcome} · *Backups are off*`
     : `${icon} ${name} ${outcome}`;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
-import { listClustersWithBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
+import { hasBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
 import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
@@ -112,7 +112,7 @@ testRule(
     const { status } = playScript(script);
     return [
       listMisplacedClusters(status).map(({ key }) => `misplaced ${key}`),
-      listClustersWithBackupsOff(status),
+      status.clusters.map(({ key }) => key).filter((key) => hasBackupsOff(status, key)),
     ];
   },
   [
