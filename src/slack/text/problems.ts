@@ -133,7 +133,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     [formatMissingBackups(missingBackups, view)],
     [
       button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
-      `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery. Moveout then continues.`,
+      `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery, with the settings in the thread. Moveout then continues.`,
     ],
   ],
   'managed-twice': (_, { view, status: { source, target = source } }) => [
