@@ -161,6 +161,7 @@ it('starts no cluster while a second read confirms that an earlier first backup 
       durations: { takeoverMs: 5 * MINUTE },
     },
     async (story) => {
+      story.vary({ backupNow: patch(() => accepting(77)) });
       await story.request();
       await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
       expect(story.getStatus().pause?.reason).toBe('unapproved-result');

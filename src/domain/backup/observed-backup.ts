@@ -24,7 +24,7 @@ const BACKUP_START_MS = 10 * 60_000;
 const BACKUP_OVERDUE_MS = 24 * 60 * 60_000;
 
 /**
- * Returns what has become of a strategy in the OCP that manages its cluster now.
+ * Returns what has become of a strategy in the OCP that manages its cluster now. `checkStrategy` adds failures and tasks.
  *
  * @param time Only a backup that began since `takeoverAt` (ISO 8601) counts as the first one.
  */
@@ -52,7 +52,6 @@ export function classifyBackup(
     );
   const isStarting =
     firstBackup?.taskId !== undefined &&
-    !isAtOrAfter(activity.failedAt, firstBackup.requestedAt) &&
     Math.abs(now.getTime() - Date.parse(firstBackup.requestedAt)) < BACKUP_START_MS;
   return isStarting ? 'backup-pending' : 'first-backup';
 }

@@ -23,7 +23,6 @@ const REPORTS: Record<string, Partial<BackupReport>> = {
   running: withActivity({ isRunning: true }),
   'started late': withActivity({ isRunning: true, runningSince: atMinute(2) }),
   paused: { strategies: [{ scope: 'pay', settings: {}, isKeyMissing: false, summary: '', isPaused: true }] },
-  failed: withActivity({ failedAt: atMinute(6) }),
   succeeded: withActivity({ succeededAt: atMinute(0), isRunning: true }),
   'old results': withActivity({ succeededAt: atMinute(-1), failedAt: atMinute(4) }),
 };
@@ -50,7 +49,6 @@ testRule(
     '| running | 1441 | backup-overdue',
     '| started late | 1441 | backup-pending',
     '| paused | 7 | backups-off',
-    'requested | listed, failed | 7 | first-backup',
     'requested | old results | 14 | backup-pending',
     'requested | no backup | 15 | first-backup',
     'requested | no backup | -60 | first-backup',
