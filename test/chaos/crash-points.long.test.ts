@@ -24,11 +24,14 @@ it.each([
         for (let round = 0; round < 10 && story.getState() !== outcome; round += 1) {
           await story.waitMinutes(10);
           if (story.getState() === 'outcome-unknown') await story.click('resend');
+          if (story.getState() === 'backups-failed') await story.click('retry-backups');
         }
         expect([story.getState(), story.listOperations()], `crash point ${crashPoint}`).toEqual([
           outcome,
           operations,
         ]);
+        const tenantStrategies = story.sh.state().backups.filter(({ tenantName }) => tenantName);
+        expect(story.countWrites('backupNow')).toBe(tenantStrategies.length);
         const moveOut = journal.list('write').find(({ call }) => call === 'moveOut');
         expect(journal.list('file')[0]?.position).toBeLessThan(moveOut?.position ?? 0);
         return journal.list('process').some(({ state }) => state === 'killed');

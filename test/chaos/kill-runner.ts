@@ -170,7 +170,13 @@ async function driveToCompletion(ada: UserDriver, grace: UserDriver, name: strin
   return [`${name} kept stalling.`];
 }
 
-const RETRIES: readonly CardAction[] = ['retry', 'resend', 'take-over-anyway', 'retry-blocked'];
+const RETRIES: readonly CardAction[] = [
+  'retry',
+  'resend',
+  'take-over-anyway',
+  'retry-blocked',
+  'retry-backups',
+];
 const isRetry = (action: CardAction | undefined) => RETRIES.some((retry) => retry === action);
 
 async function retryStalledMigration(

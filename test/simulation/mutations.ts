@@ -29,7 +29,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     invariant: 'startsEachBackupOnce',
     file: 'domain/planner/first-backups.ts',
     search: '!firstBackup && ',
-    replacement: '',
+    replacement: '!(context.wallClock - Date.parse(firstBackup?.requestedAt) < 60_000) && ',
   },
   {
     title: 'confirms a move-out that the list does not show',

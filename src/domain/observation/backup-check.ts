@@ -75,8 +75,7 @@ export function checkStrategy(
   const report = read(snapshot, { kind: 'first-backups', ocp: entry.ocp, id: entry.id });
   const takeoverAt = getTakeoverTime(migration.history, request.requestedAt);
   const state = classifyBackup(strategy, report, { takeoverAt, now });
-  const { activity, isKeyless = false } =
-    report.firstBackups?.find(({ scope }) => scope === strategy.scope) ?? {};
+  const { activity, isKeyless } = report.firstBackups?.find(({ scope }) => scope === strategy.scope) ?? {};
   if (activity === undefined || activity === 'unreadable') return { state };
   if (state === 'on') return { state, result: { kind: 'succeeded' } };
   if (activity.isRunning) return { state };
@@ -101,7 +100,7 @@ function readTask(
 function readTaskFailure(
   { snapshot, request, clusterSpec, entry: { ocp } }: BackupCheckContext,
   task: Task | undefined,
-  isLogSafe: boolean,
+  isLogSafe?: boolean,
 ): string | undefined {
   if (task?.state !== 'failed') return undefined;
   const subtask = task.subtasks.find(({ status }) => status === 'FAILED');
