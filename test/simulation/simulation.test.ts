@@ -1,17 +1,20 @@
 import { beforeAll, expect, it } from 'vitest';
+import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
 import { SITUATIONS } from './situations.ts';
 import { type Result, sweep } from './sweep.ts';
 import { formatTrace } from './trace.ts';
 
+const SCENARIOS = { ...SITUATIONS, ...REGRESSIONS };
+
 let results: readonly Result[];
 
 // A sweep runs bundled code, which is faster than code that Vitest has loaded.
 beforeAll(async () => {
-  results = await sweep(Object.values(SITUATIONS), { threads: 1 });
+  results = await sweep(Object.values(SCENARIOS), { threads: 1 });
 });
 
-it.each(Object.entries(SITUATIONS).map(([name, scenario], index) => [name, scenario, index] as const))(
+it.each(Object.entries(SCENARIOS).map(([name, scenario], index) => [name, scenario, index] as const))(
   '%s',
   async (_, scenario, index) => {
     const { violations, error, stepCount } = results[index] ?? {};

@@ -1,6 +1,6 @@
 /** Applies events to the state of a migration. */
 
-import type { ClusterLocation, MigrationEvent } from '../events/events.ts';
+import type { ClusterLocation, MigrationEvent, Operation } from '../events/events.ts';
 import {
   addDeletionRequests,
   clearClusters,
@@ -111,11 +111,14 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       return { ...migration, areBackupsRecreated: true };
     case 'operation-confirmed': {
       if (operation.kind !== 'succeeded') throw new Error('no task has succeeded');
-      const { kind, ocp, cluster } = operation.intent;
+      const { intent } = operation;
       return {
         ...unstalled,
         operation: NO_OPERATION,
-        knownLocations: { ...migration.knownLocations, [cluster]: kind === 'move-out' ? 'none' : ocp },
+        knownLocations: {
+          ...migration.knownLocations,
+          [intent.cluster]: getLocationAfter(intent, migration),
+        },
       };
     }
     case 'stalled':
@@ -151,6 +154,19 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'cluster-returned':
       return migration;
   }
+}
+
+/** Returns where a confirmed operation leaves its cluster. */
+function getLocationAfter(
+  { kind, ocp, cluster }: Operation,
+  { knownLocations }: MigrationState,
+): ClusterLocation {
+  if (kind === 'takeover') return ocp;
+
+  // A move-out that an operator went on without can finish after the takeover. It says nothing about the new OCP, and
+  // recording the cluster as unmanaged would allow a second takeover without a decision.
+  const before = knownLocations[cluster];
+  return before === 'target' || before === 'other' ? before : 'none';
 }
 
 function dropPendingAction(operation: OperationState, action: 'retry' | 'roll-back'): OperationState {

@@ -160,28 +160,43 @@ function isReleased(subject: ShownSubject, world: World): boolean {
   // A console's task takes a while, so it may have begun shortly before the last check.
   const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;
   const isDone = !hasLeft || wasClosed({ kinds: ['credential-import'] }, subject, world);
-  return isDone && (wasConsoleUsed([key], world, endedAt - MINUTE) || wasTakenOverUnseen(subject, world));
+  if (!isDone) return false;
+  return (
+    wasConsoleUsed([key], world, endedAt - MINUTE) ||
+    wasTakenByRemovedOcp(key, world) ||
+    wasHiddenFromEveryCheck(subject, world)
+  );
+}
+
+function listConsoleTakeovers(key: string, { journal }: World): Entry<'console'>[] {
+  return journal
+    .list('console')
+    .filter(({ cluster, action }) => cluster === key && action.endsWith('takeover'));
+}
+
+/** Moveout knows nothing of an OCP outside the request that is not in its settings. */
+function wasTakenByRemovedOcp(key: string, world: World): boolean {
+  const removal = world.journal
+    .list('step')
+    .find(({ action }) => action.do === 'remove-ocp' && action.ocp === 'bj');
+  if (removal === undefined) return false;
+  return listConsoleTakeovers(key, world).some(({ ocp, at }) => ocp === 'bj' && at >= removal.at - MINUTE);
 }
 
 /**
- * Whether someone has taken the cluster over in an OCP that Moveout could not ask, and had no reason to wait for: one that is
- * not in its settings, or one that an operator went on without and that was never seen with the cluster.
+ * Checks end with the last follow-up, so Moveout misses a takeover in an OCP that is down from the end of the migration
+ * until a user closes that follow-up. This never excuses an OCP that an operator went on without.
  */
-function wasTakenOverUnseen(subject: Subject, world: World): boolean {
-  const { journal } = world;
-  const removal = journal
-    .list('step')
-    .find(({ action }) => action.do === 'remove-ocp' && action.ocp === 'bj');
-  const sighted = listEvents(subject, world, 'sightings-changed').flatMap(({ event }) => event.sightings);
-  const waived = listEvents(subject, world, 'recovery-chosen').flatMap(({ event }) =>
-    event.isOcpAbandoned ? [] : (event.waivedOcps ?? []),
+function wasHiddenFromEveryCheck(subject: Subject, world: World): boolean {
+  const end = listEvents(subject, world, 'ended').at(-1);
+  const closing = listEvents(subject, world, 'follow-ups-closed').at(-1);
+  if (end === undefined || closing === undefined) return false;
+
+  const waived = listEvents(subject, world, 'recovery-chosen').flatMap(({ event }) => event.waivedOcps ?? []);
+  const outages = world.faults.list('ocp', closing.at).filter(({ from }) => from <= end.at);
+  return listConsoleTakeovers(subject.key, world).some(
+    ({ ocp }) => !waived.includes(ocp) && outages.some((outage) => outage.ocp === ocp),
   );
-  const isUnseen = ({ ocp, at }: Entry<'console'>) =>
-    (ocp === 'bj' && at >= (removal?.at ?? Infinity) - MINUTE) ||
-    (waived.includes(ocp) && !sighted.some((sighting) => sighting.ocp === ocp));
-  return journal
-    .list('console')
-    .some((use) => use.cluster === subject.key && use.action.endsWith('takeover') && isUnseen(use));
 }
 
 /** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */

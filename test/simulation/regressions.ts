@@ -1,0 +1,29 @@
+/**
+ * Scenarios that new seeds have found, in their shrunken form. They are kept as steps, because a seed generates another
+ * scenario whenever the generator or its situations change.
+ */
+import type { Scenario } from './scenario.ts';
+
+export const REGRESSIONS = {
+  'sends no second takeover when an abandoned move-out finishes after the cluster has left the target': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'wait', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+      { on: 'takeover-sent', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 700, rate: 0.5 },
+      { on: 'stalled', after: 70, do: 'click', button: 'retry' },
+    ],
+  },
+  'reports two managers after a rollback without the target, which had taken the cluster over unseen': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+      { on: 'stalled', after: 70, do: 'click', button: 'roll-back' },
+    ],
+  },
+} satisfies Record<string, Scenario>;
