@@ -26,7 +26,7 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
 
     for (const [command, expected] of Object.entries({
       '` STATUS `': 'ended paused back',
-      'status payments': 'cancel back',
+      'status payments': 'back cancel',
       'Stop billing': 'paused cancel',
       pause: 'paused cancel back',
       rollback: 'paused cancel back',

@@ -12,7 +12,6 @@ import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import type { Migration } from '../migration/migration.ts';
 import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
-import { isCanaryPending } from '../request/canary.ts';
 import {
   findActiveMigration,
   findActiveMigrationIndex,
@@ -116,8 +115,8 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   },
   pause: {
     role: 'operator',
-    isAvailable: ({ request, active, hasPending }) =>
-      hasPending && request.paused === undefined && !isCanaryPending(request) && active !== undefined,
+    isAvailable: ({ request, hasPending }) =>
+      request.isApproved && hasPending && request.paused === undefined,
     toEvents: () => [{ type: 'paused' }],
   },
   cancel: {

@@ -52,6 +52,7 @@ export function deriveRequestStatus(
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
   const followUps = listFollowUps(request);
+  const unapprovedResults = listUnapprovedResults(request);
   const pauses = derivePauses(request);
   const [pause] = pauses;
   const activeMigrationIndex = findActiveMigrationIndex(request);
@@ -79,7 +80,7 @@ export function deriveRequestStatus(
     startsAt,
     startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],
     endedAt,
-    attentionSince: findAttentionStart(phase, pause, problems),
+    attentionSince: findAttentionStart({ phase, pause, problems, unapprovedResults }),
     pause,
     pauses,
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
@@ -100,7 +101,7 @@ export function deriveRequestStatus(
     problems,
     followUps,
     backupCounts: countBackups(request),
-    unapprovedResults: listUnapprovedResults(request),
+    unapprovedResults,
     closedFollowUps: request.closedFollowUps,
     manualSteps: listManualSteps(request),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
@@ -294,13 +295,20 @@ function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
 }
 
+/** Whether a pause pages someone. One that a user asked for does not, and neither does one whose cause is gone. */
+function isPauseAlerting({
+  pause,
+  unapprovedResults,
+}: Pick<RequestStatus, 'pause' | 'unapprovedResults'>): boolean {
+  if (pause?.reason === 'unapproved-result') return unapprovedResults.length > 0;
+  return pause?.reason === 'downtime' || pause?.reason === 'after-failure';
+}
+
 function findAttentionStart(
-  phase: RequestPhase,
-  pause: Pause | undefined,
-  problems: readonly Problem[],
+  status: Pick<RequestStatus, 'phase' | 'pause' | 'problems' | 'unapprovedResults'>,
 ): string | undefined {
-  if (phase === 'paused')
-    return pause?.reason === 'canary' || pause?.reason === 'operator' ? undefined : pause?.since;
+  const { phase, pause, problems } = status;
+  if (phase === 'paused') return isPauseAlerting(status) ? pause?.since : undefined;
   if (phase !== 'needs-attention') return undefined;
   const stall = findStall(problems);
   return (stall ?? problems.findLast(({ state }) => state === 'blocked'))?.since;

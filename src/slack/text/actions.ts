@@ -104,7 +104,10 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
         : `chose to continue migrating ${names} to OCP ${target}.`,
   },
   pause: {
-    label: (status) => formatMigrationLabel(status, (name) => `Pause After ${name}`),
+    label: (status) =>
+      status.activeMigrationIndex === undefined
+        ? 'Pause Request'
+        : formatMigrationLabel(status, (name) => `Pause After ${name}`),
     shortLabel: () => 'Pause After This Cluster',
     report: () => 'paused the queued migrations.',
   },

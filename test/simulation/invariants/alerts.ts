@@ -87,10 +87,11 @@ export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
 
 /** A request that waits for an operator mentions the administrators after 15 minutes, and then hourly. */
 export function remindsAboutStall(subject: ShownSubject, world: World): boolean {
-  const { phase, pause } = subject.status;
+  const { phase, pause, unapprovedResults } = subject.status;
+  const alertingPauses = ['downtime', 'after-failure'];
+  if (unapprovedResults.length > 0) alertingPauses.push('unapproved-result');
   const isWaiting =
-    phase === 'needs-attention' ||
-    (phase === 'paused' && ['downtime', 'after-failure', 'unapproved-result'].includes(pause?.reason ?? ''));
+    phase === 'needs-attention' || (phase === 'paused' && alertingPauses.includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
   // The 15 minutes count from the alert, which may have been posted late.
   const alert = listPosts(subject, world).findLast(

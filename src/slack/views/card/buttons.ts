@@ -97,6 +97,7 @@ function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
   if (phase === 'needs-attention') return ['retry-blocked'];
+  if (phase === 'scheduled') return ['retry-blocked', 'pause', hasTask ? 'task' : 'cancel'];
   return activeMigrationIndex === undefined && !hasTask
     ? ['retry-blocked', 'cancel']
     : ['retry-blocked', 'task'];

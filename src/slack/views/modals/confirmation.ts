@@ -101,7 +101,8 @@ const DESCRIPTIONS: Readonly<
   'roll-back': describeRollBack,
   'roll-forward': describeRollForward,
   pause: ({ status }) => [
-    `Moveout first finishes the migration of ${formatClusters(listActiveClusters(status))}.`,
+    status.activeMigrationIndex !== undefined &&
+      `Moveout first finishes the migration of ${formatClusters(listActiveClusters(status))}.`,
     formatQueuePause(status),
   ],
   resume: describeResume,
