@@ -19,7 +19,8 @@ import { toTask } from './tasks.ts';
 const precheckResultSchema = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
 const precheckServerSchema = z.object({
   ip: z.string(),
-  host: z.unknown().optional(),
+  /** OCP's record of the server's host. OCP knows the host only if that record has an ID. */
+  host: tolerate(z.object({ id: z.int() })),
   result: precheckResultSchema.optional(),
 });
 const precheckFieldsSchema = z.object({

@@ -20,8 +20,8 @@ const BODY = { connectionMode: 'direct', ...PARAMS };
 it("classifies the precheck's objections before it masks them, and lists the unknown hosts", async () => {
   const result = { valid: false, messages: ['Wrong password for 10.0.0.1'] };
   const servers = [
-    { ip: 'a', host: {}, result: { valid: true } },
-    { ip: 'c', host: {}, result: { valid: true, messages: [PARAMS.rootSysPassword, 'Slow'] } },
+    { ip: 'a', host: { id: 1 }, result: { valid: true } },
+    { ip: 'c', host: { id: 2 }, result: { valid: true, messages: [PARAMS.rootSysPassword, 'Slow'] } },
     { ip: 'b', host: null, result },
     { ip: 'b' },
     { ip: '10.0.0.3', result: { valid: false } },
@@ -81,6 +81,15 @@ it('passes a precheck without logging a problem', async () => {
   });
   expect(loggedCalls[0]).not.toHaveProperty('error');
 });
+
+it.each([{ host: {} }, { host: { id: null, innerIpAddress: 'a' } }, { host: '' }])(
+  'treats the host $host as unknown, because it has no ID',
+  async ({ host }) => {
+    const { ocp } = await stubOcp(replyWithData({ result: { valid: true }, servers: [{ ip: 'a', host }] }));
+
+    expect(await ocp.precheckTakeover(PARAMS)).toMatchObject({ unknownHosts: ['a'] });
+  },
+);
 
 it('sends SSH details with a takeover only if it has new hosts', async () => {
   const { ocp, requestBodies } = await stubOcp(replyWithData({ id: 77 }));
