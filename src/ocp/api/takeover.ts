@@ -5,11 +5,10 @@
 import * as z from 'zod';
 import type { PrecheckResult, TakeoverParams } from '../../domain/observation/precheck.ts';
 import type { NamedResource } from '../../domain/request/takeover-prompts.ts';
-import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { extractSecrets } from '../http/response.ts';
+import { createResponseMasker, extractSecrets } from '../http/response.ts';
 import { fetchFirstPage } from '../pagination.ts';
 import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, tolerate } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
@@ -60,7 +59,7 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
       );
       const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = precheck;
       const unknownAddresses = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
-      const mask = createMasker(extractSecrets(params));
+      const mask = createResponseMasker(api.connection, extractSecrets(params));
       return {
         valid: result.valid,
         objections: [...new Set(listMessages(precheck))].map((text) => ({

@@ -2,11 +2,12 @@
 import * as z from 'zod';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import type { MoveOutParams } from '../../domain/preflight/cluster-plan.ts';
-import { createMasker } from '../../lib/redaction.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
+import { createResponseMasker } from '../http/response.ts';
 import { fetchFirstPage } from '../pagination.ts';
 import { type ApiSubtask, type ApiTask, normalizedTaskSchema } from '../schemas.ts';
+import { parseSubtaskFailure } from './subtask-log.ts';
 
 const TASKS_PATH = '/api/v2/tasks/instances';
 
@@ -50,8 +51,7 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
     },
     async fetchSubtaskFailure(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
       const { log } = await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`, subtaskLogSchema);
-      const detail = extractFailureReason(log, createMasker(secrets));
-      return detail === undefined ? undefined : { detail, ...guessFromText(detail) };
+      return parseSubtaskFailure(log, createResponseMasker(api.connection, secrets));
     },
     retryTask: (taskId: number) => postTaskAction(`${taskId}/retry`),
     skipSubtask: (taskId: number, subtaskId: number) =>
@@ -59,27 +59,6 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
     rollBackTask: (taskId: number) => postTaskAction(`${taskId}/rollback`),
     abortTask: (taskId: number) => postTaskAction(`${taskId}/abort`),
   };
-}
-
-/**
- * Matches the context dump in a subtask log, which may contain passwords. It can span several lines, and
- * ends at the next timestamp or run separator.
- */
-const LOG_CONTEXT_PATTERN = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
-const LOG_SECRET_PATTERN =
-  /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))(?:"[^"]*"|'[^']*'|\\.|[^\s,;)}\]])+/gi;
-/**
- * Matches lines that may follow the failure reason: stack frames, separators and OCP's state change notice.
- */
-const LOG_NOISE_PATTERN = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
-/** Matches the timestamp, level, thread and class at the start of a log line. */
-const LOG_PREFIX_PATTERN = /^\d{4}-\d\d-\d\d[T ]\S+\s+(?:[A-Z]+\s+)?(?:\d+ --- \[.*?\] \S+ *: )?/;
-
-/** Returns the last meaningful line of a subtask log, with secrets masked, or undefined if there is none. */
-function extractFailureReason(log: string, mask: (text: string) => string): string | undefined {
-  const lines = mask(log.replace(LOG_CONTEXT_PATTERN, '')).replace(LOG_SECRET_PATTERN, '$1***').split('\n');
-  const lastLine = lines.findLast((line) => !LOG_NOISE_PATTERN.test(line));
-  return lastLine?.trim().replace(LOG_PREFIX_PATTERN, '').slice(0, 300);
 }
 
 const TASK_STATES: Readonly<Record<string, Task['state']>> = {

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { joinReasons } from '../errors.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
-import { createRequestMasker, lenientStringSchema, tryParseJson } from './response.ts';
+import { createResponseMasker, extractSecrets, lenientStringSchema, tryParseJson } from './response.ts';
 import type { RawResponse } from './transport.ts';
 
 /** Why a call failed. Secrets need not be masked yet. */
@@ -50,7 +50,8 @@ export function createCallDescriber(connection: OcpConnection) {
       lastFailures.delete(key);
       return entry;
     }
-    const details = describeProblem(problem, response, createRequestMasker(connection, request));
+    const mask = createResponseMasker(connection, extractSecrets(request.body));
+    const details = describeProblem(problem, response, mask);
     const failure = [entry.status, details.code, details.fields].join();
     if (lastFailures.get(key) === failure) return { ...entry, ...details };
     lastFailures.set(key, failure);

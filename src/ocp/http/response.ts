@@ -1,9 +1,9 @@
 /** Unwraps OCP's response envelope: returns its data, or throws the error it contains. */
 import * as z from 'zod';
-import { createMasker } from '../../lib/redaction.ts';
 import { OcpError, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
 import { describeRejection } from '../errors.ts';
+import { createOcpTextMasker } from '../redaction.ts';
 import { encodeBasicAuth } from './auth.ts';
 import type { OcpHttpRequest } from './connection.ts';
 import { getOcpSettingName, type OcpConnection } from './connection.ts';
@@ -89,11 +89,14 @@ function describeField({ path, input }: z.core.$ZodIssue): string {
   return `data${steps.join('')} (${input === undefined ? 'missing' : type})`;
 }
 
-/** Creates a function that masks the secrets of the login and of a request. */
-export function createRequestMasker({ login }: OcpConnection, { body }: OcpHttpRequest) {
+/** Creates the function that makes an OCP's text safe to quote. It masks the login, `secrets` and labeled secrets. */
+export function createResponseMasker(
+  { login }: OcpConnection,
+  secrets: readonly string[],
+): (text: string) => string {
   const loginSecrets =
     login.kind === 'user' ? [login.password, encodeBasicAuth(login)] : [login.id, login.secret];
-  return createMasker([...loginSecrets, ...extractSecrets(body)]);
+  return createOcpTextMasker([...loginSecrets, ...secrets]);
 }
 
 /**
@@ -118,7 +121,7 @@ function toOcpError(
   connection: OcpConnection,
   request: OcpHttpRequest,
 ): OcpError {
-  const mask = createRequestMasker(connection, request);
+  const mask = createResponseMasker(connection, extractSecrets(request.body));
   const messages = [...error.subErrors, error].map(({ message }) => message);
   const classification = classifyError({ status, code: error.code, messages });
   const code = mask(error.code);

@@ -77,38 +77,6 @@ it('lists the newest tasks that may belong to the cluster, even if OCP ignores t
   expect(requests).toEqual(['GET /api/v2/tasks/instances?clusterId=5&page=1&size=50&sort=id%2Cdesc']);
 });
 
-const PREFIX = '2026-01-02 03:04:05.678  INFO 57 --- [pool-1,8ae3] c.o.o.Some$Task : ';
-const CONTEXT = [`${PREFIX}Run subtask, context=Context(stringMap={password=a)`, '1b), host_id=3})'];
-
-it.each([
-  [['a', ' 2026-01-02T03:04:05Z mkdir -p /data\r', ' '], 'mkdir -p /data'],
-  [
-    ['Wrapped', 'Caused by: refused at noon', '\tat Some.run(Some.java:5)', '\t... 12 more'],
-    'Caused by: refused at noon',
-  ],
-  [['Disk full', `${PREFIX}Set state for subtask: 1, state: FAILED`, '####{RETRY}####'], 'Disk full'],
-  [[...CONTEXT, `${PREFIX}Task failed`, ...CONTEXT], 'Task failed'],
-  [[...CONTEXT, '####{RETRY}####', 'Failed again'], 'Failed again'],
-  [CONTEXT, undefined],
-  [['password=first,second failed'], 'password=*** failed'],
-  [
-    ['obclient -pS3cret {"rootSysPassword":"a b"} passwd = c, host=ob-prod'],
-    'obclient -p*** {"rootSysPassword":***} passwd = ***, host=ob-prod',
-  ],
-  [['secret: a access_key=b accessKeyId=c'], 'secret: *** access_key=*** accessKeyId=***'],
-  [[String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed`], 'obclient -p*** pwd=*** failed'],
-  [['first,second and more'.padStart(317, 'x')], '*** '.padStart(300, 'x')],
-  [undefined, undefined],
-])('takes the reason for a failure from the log %j, without passwords', async (lines, reason) => {
-  const { ocp } = await stubOcp({ '/api/v2/tasks/instances/1/subtasks/2/log': { log: lines?.join('\n') } });
-  expect((await ocp.fetchSubtaskFailure(1, 2, ['first,second']))?.detail).toBe(reason);
-});
-
-it('guesses the cause of a failure from its reason, not from earlier lines', async () => {
-  const { ocp } = await stubOcp(replyWithData({ log: 'Checked the clock diff\nssh failed' }));
-  expect(await ocp.fetchSubtaskFailure(1, 2)).toMatchObject({ kind: 'wrong-ssh-credential' });
-});
-
 it('skips the given subtask of the given task', async () => {
   const { ocp, requests } = await stubOcp(replyWithData(null));
   await ocp.skipSubtask(7, 8);
