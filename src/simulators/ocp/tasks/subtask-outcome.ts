@@ -2,11 +2,11 @@ import { isOffline } from '../../../domain/cluster/cluster.ts';
 import type { SimulatedHost, SimulatedSubtask } from '../state/schemas.ts';
 import { type OcpSimulatorState, type StoredTask, withHost } from '../state/state.ts';
 
-/** The result of running a subtask once. If it failed, `logLine` gives the reason. */
+/** The result of running a subtask once. If it failed, `message` gives the reason. */
 export interface SubtaskResult {
   readonly state: OcpSimulatorState;
   readonly ok: boolean;
-  readonly logLine: string;
+  readonly message: string;
 }
 
 /** The subtask to run, with its task and the current state. */
@@ -23,11 +23,11 @@ export interface SubtaskContext {
 export type SubtaskHandler = (context: SubtaskContext) => SubtaskResult;
 
 export function succeedSubtask(state: OcpSimulatorState, message: string): SubtaskResult {
-  return { state, ok: true, logLine: `INFO ${message}` };
+  return { state, ok: true, message };
 }
 
 export function failSubtask(state: OcpSimulatorState, message: string): SubtaskResult {
-  return { state, ok: false, logLine: `ERROR ${message}` };
+  return { state, ok: false, message };
 }
 
 /** Simulates contacting a host. This fails if the host is offline or is set to go down now. */

@@ -1,8 +1,8 @@
 /** Advances a simulated task: runs a subtask's handler, records its log, and starts the next subtasks. */
 import { MOVE_OUT_HANDLERS, MOVE_OUT_ROLLBACK_HANDLERS } from '../operations/move-out-subtasks.ts';
 import { TAKEOVER_HANDLERS, TAKEOVER_ROLLBACK_HANDLERS } from '../operations/takeover-subtasks.ts';
-import type { SimulatedSubtask } from '../state/schemas.ts';
 import { findStoredTask, type OcpSimulatorState, withTask } from '../state/state.ts';
+import { formatRunLog } from './subtask-log.ts';
 import { type SubtaskHandler, succeedSubtask } from './subtask-outcome.ts';
 import { finishSubtask, startRunnableSubtasks } from './task-states.ts';
 
@@ -33,7 +33,7 @@ export function runSubtask(
   if (task === undefined || subtask?.status !== 'RUNNING') return [state, []];
   const handlers = task.record.operation === 'ROLLBACK' ? ROLLBACK_HANDLERS : SUBTASK_HANDLERS;
   const result = (handlers[subtask.name] ?? noopHandler)({ state, task, subtask });
-  const loggedState = withLog(result.state, taskId, subtask, `${now} ${result.logLine}`);
+  const loggedState = withLog(result.state, taskId, subtaskId, formatRunLog(subtask, result, now));
   const record = finishSubtask(
     findStoredTask(loggedState, taskId)?.record ?? task.record,
     subtaskId,
@@ -43,14 +43,13 @@ export function runSubtask(
   return tickTask(withTask(loggedState, taskId, { record }), taskId, now);
 }
 
-/** Appends one run to a subtask's log, with the separator that OCP uses. */
+/** Appends one run to a subtask's log. */
 function withLog(
   state: OcpSimulatorState,
   taskId: number,
-  { id, operation }: SimulatedSubtask,
-  line: string,
+  subtaskId: number,
+  run: string,
 ): OcpSimulatorState {
   const logs = findStoredTask(state, taskId)?.logs ?? {};
-  const run = `############{${operation}}############\n${line}\n`;
-  return withTask(state, taskId, { logs: { ...logs, [id]: `${logs[id] ?? ''}${run}` } });
+  return withTask(state, taskId, { logs: { ...logs, [subtaskId]: `${logs[subtaskId] ?? ''}${run}` } });
 }
