@@ -24,6 +24,8 @@ export interface DiagnosticCheck {
   readonly requires?: readonly DiagnosticCheck[];
   /** The settings to review if the check gets no response. */
   readonly addressSettings?: string;
+  /** How long the whole check may take. Defaults to eight seconds. */
+  readonly timeoutMs?: number;
   /** @throws If the check fails. The error's message says how to fix the problem. */
   run(): Promise<CheckOutcome>;
 }
@@ -49,6 +51,7 @@ export function runChecks(
     name,
     requires = [],
     addressSettings,
+    timeoutMs = CHECK_TIMEOUT_MS,
     run,
   }: DiagnosticCheck): Promise<CheckResult> {
     for (const prerequisite of requires) {
@@ -57,8 +60,8 @@ export function runChecks(
         return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
     }
     try {
-      const outcome = await pTimeout(run(), { milliseconds: CHECK_TIMEOUT_MS, message: false });
-      const message = `There was no response within ${CHECK_TIMEOUT_MS / 1_000} seconds. Check ${addressSettings ?? 'the address'} and the network.`;
+      const outcome = await pTimeout(run(), { milliseconds: timeoutMs, message: false });
+      const message = `There was no response within ${timeoutMs / 1_000} seconds. Check ${addressSettings ?? 'the address'} and the network.`;
       return { name, ...(outcome ?? { kind: 'failed', message }) };
     } catch (error) {
       return { name, kind: 'failed', message: describeFailure(error) };

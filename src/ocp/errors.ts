@@ -8,9 +8,14 @@ import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './ht
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
 const HANDSHAKE_ERROR_PATTERN = /^(ERR_SSL_|EPROTO$)/;
 
+/** Whether the transport gave up waiting for a response. */
+export function isTimeoutError(error: unknown): boolean {
+  return error instanceof Error && error.name === 'TimeoutError';
+}
+
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
 function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
-  if (cause instanceof Error && cause.name === 'TimeoutError') return `OCP ${name} did not respond in time.`;
+  if (isTimeoutError(cause)) return `OCP ${name} did not respond in time.`;
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in rootCause ? String(rootCause.code) : 'no connection';

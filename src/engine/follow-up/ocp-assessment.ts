@@ -19,9 +19,15 @@ import { evaluate } from '../observation/snapshot-reader.ts';
 
 /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
 export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<DecommissionAssessment> {
+  const { requestStore } = engine;
+  const active = await requestStore.listActive();
+  const ended = await requestStore.listEnded(Number.POSITIVE_INFINITY);
+
+  // A target gets as much time as in a migration. Without its list, the clusters that it took over would seem lost.
+  const targets = [...active, ...ended].map(({ spec }) => spec.target);
   const ocps = engine.ocps.map(({ name }) => ({
     ocp: name,
-    timeoutMs: name === ocp.name ? undefined : COMMAND_TIMEOUT_MS,
+    timeoutMs: name === ocp.name || targets.includes(name) ? undefined : COMMAND_TIMEOUT_MS,
   }));
   const readLists = (snapshot: Snapshot) => ({
     listed: listManagedClusters(readEach(ocps, (source) => readListing(snapshot, source))),
@@ -31,9 +37,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
     evaluate(engine, readLists),
     ocp.fetchResources(),
   ]);
-  const { requestStore } = engine;
-  const active = await requestStore.listActive();
-  const ended = await requestStore.listEnded(Number.POSITIVE_INFINITY);
+
   // The status in a spec is out of date, and must not suggest that another OCP manages the cluster.
   const formerClusters = ended
     .flatMap(({ spec }) => spec.migrations.flat())

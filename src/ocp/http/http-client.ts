@@ -1,5 +1,6 @@
 /** Sends requests to one OCP, and backs off after a rejected login or a rate limit response. */
 import type * as z from 'zod';
+import { OCP_READ_TIMEOUT_MS } from '../../domain/planner/timeouts.ts';
 import { OcpError, requireRejection, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { wrapTransportError } from '../errors.ts';
@@ -9,7 +10,7 @@ import { createResponseParser, isOcpResponse, parseData } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';
 
 export const DEFAULT_HTTP_LIMITS = {
-  readTimeoutMs: 20_000,
+  readTimeoutMs: OCP_READ_TIMEOUT_MS,
   /** Longer than the read timeout, because OCP may encrypt a file before it responds. */
   writeTimeoutMs: 120_000,
   maxResponseBytes: 16 * 1_048_576,

@@ -56,7 +56,7 @@ function createOcp(name: string, clusters: readonly object[] = []) {
 async function runCheck(name: string, overrides: object) {
   vi.useFakeTimers();
   const results = runChecks(createChecks(overrides), String);
-  await vi.advanceTimersByTimeAsync(8_000);
+  await vi.runAllTimersAsync();
   return (await results).find((result) => result.name === name);
 }
 

@@ -187,6 +187,6 @@ describe('the deletion of hosts', () => {
 it.each([{ ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } }, STANDBY_MOVED_OUT])(
   'waits only briefly for the hosts of a third OCP after a move-out (%#)',
   (given) => {
-    expect(runPlanner(given).queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 10_000 });
+    expect(runPlanner(given).queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 20_000 });
   },
 );

@@ -397,7 +397,7 @@ describe('the observation before an action', () => {
     } catch (error) {
       if (!(error instanceof IncompleteSnapshotError)) throw error;
       for (const query of error.queries) {
-        expect(query).toMatchObject({ timeoutMs: 10_000 });
+        expect(query).toMatchObject({ timeoutMs: 20_000 });
         reads.set(getQueryKey(query), answer(situation, query));
       }
       return observe(situation, action, reads);
