@@ -242,6 +242,8 @@ function isProgrammingError(error: unknown): boolean {
 const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANSPORT_REQUIRED'];
 const EXPIRED_PASSWORD_CODES = ['ER_MUST_CHANGE_PASSWORD', 'ER_MUST_CHANGE_PASSWORD_LOGIN'];
 const READ_ONLY_CODES = ['ER_OPTION_PREVENTS_STATEMENT', 'ER_READ_ONLY_MODE'];
+/** These end when the load does, although the last two have the SQLSTATE of a rejected statement. */
+const LIMIT_CODES = ['ER_CON_COUNT_ERROR', 'ER_TOO_MANY_USER_CONNECTIONS', 'ER_USER_LIMIT_REACHED'];
 /** MySQL's number and MariaDB's. The driver gives the latter the name of an unrelated MySQL error. */
 const LOCKED_ACCOUNT_ERRNOS = [3118, 4151];
 
@@ -256,6 +258,9 @@ function toStorageError(error: unknown): StorageError {
 
 /** Explains an error that may be transient. A server is also read-only for a while during a failover. */
 function formatOutage(code: string): string {
+  if (LIMIT_CODES.includes(code)) {
+    return `Moveout's database has reached a limit on connections or queries (${code}). Raise that limit for the server, or for the user in MOVEOUT_DATABASE_URL.`;
+  }
   if (READ_ONLY_CODES.includes(code))
     return `Moveout's database is read-only (${code}). Make it writable, or put the primary server in MOVEOUT_DATABASE_URL.`;
   const advice = /SSL|CERT/.test(code)
@@ -266,6 +271,8 @@ function formatOutage(code: string): string {
 
 /** Explains a permanent error, such as a rejected login (SQLSTATE 28) or statement (42). Otherwise undefined. */
 function formatRejection(code: string, errno: number, sqlState: string): string | undefined {
+  if (LIMIT_CODES.includes(code)) return undefined;
+
   if (TLS_REQUIRED_CODES.includes(code))
     return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL.`;
   if (code === 'ER_BAD_DB_ERROR')
@@ -276,9 +283,17 @@ function formatRejection(code: string, errno: number, sqlState: string): string 
     return `The database password has expired (${code}). Set a new password, and put it in MOVEOUT_DATABASE_URL.`;
   if (code === 'ER_HOST_NOT_PRIVILEGED')
     return `Moveout's database accepts no user from this host (${code}). Allow the user in MOVEOUT_DATABASE_URL to connect from it.`;
-  // MariaDB also reports a login without the required TLS this way.
-  if (sqlState.startsWith('28'))
+
+  // OceanBase gives a wrong password SQLSTATE 42000. MariaDB also reports a login without the required TLS this way.
+  if (code === 'ER_ACCESS_DENIED_ERROR' || sqlState.startsWith('28')) {
     return `Moveout cannot log in to its database (${code}). Check the user name and password in MOVEOUT_DATABASE_URL. If the server requires TLS, add ?ssl={"rejectUnauthorized":true} to it.`;
+  }
+
+  // OceanBase uses this error both for a login that the tenant does not allow and for a missing privilege.
+  if (code === 'ER_SPECIFIC_ACCESS_DENIED_ERROR' && sqlState === '42501') {
+    return `Moveout's database denied access (${code}). Make sure that the tenant's allowlist (ob_tcp_invited_nodes) includes this machine, and then check the grants of the user in MOVEOUT_DATABASE_URL.`;
+  }
+
   if (sqlState.startsWith('42'))
     return `Moveout's database denied access (${code}). Check the database name in MOVEOUT_DATABASE_URL, and grant its user CREATE, SELECT, INSERT, UPDATE and DELETE on that database.`;
   return undefined;

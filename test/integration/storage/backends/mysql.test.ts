@@ -24,7 +24,7 @@ it('insists on TLS, and displays neither the password nor the TLS options', asyn
 });
 
 it.each([
-  [1040, '08004', /host and port/, true],
+  [1053, '08S01', /host and port/, true],
   [1290, 'HY000', /read-only/, true],
   [1836, 'HY000', /read-only/, true],
   [1213, '40001', /DEADLOCK/, true],
@@ -50,6 +50,41 @@ it.each([
     expect(error instanceof StorageUnavailableError).toBe(isRetried);
   },
 );
+
+it.each([
+  {
+    cause: 'a wrong password on OceanBase',
+    errno: 1045,
+    sqlState: '42000',
+    advice: 'password',
+    isRetried: false,
+  },
+  {
+    cause: "an OceanBase tenant's allowlist",
+    errno: 1227,
+    sqlState: '42501',
+    advice: 'ob_tcp_invited_nodes',
+    isRetried: false,
+  },
+  {
+    cause: "the server's connection limit",
+    errno: 1040,
+    sqlState: '08004',
+    advice: 'limit',
+    isRetried: true,
+  },
+  { cause: "the user's connection limit", errno: 1203, sqlState: '42000', advice: 'limit', isRetried: true },
+  { cause: "the user's resource limit", errno: 1226, sqlState: '42000', advice: 'limit', isRetried: true },
+])('names $cause as the cause of error $errno', async ({ errno, sqlState, advice, isRetried }) => {
+  const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(errno, sqlState)));
+
+  const error = await hasData(backend).catch((thrown: unknown) => thrown);
+
+  expect({ message: String(error), isRetried: error instanceof StorageUnavailableError }).toEqual({
+    message: expect.stringContaining(advice),
+    isRetried,
+  });
+});
 
 it('closes a connection whose session cannot be set up', async () => {
   // The stub cannot stop while a connection is open, which fails this test.
