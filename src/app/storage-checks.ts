@@ -1,11 +1,9 @@
 /** The diagnostic checks of the storage. */
-import { access, constants, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
-import { CheckFailedError, isSystemError, StorageError } from '../ports/errors.ts';
+import { CheckFailedError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
-import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
+import { assertDirectoryAccess, findPathOwnedByRoot } from '../storage/backends/filesystem-access.ts';
 import { hasData } from '../storage/format-version.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 
@@ -25,7 +23,7 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   const writeCheckName = 'Storage write test';
   return [
     createCheck(`Storage (${backend.location})`, async () => {
-      if (!isDatabase) await assertWritableDirectory(backend.location);
+      if (!isDatabase) return checkDirectory(backend, hasLease);
       await backend.assertPrivileges?.();
       return checkRecords(backend);
     }),
@@ -42,27 +40,25 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
   ];
 }
 
+async function checkDirectory(backend: StorageBackend, hasLease: boolean): Promise<CheckOutcome> {
+  await assertDirectoryAccess(backend.location);
+  const outcome = await checkRecords(backend);
+  if (hasLease) return outcome;
+
+  // In a terminal, doctor may run with sudo, and then its own access says nothing about the service's.
+  const path = await findPathOwnedByRoot(backend.location);
+  if (path === undefined) return outcome;
+
+  return {
+    kind: 'warning',
+    message: `${path} belongs to root, but the data directory does not. Unless Moveout runs as root, make its user the owner of ${backend.location} with chown -R.`,
+  };
+}
+
 async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
   if (!(await hasData(backend)))
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
   const { problems } = await verifyRequests(backend);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   return { kind: 'passed' };
-}
-
-/** Checks, without writing, that this user could write to the directory, or create it. */
-async function assertWritableDirectory(directory: string): Promise<void> {
-  try {
-    await access(await findExistingPath(directory), constants.W_OK | constants.X_OK);
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw new CheckFailedError(
-      `This user cannot create or write to ${directory} (${error.message}). Make Moveout's user its owner with chown -R, and run this check as that user. If it has no data yet, you can change MOVEOUT_DATA_DIR instead.`,
-    );
-  }
-}
-
-/** Returns the path if it exists, and otherwise its nearest parent that does. */
-async function findExistingPath(path: string): Promise<string> {
-  return (await ignoreErrorCode('ENOENT', stat(path))) === undefined ? findExistingPath(dirname(path)) : path;
 }
