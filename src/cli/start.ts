@@ -74,6 +74,12 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');
   const slack = await startBundledSlackSimulator(config.localPort);
   shutdownHooks.push(slack.stop);
+  if (config.localPort !== 0 && slack.port !== config.localPort) {
+    log.warn(
+      `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
+    );
+  }
+
   const { channel, ocpPanelUrl } = slack;
   const { engine, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
   const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);

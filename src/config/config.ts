@@ -174,7 +174,7 @@ export function loadConfig(env: Environment = process.env) {
     passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
     secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],
     slack: toSlackConfig(settings),
-    /** A sentence for each storage or OCP setting that has no effect. */
+    /** A sentence for each storage, OCP or monitoring setting that has no effect. */
     warnings: findIgnoredSettings(variables, ocpNames),
   };
 }

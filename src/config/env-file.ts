@@ -27,6 +27,9 @@ const SINGLE_QUOTED_PATTERN = /^'[^']*(?<!\\)'$/;
 const DOUBLE_QUOTED_PATTERN = /^"([^"$\\]|\\["$\\])*"$/;
 
 const LINE_PROBLEMS: readonly (readonly [RegExp, string])[] = [
+  [/\r./, 'Docker does not end a line at a carriage return. Save the file with Unix line endings.'],
+  // Bytes that are not UTF-8, such as an accented letter in Latin-1, are decoded as this character.
+  [/\uFFFD/, 'Docker and systemd reject text in this encoding. Save the file as UTF-8.'],
   [
     /^\s*[^\S \t]\s*\w/,
     'systemd ignores a line that starts with an invisible character. Retype it, and save the file without a byte order mark.',

@@ -1,4 +1,4 @@
-/** Finds storage and OCP settings that have no effect, so that no one relies on them. */
+/** Finds storage, OCP and monitoring settings that have no effect, so that no one relies on them. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
@@ -20,7 +20,12 @@ export function findIgnoredSettings(
     (ocp) =>
       `The ${getOcpSettingName(ocp, '*')} settings are ignored, because OCP_NAMES does not list ${ocp}. Add it there, or remove them.`,
   );
-  return [...storageWarnings, ...ocpWarnings];
+  const warnings = [...storageWarnings, ...ocpWarnings];
+
+  if ('MOVEOUT_METRICS_HOST' in env && !('MOVEOUT_METRICS_PORT' in env)) {
+    warnings.push('MOVEOUT_METRICS_HOST is ignored, because MOVEOUT_METRICS_PORT is not set.');
+  }
+  return warnings;
 }
 
 function containsData(directory: string | undefined): boolean {

@@ -30,6 +30,7 @@ export interface SlackSimulatorOptions {
 export interface SlackSimulator {
   /** The URL of the UI, `http://127.0.0.1:<port>/`. */
   readonly url: string;
+  readonly port: number;
   /** The base URL of the Web API, for Bolt's `slackApiUrl`. */
   readonly apiUrl: string;
   /** In the UI, a link to this address or below it opens the OCP panel. */
@@ -81,6 +82,7 @@ export async function startBundledSlackSimulator(port: number) {
 function createHandle(workspace: Workspace, server: Server): SlackSimulator {
   return {
     url: workspace.url,
+    port: getPort(server),
     apiUrl: `${workspace.url}api/`,
     ocpPanelUrl: `${workspace.url}ocp-panel`,
     botToken: workspace.botToken,

@@ -8,6 +8,7 @@ import { submitMoveOutForm } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
+import { startStubOcpServer } from '../../support/stub-server.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { OFFLINE_SLACK, preload, startCommand } from './command.ts';
 
@@ -50,6 +51,15 @@ it('only points to a nearby .env, prints plain warnings in the demo, and cleans 
   expect(await demo.exited).toEqual(EXIT_SUCCESS);
   expect(demo.stderr()).toMatch(/^Warning: MOVEOUT_DATA_DIR is ignored.*\n$/);
   expect(await readdir(demo.cwd)).toEqual(['.env']);
+});
+
+it('warns that the demo uses another port if the configured one is busy', async () => {
+  const { port } = await startStubOcpServer({});
+
+  const demo = await startCommand('start', { MOVEOUT_LOCAL_PORT: String(port) });
+  await demo.waitForOutput(UI_URL);
+
+  await expect.poll(demo.stderr).toContain(`${port} (MOVEOUT_LOCAL_PORT)`);
 });
 
 it.each([

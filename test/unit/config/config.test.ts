@@ -261,6 +261,13 @@ it.each([
   expect(load(changes).warnings.map(findSettingName).join(' ')).toBe(names);
 });
 
+it('warns about a metrics host only if it has no port', () => {
+  const env = { MOVEOUT_METRICS_HOST: '::' };
+
+  expect(loadConfig(env).warnings).toEqual([expect.stringMatching(/METRICS_HOST.*METRICS_PORT/)]);
+  expect(loadConfig({ ...env, MOVEOUT_METRICS_PORT: '9464' }).warnings).toEqual([]);
+});
+
 it('warns about the data directory only if it contains data and a database replaces it', async () => {
   const directory = await createTempDir();
   const withDatabase = `MOVEOUT_DATA_DIR=${directory} MOVEOUT_DATABASE_URL=mysql://db/moveout`;

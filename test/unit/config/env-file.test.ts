@@ -53,6 +53,16 @@ describe('parseEnvFile', () => {
     expect(parseLines).not.toThrow('hunter');
   });
 
+  it('rejects Latin-1, instead of reading a different password', () => {
+    const text = Buffer.from('A=1\nPASSWORD=caf\u00E9', 'latin1').toString();
+
+    expect(() => parse(text)).toThrow(/Line 2: .*UTF-8/);
+  });
+
+  it('rejects a lone carriage return, instead of reading the next setting as part of a comment', () => {
+    expect(() => parse('# Settings\rA=1\r')).toThrow(/Line 1: .*line endings/);
+  });
+
   it('rejects UTF-16, which Windows PowerShell writes', () => {
     expect(() => parse(Buffer.from('\uFEFFA=1', 'utf16le').toString())).toThrow('Save it as UTF-8');
   });
