@@ -5,10 +5,19 @@ export function formatError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const rootCause = findRootCause(error);
   if (error.message.includes(rootCause.message)) return error.message;
-  // A system error has already been explained if the message names its code.
-  if ('syscall' in rootCause && 'code' in rootCause && error.message.includes(`${rootCause.code})`))
-    return error.message;
+
+  // The text of a system or OpenSSL error adds nothing to a message that already names its code.
+  const code = 'code' in rootCause ? String(rootCause.code) : undefined;
+  if (code !== undefined && error.message.includes(`${code})`)) {
+    if ('syscall' in rootCause || isTlsHandshakeCode(code)) return error.message;
+  }
+
   return `${error.message} (${rootCause.message})`;
+}
+
+/** Whether an error code says that TLS could not be negotiated, as when `https` is used for an `http` port. */
+export function isTlsHandshakeCode(code: string): boolean {
+  return code.startsWith('ERR_SSL_') || code === 'EPROTO';
 }
 
 /** Returns the innermost cause of an error, or the error itself. For an `AggregateError`, follows the first one. */

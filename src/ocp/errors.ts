@@ -1,12 +1,11 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
 import type { Failure, FailureKind } from '../domain/failure/failure.ts';
-import { findRootCause } from '../lib/errors.ts';
+import { findRootCause, isTlsHandshakeCode } from '../lib/errors.ts';
 import { describeLeftoverQuotes } from '../lib/text.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
 
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
-const HANDSHAKE_ERROR_PATTERN = /^(ERR_SSL_|EPROTO$)/;
 
 /** Whether the transport gave up waiting for a response. */
 export function isTimeoutError(error: unknown): boolean {
@@ -26,7 +25,7 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   if (CERTIFICATE_ERROR_PATTERN.test(code))
     return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer (the CA's, not the server's own), and check ${urlSetting}.`;
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
-  if (HANDSHAKE_ERROR_PATTERN.test(code))
+  if (isTlsHandshakeCode(code))
     return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;
   if (code === 'ENOTFOUND')
     return `OCP ${name} cannot be reached, because DNS does not know the host (${code}). Check the host name in ${settings}.`;

@@ -1,6 +1,6 @@
 /** Tells an administrator how to fix the Slack errors that a wrong setup causes. */
 import { WebAPIHTTPError, WebAPIPlatformError, WebAPIRequestError } from '@slack/web-api';
-import { findRootCause, formatError } from '../../lib/errors.ts';
+import { findRootCause, formatError, isTlsHandshakeCode } from '../../lib/errors.ts';
 import { getErrorCode, SetupError } from '../../ports/errors.ts';
 import { getPlatformErrorCode, isTokenError } from './errors.ts';
 
@@ -65,6 +65,10 @@ function formatNetworkAdvice(cause: Error): string {
   const code = getErrorCode(cause);
   if (UNTRUSTED_CERTIFICATE.test(code))
     return `Slack's TLS certificate is not trusted (${code}), probably because a proxy inspects the traffic. Set NODE_EXTRA_CA_CERTS to a file with that proxy's CA certificate.`;
+  if (isTlsHandshakeCode(code)) {
+    return `The TLS handshake with Slack or its proxy failed (${code}). That port may serve plain http, so check the scheme and port in HTTPS_PROXY and SLACK_API_URL.`;
+  }
+
   const [, status] = REFUSED_TUNNEL.exec(cause.message) ?? [];
   if (status === '407')
     return 'The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128.';

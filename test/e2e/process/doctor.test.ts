@@ -154,6 +154,24 @@ it('reports several mistakes at once, each with its setting and without secrets'
   expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-\w|xapp-/);
 });
 
+it.each([
+  { setting: 'OCP_HZ_URL', check: 'OCP hz' },
+  { setting: 'OCP_HZ_PROXY', check: 'OCP hz' },
+  { setting: 'SLACK_API_URL', check: 'Slack bot token' },
+])(
+  "names the fix, without OpenSSL's text, if $setting uses https for an http port",
+  async ({ setting, check }) => {
+    const { env } = await createSetup();
+    const wrongUrl = `https://localhost:${new URL(env.SLACK_API_URL).port}`;
+
+    const report = await runDoctorInProcess({ ...env, [setting]: wrongUrl });
+
+    expect(report.failed).toEqual([check]);
+    expect(report.output).not.toContain('SSL routines');
+    expect(report.output).toMatch(new RegExp(`plain http.*${setting}`));
+  },
+);
+
 it('lists every issue of an invalid configuration', async () => {
   const report = await runDoctorInProcess({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
   expect(report).toMatchObject({ code: 1, failed: ['Configuration'], passed: [] });
