@@ -144,9 +144,6 @@ async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): 
   );
 }
 
-const PUBLIC_CHANNEL_HINT =
-  'The channel is public, so anyone can join it and approve requests. Set MOVEOUT_APPROVERS to restrict who can approve.';
-
 async function checkChannel({ client, channel, config }: SlackCheckOptions): Promise<CheckOutcome> {
   const { channel: info } = await client.conversations.info({ channel }).catch((error: unknown) => {
     if (!isChannelHidden(error)) throw error;
@@ -164,8 +161,21 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
     throw new CheckFailedError(
       `Posting in channel ${channel} is restricted. Allow Moveout under "Posting permissions" in the channel's settings, or change MOVEOUT_CHANNEL.`,
     );
-  const isOpenToAll = config.approvers === undefined && info.is_private !== true;
-  return isOpenToAll ? { kind: 'warning', message: PUBLIC_CHANNEL_HINT } : PASSED;
+  return info.is_private === true ? PASSED : checkPublicChannel(config);
+}
+
+/** Warns unless both lists are set, because anyone who may request or approve can operate every request. */
+function checkPublicChannel({ requesters, approvers }: SlackCheckOptions['config']): CheckOutcome {
+  const missingSettings: string[] = [];
+  if (requesters === undefined) missingSettings.push('MOVEOUT_REQUESTERS');
+  if (approvers === undefined) missingSettings.push('MOVEOUT_APPROVERS');
+  if (missingSettings.length === 0) return PASSED;
+
+  const actions = approvers === undefined ? 'approve, cancel or roll back' : 'cancel or roll back';
+  return {
+    kind: 'warning',
+    message: `The channel is public, so any full member of the workspace can join it, ${actions} other users' migrations, and override their safeguards. Set ${missingSettings.join(' and ')}, or make the channel private.`,
+  };
 }
 
 async function checkGroups(

@@ -31,6 +31,7 @@ async function createSetup() {
     SLACK_API_URL: slack.apiUrl,
     MOVEOUT_CHANNEL: CHANNEL,
     MOVEOUT_APPROVERS: 'S0DBA,U0ADA',
+    MOVEOUT_REQUESTERS: 'U0ADA',
     MOVEOUT_DATA_DIR: join(parent, 'moveout', 'data'),
     ...(await serveExampleOcps()),
   };
@@ -61,6 +62,7 @@ it('passes for a new installation, and creates nothing', async () => {
     'Slack channel',
     'User groups in MOVEOUT_APPROVERS',
     'Users in MOVEOUT_APPROVERS',
+    'Users in MOVEOUT_REQUESTERS',
     `Storage (${env.MOVEOUT_DATA_DIR})`,
     'OCP hz',
     'OCP sh',

@@ -167,6 +167,22 @@ it.each([
 });
 
 it.each([
+  { lists: [], kind: 'warning', named: ['MOVEOUT_REQUESTERS', 'MOVEOUT_APPROVERS'] },
+  { lists: ['MOVEOUT_APPROVERS'], kind: 'warning', named: ['MOVEOUT_REQUESTERS'] },
+  { lists: ['MOVEOUT_REQUESTERS'], kind: 'warning', named: ['MOVEOUT_APPROVERS'] },
+  { lists: ['MOVEOUT_REQUESTERS', 'MOVEOUT_APPROVERS'], kind: 'passed', named: [] },
+])('names the missing lists for a public channel that has $lists', async ({ lists, kind, named }) => {
+  const config = loadConfig(Object.fromEntries(lists.map((setting) => [setting, 'U0ADA'])));
+
+  const result = await runCheck('Slack channel', { config, slack: createSlack({ is_private: false }) });
+
+  expect({ kind: result?.kind, named: result?.message?.match(/MOVEOUT_\w+/g) ?? [] }).toEqual({
+    kind,
+    named,
+  });
+});
+
+it.each([
   ['MOVEOUT_APPROVERS', 'U0ADA', { deleted: true }, 'warning'],
   ['MOVEOUT_APPROVERS', 'U0OUTSIDE', {}, 'warning'],
   ['MOVEOUT_ADMINS', 'U0ADA,U0OUTSIDE', {}, 'warning'],
