@@ -20,7 +20,7 @@ import {
 } from '../../text/blocks.ts';
 import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
 import { escapeText, formatCode, SLACK_LIMITS } from '../../text/mrkdwn.ts';
-import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
+import { type FormModel, type FormValues, isHostRetained, listFormHosts } from '../model.ts';
 
 export const HOSTS_BLOCK_ID = 'hosts';
 
@@ -132,10 +132,20 @@ function toHostOption({ name, address }: Host): PlainTextOption {
   return buildOption(name === address ? name : `${name} ${address}`, address);
 }
 
+/** Returns which hosts the user retains, and which offline hosts they want deleted nonetheless. */
+export function parseHosts(state: ViewState, form: FormModel): FormValues {
+  const retainedHosts = parseRetainedHosts(state, form);
+  const offlineHostsToDelete = listDeletableHosts(form)
+    .filter((host) => isOffline(host) && !retainedHosts.includes(host.address))
+    .map(({ address }) => address);
+
+  return { retainedHosts, offlineHostsToDelete };
+}
+
 /**
  * Returns the addresses to retain. Checkboxes mark hosts to delete, whereas the select marks hosts to retain.
  */
-export function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
+function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
   const addresses = listDeletableHosts(form).map(({ address }) => address);
   const selected = getSelectedValues(state, HOSTS_BLOCK_ID);
   return addresses.length > SLACK_LIMITS.checkboxOptions

@@ -124,3 +124,24 @@ it('records the off-peak hours, and warns about a shared host only if its other 
 it('finds a blocker in any cluster of a migration', () => {
   expect(listBlockers([orders, buildClusterFacts({ status: 'OPERATING' }), orders])).toHaveLength(1);
 });
+
+it.each([
+  { takeover: 'by a target', target: 'sh' },
+  { takeover: 'by hand', target: undefined },
+])('retains a host that has gone offline since the earlier request (takeover $takeover)', ({ target }) => {
+  const hosts = [buildExampleHost(1), buildExampleHost(2)];
+  const earlier = buildForm([[buildClusterFacts({ hosts })]], target);
+  const prefilled = { ...earlier.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
+  const current = buildClusterFacts({ hosts: hosts.with(1, { ...buildExampleHost(2), status: 'OFFLINE' }) });
+
+  const spec = toRequestSpec(buildForm([[current]], target, { values: prefilled }));
+
+  expect(spec.migrations).toMatchObject([[{ hostsToDelete: [{ id: 1 }], retainedHosts: [{ id: 2 }] }]]);
+});
+
+it('pauses a large request by default if the earlier form did not ask about a pause', () => {
+  const earlier = buildForm([[orders]]);
+  const prefilled = { ...earlier.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
+
+  expect(hasCanary(buildForm(Array(6).fill([orders]), undefined, { values: prefilled }))).toBe(true);
+});

@@ -6,6 +6,7 @@ import {
 } from '../../../../../src/slack/form/fields/fields.ts';
 import { renderTakeoverFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
+import { isHostRetained } from '../../../../../src/slack/form/model.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../../fixtures/clusters.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, enter } from '../../../../fixtures/forms.ts';
 
@@ -38,6 +39,7 @@ it('parses a valid form, and trims the reason but no secret', () => {
       target: 'bj',
       connectionMode: 'proxy',
       retainedHosts: [],
+      offlineHostsToDelete: [],
       reason: 'Abcdefghijk root-secre',
       start: { kind: 'off-peak' },
       pauseAfterFirst: true,
@@ -105,4 +107,16 @@ it('prefills a typed credential', () => {
   const { takeoverRequirements: offer } = buildFormOffering({ credentials: [], types: [] });
   const blocks = renderTakeoverFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
   expect(JSON.stringify(blocks)).toContain('"initial_value":"7"');
+});
+
+it.each([
+  { choice: 'selected', selected: '10.0.0.1 10.0.0.2', isRetained: false },
+  { choice: 'not selected', selected: '10.0.0.1', isRetained: true },
+])('deletes an offline host only on request (it is $choice)', ({ selected, isRetained }) => {
+  const offline = { ...buildExampleHost(2), status: 'OFFLINE' };
+  const shown = buildForm([[buildClusterFacts({ hosts: [buildExampleHost(1), offline] })]], 'sh');
+
+  const { values } = submit({ hosts: selected }, shown);
+
+  expect(isHostRetained({ ...shown, values }, offline)).toBe(isRetained);
 });
