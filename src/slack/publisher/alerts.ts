@@ -49,6 +49,8 @@ export interface Alert {
 }
 
 export const PAUSE_KEY = 'pause';
+/** The key of the alert about the publisher's own internal error. */
+export const PUBLISHER_KEY = 'publisher';
 
 /** Lists the open alerts of a request: its problems, the most severe first, its unapproved results and its pause. */
 export function listAlerts(request: MigrationRequest, view: RequestView, admins: readonly string[]): Alert[] {
@@ -149,7 +151,7 @@ export function createPublisherAlert(
 ): Alert {
   const mentions = formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...admins]);
   return {
-    key: 'publisher',
+    key: PUBLISHER_KEY,
     causes: [],
     migrations: [],
     needsReminders: true,

@@ -1,5 +1,5 @@
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
-import { it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
@@ -22,6 +22,10 @@ function startPublisher(story: Story, driver: StoryDriver) {
   const calls: string[] = [];
 
   async function receive(call: string, isUrgent?: () => boolean) {
+    if (condition === 'bug in a reply' && call.startsWith('post event')) {
+      throw new TypeError('A bug.');
+    }
+
     const [pattern = '', error] = condition.split(': ');
     if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
     isStalled = condition === 'stalls in the queue';
@@ -226,3 +230,35 @@ it.each([
     );
   }),
 );
+
+it.each([
+  { state: 'an open request', step: 'approve' },
+  { state: 'an ended request', step: 'cancel' },
+])('keeps one alert open for as long as a reply to $state fails', ({ step }) =>
+  runStory({}, (driver) => {
+    const story = startThreadStory();
+    const publish = startPublisher(story, driver);
+    const script = `${step} (bug in a reply) => post reply
+      1 min (bug in a reply) => nothing
+      1 min (bug in a reply) => nothing`;
+
+    return playThread(script, story, async (condition) => {
+      const calls = await publish(condition);
+      expect(calls.at(-1)).toBe('failure');
+      return calls.flatMap((call) => call.match(/^\w+ (?:reply|all-clear)/) ?? []);
+    });
+  }),
+);
+
+it('gives the all-clear for an ended request after the replies that had failed', () =>
+  runStory({}, (driver) => {
+    const story = startThreadStory();
+    const publish = startPublisher(story, driver);
+    const script = `0 min => post event GRACE
+      cancel (bug in a reply) => nothing
+      1 min => post event ADA, post all-clear ADA`;
+
+    return playThread(script, story, async (condition) =>
+      (await publish(condition)).filter((call) => /post (event|all-clear)/.test(call)),
+    );
+  }));
