@@ -40,7 +40,7 @@ export function renderForm(form: FormModel): RenderedModal {
   const buttons = { submit: targetError === undefined ? SUBMIT_LABEL : CHECK_AGAIN_LABEL, close: 'Cancel' };
   const title = selectPlural(listFormClusters(form).length, 'Move Out Cluster', 'Move Out Clusters');
   return {
-    view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
+    view: buildModal({ title, callbackId: FORM_CALLBACK_ID, blocks, ...buttons }),
     session: { ...form, kind: 'form' },
   };
 }

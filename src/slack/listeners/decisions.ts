@@ -119,7 +119,6 @@ function renderConfirmationModal(
       ...header,
       submit: header.title,
       close: CONFIRMATION_CLOSE_LABEL,
-      notifyOnClose: true,
       blocks,
     }),
     session: { kind: 'confirmation', userId, onSubmit: (state) => withRequestId(id, () => submit(state)) },

@@ -40,8 +40,8 @@ export function registerListeners(app: App, slack: ListenerContext): void {
   app.view<ViewSubmitAction>(FORM_CALLBACK_ID, (args) => handleFormSubmission(slack, args));
   app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, (args) => handleConfirmationSubmission(slack, args));
   app.view({ callback_id: /(?:)/, type: 'view_closed' }, async ({ ack, view }) => {
-    await ack();
     slack.modalSessions.delete(view.id);
+    await ack();
   });
 
   app.event('app_home_opened', async ({ event: { tab, user } }) => {

@@ -64,14 +64,15 @@ export async function openModal(
  * Replaces the view and session of an open modal. Resolves to `false` if the user has closed it.
  * If Slack rejects the view, the modal shows an error, because it would otherwise seem to load forever.
  */
-export function updateModal(
+export async function updateModal(
   slack: ListenerContext,
   viewId: string,
   { view, session }: RenderedModal,
 ): Promise<boolean> {
   // The session is stored first, because the user may submit as soon as the view appears.
   if (session !== undefined) slack.modalSessions.set(viewId, session);
-  return updateView(slack.clients, viewId, view).catch((error: unknown) => {
+
+  const isOpen = await updateView(slack.clients, viewId, view).catch((error: unknown) => {
     if (!isPermanentSlackError(error)) throw error;
     reportError(slack, 'modal', error);
     const header = { title: view.title.text, callbackId: 'notice' };
@@ -81,6 +82,9 @@ export function updateModal(
       renderTextModal(header, `${SEVERITY_ICONS.error} ${VIEW_REJECTED_MESSAGE}`),
     );
   });
+
+  if (!isOpen) slack.modalSessions.delete(viewId);
+  return isOpen;
 }
 
 /** Attaches an error to the last input, right above the submit button, so that the user's input is kept. */
@@ -124,7 +128,7 @@ function renderResponseView(
   const header = { title: 'Moveout', callbackId };
   if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
   const buttons = { submit: submit.text, close: close.text };
-  return withNotice(buildModal({ ...header, ...buttons, blocks, notifyOnClose: true }), text, title);
+  return withNotice(buildModal({ ...header, ...buttons, blocks }), text, title);
 }
 
 /** Slack shows field errors only for inputs of the submitted view, so any other reason becomes a notice. */
@@ -181,6 +185,20 @@ export async function ackWithPlaceholder(
   }
 }
 
+/** Runs `onSubmit`, and turns any error into a response for the user. */
+async function runSubmission(
+  slack: ListenerContext,
+  { body, view }: Pick<ViewSubmissionArgs, 'body' | 'view'>,
+  onSubmit: ConfirmationSession['onSubmit'],
+): Promise<ModalResponse | undefined> {
+  try {
+    return await onSubmit(view.state.values);
+  } catch (error) {
+    reportError(slack, 'submission', error, { user: body.user.id });
+    return toErrorResponse(view, formatActionError(error));
+  }
+}
+
 /**
  * Runs `onSubmit` for the modal's owner, and acknowledges the submission within Slack's deadline.
  *
@@ -200,24 +218,27 @@ export async function handleModalSubmission(
   if (session.isSubmitting) return ack(buildErrorAction(view, IGNORED_CLICK_MESSAGE));
   slack.modalSessions.set(view.id, { ...session, isSubmitting: true });
 
-  const submission = onSubmit(view.state.values).catch((error: unknown) => {
-    reportError(slack, 'submission', error, { user: userId });
-    return toErrorResponse(view, formatActionError(error));
-  });
+  const submission = runSubmission(slack, { body, view }, onSubmit);
   const isInTime = await pTimeout(
     submission.then(() => true),
     { milliseconds: ACK_DEADLINE_MS, message: false },
   );
-  if (!isInTime)
-    await ackWithPlaceholder(
-      slack,
-      { ack, view },
-      renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE), 'Please Wait…'),
+  if (!isInTime) {
+    const placeholder = renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE), 'Please Wait…');
+    // The submission continues even if the ack fails, so its result must still unlock the modal and be shown.
+    await ackWithPlaceholder(slack, { ack, view }, placeholder).catch((error: unknown) =>
+      reportError(slack, 'modal', error, { user: userId }),
     );
+  }
 
   const response = await submission;
-  if (response?.errors || response?.view) slack.modalSessions.set(view.id, response.session ?? session);
-  else slack.modalSessions.delete(view.id);
+  const isClosed = slack.modalSessions.get(view.id) === undefined;
+  if (!isClosed && (response?.errors || response?.view)) {
+    slack.modalSessions.set(view.id, response.session ?? session);
+  } else {
+    slack.modalSessions.delete(view.id);
+  }
+
   if (isInTime) return response === undefined ? ack() : ack(toResponseAction(view, response));
 
   const saved = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };

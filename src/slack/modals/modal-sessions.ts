@@ -50,15 +50,20 @@ export interface ModalSessionStore {
 }
 
 export function createModalSessionStore(): ModalSessionStore {
-  const sessions = new Map<string, ModalSession>();
+  const entries = new Map<string, { readonly session: ModalSession; readonly expiry: NodeJS.Timeout }>();
+
+  function release(viewId: string): void {
+    clearTimeout(entries.get(viewId)?.expiry);
+    entries.delete(viewId);
+  }
+
   return {
-    get: (viewId) => sessions.get(viewId),
+    get: (viewId) => entries.get(viewId)?.session,
     set(viewId, session) {
-      sessions.set(viewId, session);
-      setTimeout(() => {
-        if (sessions.get(viewId) === session) sessions.delete(viewId);
-      }, SESSION_TTL_MS).unref();
+      release(viewId);
+      const expiry = setTimeout(() => release(viewId), SESSION_TTL_MS).unref();
+      entries.set(viewId, { session, expiry });
     },
-    delete: (viewId) => void sessions.delete(viewId),
+    delete: release,
   };
 }

@@ -154,8 +154,6 @@ export function buildModal(options: {
   readonly blocks: ModalView['blocks'];
   readonly submit?: string;
   readonly close?: string;
-  /** Asks Slack for a `view_closed` event, so that the modal's session can be deleted. */
-  readonly notifyOnClose?: boolean;
 }): ModalView {
   return {
     type: 'modal',
@@ -164,7 +162,8 @@ export function buildModal(options: {
     close: buildPlainText(options.close ?? 'Close', SLACK_LIMITS.viewButton),
     blocks: options.blocks,
     ...(options.submit !== undefined && { submit: buildPlainText(options.submit, SLACK_LIMITS.viewButton) }),
-    ...(options.notifyOnClose && { notify_on_close: true }),
+    // Any view may have a session behind it, which is released when Slack reports that the modal was closed.
+    notify_on_close: true,
   };
 }
 

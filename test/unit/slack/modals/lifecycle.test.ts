@@ -6,7 +6,9 @@ import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
 import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
+import type { ModalResponse } from '../../../../src/slack/modals/modal-sessions.ts';
 import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
+import { failWith } from '../../../fixtures/engine.ts';
 import { createIdleSlack } from '../../../fixtures/slack.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
@@ -34,6 +36,8 @@ async function createSubmission(ackDelayMs: number | 'never', values = {}) {
     title: { text: 'Approve' },
     callback_id: 'form',
     blocks: [],
+    submit: null,
+    close: null,
     state: { values },
   };
   const args = { ack, body: { user: { id: 'U1' } }, view };
@@ -96,4 +100,70 @@ it('shows errors in a notice, in place of an earlier one, if one of them has no 
   await vi.advanceTimersByTimeAsync(1);
   expect(shown).toMatchObject([{ blocks, notify_on_close: true }]);
   expect(JSON.stringify(shown)).toContain('&lt;!here');
+});
+
+/** Creates an `onSubmit` that responds too late for the ack. */
+function respondSlowly(response: ModalResponse | undefined): () => Promise<ModalResponse | undefined> {
+  return () => new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1, response));
+}
+
+it('accepts another submission after the ack of a slow one has failed', async () => {
+  const { slack, args } = await createSubmission(0);
+  const ack = failWith(new Error('The socket is closed.'));
+  const onSubmit = vi.fn(async () => undefined);
+
+  await Promise.allSettled([
+    handleModalSubmission(slack, { ...args, ack }, respondSlowly(rejectInputs({ key: 'Short.' }))),
+    vi.advanceTimersByTimeAsync(10_000),
+  ]);
+  await handleModalSubmission(slack, { ...args, ack: vi.fn() }, onSubmit);
+
+  expect(onSubmit).toHaveBeenCalledOnce();
+});
+
+it('shows that a slow submission was saved although its ack has failed', async () => {
+  const { slack, shown, args } = await createSubmission(0);
+  const ack = failWith(new Error('The socket is closed.'));
+
+  await Promise.allSettled([
+    handleModalSubmission(slack, { ...args, ack }, respondSlowly(undefined)),
+    vi.advanceTimersByTimeAsync(10_000),
+  ]);
+
+  expect(JSON.stringify(shown)).toContain(slack.channel);
+  expect(slack.modalSessions.get('V1')).toBeUndefined();
+});
+
+it('accepts another submission after one has thrown synchronously', async () => {
+  const { slack, args } = await createSubmission(0);
+  Object.assign(args.view, { blocks: [{ type: 'input', block_id: 'key' }] });
+  const onSubmit = vi.fn(() => {
+    throw new TypeError('A bug.');
+  });
+
+  await Promise.allSettled([handleModalSubmission(slack, args, onSubmit)]);
+  await handleModalSubmission(slack, args, onSubmit);
+
+  expect(onSubmit).toHaveBeenCalledTimes(2);
+});
+
+it('does not restore the session of a modal that was closed during its submission', async () => {
+  const { slack, args } = await createSubmission(0);
+
+  await handleModalSubmission(slack, args, async () => {
+    slack.modalSessions.delete('V1');
+    return rejectInputs({ key: 'Short.' });
+  });
+
+  expect(slack.modalSessions.get('V1')).toBeUndefined();
+});
+
+it('keeps no session for a modal that was closed while it loaded', async () => {
+  const { slack, update } = await createSubmission(0);
+  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'not_found' }));
+  const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
+
+  await updateModal(slack, 'V1', { view: renderLoadingView(), session });
+
+  expect(slack.modalSessions.get('V1')).toBeUndefined();
 });
