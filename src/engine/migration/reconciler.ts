@@ -20,6 +20,12 @@ import { getTimeAfter } from '../time.ts';
 import { executeCommands } from './executor.ts';
 
 /**
+ * The most rounds of planning and executing between two waits. The longest real run is the setup of backups, which
+ * takes a few rounds for each tenant. Hosts are read and deleted together, so their number does not matter.
+ */
+const MAX_ROUNDS = 10_000;
+
+/**
  * Reconciles the migrations of one lane. They share a snapshot until one of them writes or runs a precheck.
  *
  * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
@@ -57,10 +63,21 @@ export async function reconcileMigrations(
   return toDueTime(waitMs);
 }
 
-async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
+/**
+ * Plans and executes one migration's commands until it has to wait.
+ *
+ * @throws An internal error if that takes more than {@link MAX_ROUNDS}.
+ */
+async function runMigration(
+  engine: EngineContext,
+  initial: Pass,
+  index: number,
+  lane: Lane,
+): Promise<{ pass: Pass; plan: Plan }> {
   let pass = initial;
   let needsPublishing = false;
-  for (;;) {
+
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const context = createPlannerContext(engine, pass, index);
     const { request } = context;
     const plan = planMigration(context, lane);
@@ -74,6 +91,8 @@ async function runMigration(engine: EngineContext, initial: Pass, index: number,
     }
     pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
   }
+
+  throw new Error(`The planner did not wait within ${MAX_ROUNDS} rounds for migration ${index}.`);
 }
 
 /** Logs how each OCP's response was classified, and the transition that was chosen. It names only codes. */

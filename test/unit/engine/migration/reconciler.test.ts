@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { assert, expect, it, vi } from 'vitest';
 import { failureSchema } from '../../../../src/domain/failure/failure.ts';
 import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
@@ -57,3 +57,29 @@ it.each([{ inconclusiveOcps: [] }, { missingClusters: [PAYMENTS] }, { locations:
     expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(2);
   },
 );
+
+it('ends with an internal error if the planner never gets to a wait', async () => {
+  const { engine, id, hz, sh, request, internalErrors } = await createIdleEngine([
+    APPROVAL,
+    { type: 'paused' },
+  ]);
+  hz.listClusters = async () => [];
+  sh.listClusters = async () => [];
+
+  // The migration differs at every read, so the planner keeps asking for a new snapshot.
+  let readCount = 0;
+  engine.requestStore.read = async () => {
+    readCount += 1;
+    assert(readCount < 20_000, 'The loop has no limit.');
+    const migrations = request.migrations.map((migration) => ({
+      ...migration,
+      history: { ...migration.history, changeSeq: readCount },
+    }));
+    return { request: { ...request, migrations }, events: [] };
+  };
+
+  const reconciled = internalErrors.track('waiting', id, () => reconcileMigrations(engine, id, 'waiting'));
+
+  await expect(reconciled).rejects.toThrow(/rounds/);
+  expect(internalErrors.isBlocking(id)).toBe(true);
+});
