@@ -1,4 +1,5 @@
 import type { RequestEvent } from '../domain/events/events.ts';
+import type { Decision } from '../domain/request/decision-log.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { LogFields, Logger } from '../ports/runtime.ts';
 
@@ -18,10 +19,45 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
       write(actor, 'request', allClusters, { source: spec.source, target: spec.target });
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
-  for (const { seq, by, action, clusters, followUps } of decisions) {
-    const closed = followUps?.map(({ kind, cluster = '', scope = '' }) =>
-      `${kind} ${cluster} ${scope}`.trim(),
-    );
-    if (seq > request.seq - events.length) write(by, action, clusters, { followUps: closed?.join(', ') });
+
+  const previousSeq = request.seq - events.length;
+  for (const decision of decisions.filter(({ seq }) => seq > previousSeq)) {
+    write(decision.by, decision.action, listCoveredClusters(decision, request), describeDecision(decision));
   }
+}
+
+/** Lists a new decision's clusters. One for the rest of the request also covers every migration that has not ended. */
+function listCoveredClusters(decision: Decision, { migrations }: MigrationRequest): readonly string[] {
+  if (!decision.coversRest) return decision.clusters;
+
+  const remaining = migrations
+    .filter(({ outcome }) => outcome === undefined)
+    .flatMap(({ clusters }) => clusters);
+  return [...new Set([...decision.clusters, ...remaining])];
+}
+
+/**
+ * Returns what the user accepted with a decision. A field that does not apply is `undefined`.
+ *
+ * A typed reason is left out, because it may contain a secret that was pasted by mistake.
+ */
+function describeDecision(decision: Decision): LogFields {
+  const followUps = decision.followUps?.map(({ kind, cluster = '', scope = '' }) =>
+    `${kind} ${cluster} ${scope}`.trim(),
+  );
+  const skipped = decision.skipped?.map(({ name, host }) =>
+    host === undefined ? name : `${name} (${host})`,
+  );
+
+  return {
+    followUps: joinIfAny(followUps),
+    coversRest: decision.coversRest || undefined,
+    skipped: joinIfAny(skipped),
+    waivedOcps: joinIfAny(decision.waivedOcps),
+    remainingHosts: joinIfAny(decision.remainingHosts),
+  };
+}
+
+function joinIfAny(items: readonly string[] = []): string | undefined {
+  return items.length === 0 ? undefined : items.join(', ');
 }

@@ -22,6 +22,10 @@ export interface Decision {
   readonly followUps?: readonly FollowUpRef[] | undefined;
   readonly coversRest?: boolean;
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
+  /** The names of the unreachable OCPs that the operator chose to continue without. */
+  readonly waivedOcps?: readonly string[] | undefined;
+  /** For Take Over Anyway, the names of the hosts that the source may still list. */
+  readonly remainingHosts?: readonly string[] | undefined;
 }
 
 /**
@@ -57,5 +61,16 @@ export function toDecision(
       coversRest: 'coversRest' in event,
     }),
     skipped: failed.filter(({ id }) => skip.includes(id)),
+    waivedOcps: getWaivedOcps(event),
+    remainingHosts: action === 'take-over-anyway' ? migration?.history.stall?.hosts : undefined,
   };
+}
+
+function getWaivedOcps(event: RequestEvent): readonly string[] | undefined {
+  if (event.type !== 'recovery-chosen') return undefined;
+
+  // A decision about backups only carries an earlier waiver along, which may be another operator's.
+  if (event.action === 'retry-backups' || event.action === 'skip-backups') return undefined;
+
+  return event.waivedOcps;
 }
