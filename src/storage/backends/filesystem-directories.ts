@@ -11,8 +11,14 @@ export async function ensurePrivateDirectory(path: string): Promise<void> {
   if (firstCreated !== undefined) await syncDirectory(dirname(path));
 }
 
-/** Flushes a directory's entries to disk, so that a rename or removal survives a power failure. */
+/**
+ * Flushes a directory's entries to disk, so that a rename or removal survives a power failure.
+ *
+ * It does nothing on Windows, where this flush fails with EPERM. A change still survives a crash of Moveout there.
+ */
 export async function syncDirectory(path: string): Promise<void> {
+  if (process.platform === 'win32') return;
+
   await using handle = await fs.open(path, 'r');
   await handle.sync();
 }

@@ -2,14 +2,18 @@
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import PQueue from 'p-queue';
-import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { getErrorCode, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions } from '../lease.ts';
 import { createLeaseNotHeldError, withWriteVerification } from './backend.ts';
 import { ensurePrivateDirectory, STAGING_DIRECTORY, syncDirectory } from './filesystem-directories.ts';
 import { ignoreErrorCode, wrapDiskErrors } from './filesystem-errors.ts';
 import { createFilesystemLeaseStore } from './filesystem-lease.ts';
+
+const FILE_IN_USE_CODES = ['EPERM', 'EBUSY'];
+const RENAME_RETRY_DELAYS_MS = [10, 20, 50, 100, 200, 400, 800];
 
 /** Opens a directory as a storage backend with its leader lease. */
 export function openFilesystemStorage(directory: string, options: LeaseOptions) {
@@ -45,7 +49,7 @@ export function createFilesystemBackend(
           await assertLeaseHeld();
         });
         await wrapDiskErrors(path, 'written', async () => {
-          await fs.rename(stagingPath, toFullPath(path));
+          await replaceFile(stagingPath, toFullPath(path));
           await syncDirectory(dirname(toFullPath(path)));
         }).catch((error: unknown) => {
           throw new WriteOutcomeUnknownError(error);
@@ -66,4 +70,25 @@ export function createFilesystemBackend(
         return entries.flatMap((entry) => (entry.isFile() ? [entry.name] : [])).sort();
       }),
   };
+}
+
+/**
+ * Renames a staged file to its final path, and retries briefly while either file is in use.
+ *
+ * Windows refuses to replace a file that is open, for example in one of Moveout's own reads or in a virus scanner.
+ * A retry cannot overwrite a new leader's data, because that leader first deletes the staged file.
+ */
+async function replaceFile(stagingPath: string, finalPath: string): Promise<void> {
+  for (const delayMs of RENAME_RETRY_DELAYS_MS) {
+    try {
+      await fs.rename(stagingPath, finalPath);
+      return;
+    } catch (error) {
+      if (!FILE_IN_USE_CODES.includes(getErrorCode(error))) throw error;
+    }
+
+    await sleep(delayMs);
+  }
+
+  await fs.rename(stagingPath, finalPath);
 }
