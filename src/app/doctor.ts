@@ -85,7 +85,8 @@ function createTlsWarnings(config: Config): DiagnosticCheck[] {
 }
 
 function listEndpoints({ ocps, data }: Pick<Config, 'data' | 'ocps'>) {
-  const database = tryParseUrl(data);
+  // A Windows path such as C:\data also parses as a URL.
+  const database = data.startsWith('mysql://') ? tryParseUrl(data) : undefined;
   return [
     ...ocps.map(({ name, url }) => ({ label: `OCP ${name}`, url })),
     ...(database === undefined ? [] : [{ label: 'the database', url: database }]),

@@ -36,6 +36,11 @@ it.each([
   expect(await Promise.all(warnings.map(({ run }) => run()))).toHaveLength(Number(expectsWarning));
 });
 
+it('does not take a Windows directory for an unencrypted database', () => {
+  const config = loadConfig({ MOVEOUT_DATA_DIR: 'C:\\moveout\\data' });
+  expect(createChecks({ config }).filter(({ name }) => name.startsWith('Connection'))).toEqual([]);
+});
+
 const SHOP = { id: 1, name: 'shop', obClusterId: 1, status: 'RUNNING', addresses: ['10.0.0.1'] };
 const HOST_OPTIONS = { credentials: [{ id: 1 }], types: [{ id: 1 }] };
 
