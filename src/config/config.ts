@@ -1,6 +1,6 @@
 /** Loads and validates Moveout's settings from the environment. */
 import { accessSync, constants, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import * as z from 'zod';
 import { formatSystemError } from '../lib/errors.ts';
 import { describeLeftoverQuotes } from '../lib/text.ts';
@@ -102,7 +102,7 @@ export const envSchema = policyEnvSchema.extend({
     .literal('yes', 'must be "yes". To turn practice mode off, remove the setting')
     .optional(),
   MOVEOUT_INVENTORY: z.string().optional(),
-  MOVEOUT_PASSWORD_COMMAND: createPatternSchema(/^\//, INVALID_PASSWORD_COMMAND).optional(),
+  MOVEOUT_PASSWORD_COMMAND: z.string().refine(isAbsolute, INVALID_PASSWORD_COMMAND).optional(),
   MOVEOUT_OCP_PACE_MS: createIntegerSchema(0, 600_000).default(1_000),
   MOVEOUT_LOCAL_PORT: portSchema.default(8_787),
   LOG_LEVEL: z.string().toLowerCase().pipe(z.enum(LOG_LEVELS, INVALID_LOG_LEVEL)).default('info'),
@@ -231,7 +231,7 @@ function findModeIssues(variables: Record<string, string>, hasOcps: boolean): st
 function findPasswordCommandIssues(variables: Record<string, string>): string[] {
   const program = variables.MOVEOUT_PASSWORD_COMMAND;
   // Practice mode never runs the command, and the schema reports a relative path.
-  if ('MOVEOUT_PRACTICE' in variables || !program?.startsWith('/')) return [];
+  if ('MOVEOUT_PRACTICE' in variables || program === undefined || !isAbsolute(program)) return [];
   try {
     accessSync(program, constants.X_OK);
     if (statSync(program).isFile()) return [];

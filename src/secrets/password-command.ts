@@ -1,5 +1,5 @@
 /** Fetches cluster passwords with MOVEOUT_PASSWORD_COMMAND, such as the CLI of a secret manager. */
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
@@ -11,6 +11,7 @@ import type { PasswordProvider } from '../ports/runtime.ts';
 const MAX_CONCURRENT_COMMANDS = 4;
 /** Long enough for a user to fill in the form. */
 const PREFETCH_TTL_MS = 10 * 60_000;
+const HAS_PROCESS_GROUPS = process.platform !== 'win32';
 
 /**
  * Creates a provider that runs `program` without a shell and uses its first line of output as the password.
@@ -55,7 +56,7 @@ export function createPasswordCommand(
   };
 }
 
-/** Returns the program's output. On failure or timeout, kills its process group. Errors never quote the output. */
+/** Returns the program's output. On failure or timeout, kills it. Errors never quote the output. */
 async function runCommand(
   program: string,
   args: readonly string[],
@@ -64,14 +65,14 @@ async function runCommand(
 ): Promise<string> {
   const child = spawn(program, args, {
     // This gives the child its own process group, so that its descendants can be killed with it.
-    detached: true,
+    detached: HAS_PROCESS_GROUPS,
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     output += text;
-    if (output.length > 65_536) killProcessGroup(child.pid);
+    if (output.length > 65_536) killCommand(child);
   });
   const message = `it took longer than ${milliseconds / 1_000} s`;
   try {
@@ -79,15 +80,23 @@ async function runCommand(
     if (code !== 0) throw new Error(`it exited with ${signal ?? `code ${code}`}`);
     return output;
   } catch (error) {
-    killProcessGroup(child.pid);
+    killCommand(child);
     child.stdout.destroy();
     throw error;
   }
 }
 
-function killProcessGroup(leaderPid: number | undefined): void {
+/** Kills a command and its descendants. On Windows, it kills only the command. */
+function killCommand(child: ChildProcess): void {
+  if (child.pid === undefined) return;
+
+  if (!HAS_PROCESS_GROUPS) {
+    child.kill('SIGKILL');
+    return;
+  }
+
   try {
-    if (leaderPid !== undefined) process.kill(-leaderPid, 'SIGKILL');
+    process.kill(-child.pid, 'SIGKILL');
   } catch {
     // The process group has already exited.
   }

@@ -1,0 +1,42 @@
+/** Runs Node.js as MOVEOUT_PASSWORD_COMMAND, because Windows cannot run shell scripts. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { loadConfig } from '../../../src/config/config.ts';
+import { getChildProcessEnv } from '../../../src/config/env.ts';
+import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+import { watchTimeouts } from '../../support/timeout-control.ts';
+
+const TIMEOUT_MS = 123_000;
+
+it('accepts an absolute path as this system writes it', () => {
+  const config = loadConfig({ MOVEOUT_PASSWORD_COMMAND: process.execPath });
+  expect(config.passwordCommand).toBe(process.execPath);
+});
+
+it('kills a program that takes too long', async () => {
+  const script = join(await createTempDir(), 'hang.cjs');
+  await writeFile(
+    script,
+    `require('node:fs').writeFileSync(__filename + '.pid', String(process.pid));
+    setTimeout(() => {}, ${TIMEOUT_MS});`,
+  );
+  const readPid = async () => Number(await readFile(`${script}.pid`, 'utf8'));
+  const expireTimeout = watchTimeouts(TIMEOUT_MS);
+  const readPassword = createPasswordCommand(process.execPath, getChildProcessEnv, TIMEOUT_MS);
+
+  // The OCP's name is the first argument, which Node.js takes for its script.
+  const result = readPassword(script, { name: 'pay', obClusterId: 7 }, 'root@sys').catch(String);
+  await expect.poll(readPid).toBeGreaterThan(0);
+  await expireTimeout();
+
+  expect(await result).toContain('PreconditionError');
+  await expect
+    .poll(() =>
+      readPid()
+        .then((pid) => process.kill(pid, 0))
+        .catch(String),
+    )
+    .toContain('ESRCH');
+});
