@@ -28,7 +28,8 @@ const reportSchema = z.object({
 
 const directory = await mkdtemp(join(tmpdir(), 'moveout-mutation-'));
 afterAll(() => rm(directory, { recursive: true }));
-await symlink(resolve('node_modules'), join(directory, 'node_modules'));
+// On Windows, a junction needs no special privilege. Other systems ignore the type.
+await symlink(resolve('node_modules'), join(directory, 'node_modules'), 'junction');
 
 const testFiles = (await readdir('test/acceptance'))
   .filter((name) => name.endsWith('.test.ts') && !name.startsWith('mutation'))

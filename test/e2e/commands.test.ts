@@ -42,6 +42,6 @@ it('lists the other requests when one is corrupt, and doctor names the corrupt f
   await mkdir(archive, { recursive: true });
   await writeFile(join(archive, 'MO-DAMAGE.json'), 'torn');
   expect(await runSubcommand('history')).toMatch(/loyalty:1007/);
-  expect(await runSubcommand('doctor')).toContain(`${archive}/MO-DAMAGE.json`);
+  expect(await runSubcommand('doctor')).toContain(`${app.dataDir}/archive/MO-DAMAGE.json`);
   await rm(join(archive, 'MO-DAMAGE.json'));
 });

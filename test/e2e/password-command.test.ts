@@ -7,6 +7,7 @@ import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
+import { skipWithout } from '../support/system-features.ts';
 
 const app = await startAppHarness({
   env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/fixtures/password.sh') },
@@ -25,7 +26,9 @@ async function fillAndSubmit(form: ModalDriver) {
   return form;
 }
 
-it('excludes a cluster whose password command fails, and migrates the other without logging its password', async () => {
+it('excludes a cluster whose password command fails, and migrates the other without logging its password', async (context) => {
+  skipWithout(context, 'executable scripts');
+
   await selectClusters(ada, 'payments', 'loyalty');
   const form = await fillAndSubmit(await waitForForm(ada));
   await form.waitForText(/loyalty.*code 3/);

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { toPosixPath } from '../support/posix-path.ts';
 
 const SRC = resolve('src');
 
@@ -101,6 +102,11 @@ function listSourceFiles(directory: string): string[] {
     .map((name) => join(directory, name));
 }
 
+/** Returns a file's path within src/, such as `engine/scheduler.ts`. */
+function toSourcePath(file: string): string {
+  return toPosixPath(relative(SRC, file));
+}
+
 function listImports(file: string): string[] {
   const pattern = /^\s*(?:import|export)\b[^'"]*?from\s+['"]([^'"]+)['"]|import\(['"]([^'"]+)['"]\)/gm;
   return [...readFileSync(file, 'utf8').matchAll(pattern)].map((match) => match[1] ?? match[2] ?? '');
@@ -113,10 +119,10 @@ function listViolations(file: string, { name, imports, packages }: Layer): strin
   return listImports(file)
     .filter((specifier) => {
       if (!specifier.startsWith('.')) return packages !== undefined && !packages.includes(specifier);
-      const target = relative(SRC, resolve(file, '..', specifier));
+      const target = toSourcePath(resolve(file, '..', specifier));
       return ![name, 'lib', ...imports].some((allowed) => isWithin(target, allowed));
     })
-    .map((specifier) => `${relative(SRC, file)} -> ${specifier}`);
+    .map((specifier) => `${toSourcePath(file)} -> ${specifier}`);
 }
 
 describe('layers', () => {
@@ -136,7 +142,7 @@ describe('layers', () => {
 
   it('assigns every source file to a layer', () => {
     const prefixes = [...LAYERS.map(({ name }) => name), ...COMPOSITION];
-    const files = listSourceFiles(SRC).map((file) => relative(SRC, file));
+    const files = listSourceFiles(SRC).map((file) => toSourcePath(file));
     expect(files.filter((file) => !prefixes.some((prefix) => isWithin(file, prefix)))).toEqual([]);
   });
 
@@ -151,7 +157,7 @@ describe('layers', () => {
   it('reads the environment only in config', () => {
     const readers = listSourceFiles(SRC)
       .filter((file) => readFileSync(file, 'utf8').includes('process.env'))
-      .map((file) => relative(SRC, file));
+      .map((file) => toSourcePath(file));
     expect(readers).not.toEqual([]);
     expect(readers.filter((file) => !isWithin(file, 'config'))).toEqual([]);
   });

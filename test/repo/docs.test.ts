@@ -1,6 +1,6 @@
 /** Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import moveout from '../../package.json' with { type: 'json' };
 import { createProgram } from '../../src/cli/program.ts';
@@ -112,7 +112,7 @@ describe('the documentation', () => {
 
   it('links every page from the index', () => {
     const linked = listLocalLinks(readText('docs/README.md')).map((link) =>
-      join('docs', link.replace(/#.*/, '')),
+      posix.join('docs', link.replace(/#.*/, '')),
     );
     const paths = pages.map(({ path }) => path).filter((path) => !/^(docs\/)?README\.md$/.test(path));
     expect(paths.filter((path) => !linked.includes(path))).toEqual([]);

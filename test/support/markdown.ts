@@ -1,6 +1,7 @@
 /** Reads the documentation's Markdown, as far as the tests of the documentation need it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { toPosixPath } from './posix-path.ts';
 
 const FENCED_BLOCK = /^( *)(`{3,}|~{3,}).*\n([\s\S]*?)^ *\2 *$/gm;
 /** Matches bold text, which may end in italic text. */
@@ -9,7 +10,7 @@ const BOLD = /\*\*(.+?)\*\*(?!\*)/g;
 /** Reads the README and every Markdown file under docs/. */
 export function readDocumentation(): { readonly path: string; readonly text: string }[] {
   const names = readdirSync('docs', { recursive: true, encoding: 'utf8' });
-  return ['README.md', ...names.map((name) => join('docs', name))]
+  return ['README.md', ...names.map((name) => toPosixPath(join('docs', name)))]
     .filter((path) => path.endsWith('.md'))
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 }

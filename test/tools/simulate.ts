@@ -69,9 +69,13 @@ function typeCheckScenario(text: string): string {
   const type = `import(${JSON.stringify(resolve('test/simulation/scenario.ts'))}).Scenario`;
   writeFileSync(file, `export const scenario: ${type} = ${text};`);
   const options = ['--ignoreConfig', '--noEmit', '--allowImportingTsExtensions', '--skipLibCheck'];
-  const { stdout } = spawnSync('npx', ['tsc', ...options, '--module', 'nodenext', file], {
-    encoding: 'utf8',
-  });
+  const { stdout } = spawnSync(
+    process.execPath,
+    ['node_modules/typescript/bin/tsc', ...options, '--module', 'nodenext', file],
+    {
+      encoding: 'utf8',
+    },
+  );
   rmSync(dirname(file), { recursive: true });
   return [...stdout.matchAll(/scenario\.mts\(.*?: error \w+: (.*)/g)]
     .map(([, message]) => message)

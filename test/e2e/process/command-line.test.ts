@@ -5,10 +5,13 @@ import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
 import { runInProcess } from '../../support/run-program.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { startCommand } from './command.ts';
 
-it('is executable, and prints its version', () => {
+it('is executable, and prints its version', (context) => {
+  skipWithout(context, 'executable scripts');
+
   expect(execFileSync(moveout.bin.moveout, ['--version'], { encoding: 'utf8' })).toBe(`${moveout.version}\n`);
 });
 
@@ -68,7 +71,7 @@ it.each([
     'verify hunter --env .env',
     'NODE_OPTIONS=x\nOCP_PASSWORD=hunter',
     2,
-    /^Warning: NODE_OPTIONS.*\/\*\*\* does not exist/s,
+    /^Warning: NODE_OPTIONS.*[/\\]\*\*\* does not exist/s,
   ],
 ])('loads .env only if told to, in "%s"', async (line, text, code, output) => {
   const { exited, stdout, stderr } = await startCommand(line, {}, { '.env': text });
@@ -78,7 +81,7 @@ it.each([
 
 it.each([
   ['--env DIR/missing', /missing: no such file/],
-  ['verify', /\/data does not exist/],
+  ['verify', /[/\\]data does not exist/],
   ['verify --sign DIR/missing', /missing does not exist/],
   ['verify DIR', /contains no Moveout data/],
   ['verify package.json', /is not a directory/],

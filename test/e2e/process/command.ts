@@ -15,13 +15,13 @@ export const OFFLINE_SLACK = {
   OCP_NAMES: 'example',
 };
 
-/** Starts a command in a new directory that contains `files`, and also serves as its TMPDIR. */
+/** Starts a command in a new directory that contains `files`, and also serves as its temporary directory. */
 export async function startCommand(line: string, env = {}, files: Record<string, string> = {}) {
   const cwd = await createTempDir();
   for (const [name, text] of Object.entries(files)) await writeFile(join(cwd, name), text);
   const child = spawn(process.execPath, [resolve('dist/main.js'), ...line.split(' ')], {
     cwd,
-    env: { TMPDIR: cwd, MOVEOUT_LOCAL_PORT: '0', OCP_PORT: '0', ...env },
+    env: { TMPDIR: cwd, TEMP: cwd, MOVEOUT_LOCAL_PORT: '0', OCP_PORT: '0', ...env },
   });
   const watched = watchProcess(child);
   onTestFinished(async () => {

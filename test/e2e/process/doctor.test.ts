@@ -10,6 +10,7 @@ import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { snapshotDirectory } from '../../support/directory-snapshot.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { serveExampleOcps } from '../../support/test-app.ts';
 import { preload, startCommand } from './command.ts';
@@ -106,7 +107,9 @@ it.each(['docs/installation.md', 'docs/operations.md'])(
   },
 );
 
-it('opens no socket and changes no file next to a running bot', async () => {
+it('opens no socket and changes no file next to a running bot', async (context) => {
+  skipWithout(context, 'signals');
+
   const logRequests = `import { subscribe } from 'node:diagnostics_channel';
     subscribe('undici:client:sendHeaders', ({ headers }) => console.error(headers));`;
   const env = { ...(await createSetup()).env, ...preload(logRequests) };
@@ -150,7 +153,7 @@ it('reports several mistakes at once, each with its setting and without secrets'
   const report = await runDoctorInProcess({ ...env, ...mistakes });
   expect(report).toMatchObject({
     code: 1,
-    failed: ['Slack channel', `Storage (${parent}/xoxb-***)`, 'OCP hz', 'OCP sh'],
+    failed: ['Slack channel', `Storage (${join(parent, 'xoxb-***')})`, 'OCP hz', 'OCP sh'],
   });
   for (const setting of Object.keys(mistakes)) expect(report.output).toContain(setting);
   expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-\w|xapp-/);

@@ -5,10 +5,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { CHANNEL } from '../../support/app-harness.ts';
 import type { WatchedProcess } from '../../support/bot-process.ts';
 import { startSlackProcess } from '../../support/slack-process.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { startCommand } from './command.ts';
 
-it('keeps a second process on standby until the leader exits', async () => {
+it('keeps a second process on standby until the leader exits', async (context) => {
+  skipWithout(context, 'signals');
+
   const slack = await startSlackProcess();
   onTestFinished(() => slack.process.kill('SIGKILL'));
   const env = {

@@ -7,11 +7,14 @@ import { submitMoveOutForm } from '../../support/app-harness.ts';
 import { findFreePort } from '../../support/free-port.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
 
-it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async () => {
+it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async (context) => {
+  skipWithout(context, 'signals');
+
   // Only an observation's reports have `presence`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
   const script = `const { reduce } = Array.prototype;
     Array.prototype.reduce = function (...args) {

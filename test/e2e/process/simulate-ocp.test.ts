@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseEnvFile } from '../../../src/config/env-file.ts';
 import { runDoctorInProcess } from '../../support/run-doctor.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { startCommand } from './command.ts';
 
 it('prints settings that pass doctor in practice mode, and names OCP_PORT if that is in use', async () => {
@@ -14,6 +15,14 @@ it('prints settings that pass doctor in practice mode, and names OCP_PORT if tha
 
   const second = await startCommand('simulate-ocp', { OCP_PORT: new URL(response.url).port });
   await second.waitForOutput(/EADDRINUSE.*Set OCP_PORT/);
+  expect(await second.exited).toMatchObject({ code: 1 });
+});
+
+it('exits successfully on SIGTERM', async (context) => {
+  skipWithout(context, 'signals');
+
+  const server = await startCommand('simulate-ocp', { OCP_PASSWORD: 'password' });
+  await server.waitForOutput(/OCP_SH_CREDENTIAL_EXPORT=/);
   server.kill('SIGTERM');
-  expect([await server.exited, await second.exited]).toMatchObject([{ code: 0 }, { code: 1 }]);
+  expect(await server.exited).toMatchObject({ code: 0 });
 });

@@ -9,13 +9,16 @@ import { spawnBot } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { startStubOcpServer } from '../../support/stub-server.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { OFFLINE_SLACK, preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
 const EXIT_SUCCESS = { code: 0, signal: null };
 
-it('moves a cluster out using only the build, and removes its temporary files on exit', async () => {
+it('moves a cluster out using only the build, and removes its temporary files on exit', async (context) => {
+  skipWithout(context, 'signals');
+
   const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   const tempDir = await createTempDir();
@@ -38,7 +41,9 @@ it('moves a cluster out using only the build, and removes its temporary files on
   expect(await readdir(tempDir)).toEqual([]);
 });
 
-it('only points to a nearby .env, prints plain warnings in the demo, and cleans up if Ctrl+C arrives twice', async () => {
+it('only points to a nearby .env, prints plain warnings in the demo, and cleans up if Ctrl+C arrives twice', async (context) => {
+  skipWithout(context, 'signals');
+
   // Two real signals could be merged into one, or the second could come after the shutdown.
   const repeat = preload(`process.once('SIGINT', () => process.emit('SIGINT', 'SIGINT'));`);
   const demo = await startCommand(
@@ -65,8 +70,8 @@ it('warns that the demo uses another port if the configured one is busy', async 
 it.each([
   [
     'practice mode cannot create its temporary directory',
-    { ...OFFLINE_SLACK, MOVEOUT_PRACTICE: 'yes', TMPDIR: 'hunter', OCP_PASSWORD: 'hunter' },
-    /^.*ENOENT.*\*\*\*\/moveout-/,
+    { ...OFFLINE_SLACK, MOVEOUT_PRACTICE: 'yes', TMPDIR: 'hunter', TEMP: 'hunter', OCP_PASSWORD: 'hunter' },
+    /^.*ENOENT.*\*\*\*[/\\]moveout-/,
   ],
   [
     'it cannot listen on its monitoring address',

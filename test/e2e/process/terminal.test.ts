@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
 it.each([
@@ -15,7 +16,9 @@ it.each([
   expect({ ...(await command.exited), stderr: command.stderr() }).toMatchObject({ code, stderr: '' });
 });
 
-it('loses no log line to a slow reader', async () => {
+it('loses no log line to a slow reader', async (context) => {
+  skipWithout(context, 'non-blocking pipes');
+
   // The pipe is full before Moveout logs its first line.
   const fullPipe = preload(`import { write } from 'node:fs';
     setInterval(() => write(process.stderr.fd, '.'.repeat(200_000), () => {}), 10);`);

@@ -19,7 +19,7 @@ function runVerify(cwd: string, args: readonly string[], keyFile = '', slack = {
   // By default, no Slack tokens are set, as on a machine where someone inspects a copy of the data.
   const env = { ...process.env, ...slack, MOVEOUT_KEY_FILE: keyFile, NODE_ENV: 'production' };
   return new Promise((resolve) =>
-    execFile('node', ['dist/main.js', 'verify', ...args], { cwd, env }, (error, stdout, stderr) =>
+    execFile(process.execPath, ['dist/main.js', 'verify', ...args], { cwd, env }, (error, stdout, stderr) =>
       resolve(`${error?.code ?? 0} ${stdout}${stderr}`),
     ),
   );

@@ -9,6 +9,7 @@ import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { ADA, buildClusterSpec, buildRequest } from '../../fixtures/requests.ts';
 import { findFreePort } from '../../support/free-port.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 async function prepareApp(env = {}) {
@@ -44,7 +45,9 @@ it('calls no OCP and sends no file without the lease, but still looks up users',
   expect(await context.users.checkRole(ADA, 'requester')).toBeUndefined();
 });
 
-it("checks hourly in the configured time zone, ignores clock changes in timeouts, and hides Moveout's settings from the password command", async () => {
+it("checks hourly in the configured time zone, ignores clock changes in timeouts, and hides Moveout's settings from the password command", async (testContext) => {
+  skipWithout(testContext, 'executable scripts');
+
   const program = `${await createTempDir()}/password`;
   await writeFile(program, '#!/bin/sh\necho "$1$SLACK_BOT_TOKEN"', { mode: 0o700 });
   vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');

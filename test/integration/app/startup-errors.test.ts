@@ -36,7 +36,8 @@ function buildPracticeEnv(url: string): Environment {
 it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
   [
     'the data directory is a file',
-    /ENOTDIR.*set MOVEOUT_DATA_DIR/,
+    // Windows reports EEXIST.
+    /(ENOTDIR|EEXIST).*set MOVEOUT_DATA_DIR/,
     (directory) => writeFile(directory, '').then(() => ({})),
   ],
   [

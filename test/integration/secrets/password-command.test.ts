@@ -1,12 +1,14 @@
 /** Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 import { watchTimeouts } from '../../support/timeout-control.ts';
 
+beforeEach((context) => skipWithout(context, 'executable scripts'));
 afterEach(() => vi.unstubAllEnvs());
 
 const PAY = { name: 'pay', obClusterId: 7 };
@@ -27,7 +29,9 @@ it("uses the first line of output as it is, and passes on the environment withou
   expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' ä hz $(pay) 7 root@sys vault ');
 });
 
-it('kills a command and its children after ten seconds, even if they ignore signals', async () => {
+it('kills a command and its children after ten seconds, even if they ignore signals', async (context) => {
+  skipWithout(context, '/proc');
+
   const { folder, program } = await createCommand(
     `trap '' TERM INT HUP\n(trap '' TERM INT HUP; while :; do sleep 1; done) & echo $! > child\necho $$ > self\nwait`,
   );

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { ConfigError } from '../../../src/config/env.ts';
 import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
+import { skipWithout } from '../../support/system-features.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const WORKSPACE = `SLACK_BOT_TOKEN=xoxb-hidden SLACK_APP_TOKEN=xapp-hidden MOVEOUT_CHANNEL=C1 OCP_NAMES=hz,hz-2
@@ -53,7 +55,7 @@ it('reads the settings of a workspace, and collects every secret that must be ma
   const config = load(`MOVEOUT_DATABASE_URL=${database} MOVEOUT_DATA_DIR=/x MOVEOUT_KEY_FILE=${PEM_FILE}
     MOVEOUT_APPROVALS=4 MOVEOUT_APPROVERS=S1 U1,S2,U1, MOVEOUT_REQUESTERS=W2 MOVEOUT_ADMINS=U3, S3,
     MOVEOUT_APPROVAL_TTL=90m MOVEOUT_FREEZE=2026-11-11 MOVEOUT_TIMEZONE=Asia/Shanghai
-    MOVEOUT_PASSWORD_COMMAND=/bin/sh MOVEOUT_METRICS_PORT=0 MOVEOUT_METRICS_HOST=:: NODE_ENV=production
+    MOVEOUT_PASSWORD_COMMAND=${process.execPath} MOVEOUT_METRICS_PORT=0 MOVEOUT_METRICS_HOST=:: NODE_ENV=production
     https_proxy=invalid HTTPS_PROXY=http://upper:1 no_proxy=lower NO_PROXY=upper OCP_API_URL=of another program
     OCP_HZ_CA_FILE=${PEM_FILE} OCP_HZ_PROXY=http://me:a%2Fb+c@proxy OCP_HZ_CONSOLE_URL=https://console/a<b>/?#
     OCP_HZ_CREDENTIAL_EXPORT=/x/{obClusterId}?n={clusterName} all_proxy=me:x:y@z@proxy`);
@@ -66,7 +68,7 @@ it('reads the settings of a workspace, and collects every secret that must be ma
     admins: ['U3', 'S3'],
     approvalTtlMs: 5_400_000,
     calendar: { freeze: [{ from: new Date('2026-11-10T16:00Z'), to: new Date('2026-11-11T16:00Z') }] },
-    passwordCommand: '/bin/sh',
+    passwordCommand: process.execPath,
     hasPlainLog: false,
     slack: { proxy: { url: 'http://upper:1', except: 'upper' } },
     consoles: { hz: 'https://console/a%3Cb%3E', 'hz-2': 'http://hz2:8080' },
@@ -102,7 +104,11 @@ it('gives practice mode read-only OCPs, no consoles and no password command', ()
 });
 
 it.each([
-  ['OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/moveout', 'data', '/x/example'],
+  [
+    'OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/moveout',
+    'data',
+    join('/x', 'example'),
+  ],
   ['https_proxy=http://lower:1 no_proxy=lower', 'slack.proxy', { url: 'http://lower:1', except: 'lower' }],
   ['OCP_HZ_2_URL=https://sh/ocp//', 'consoles.hz-2', 'https://sh/ocp'],
   ['LOG_LEVEL=WARN', 'logLevel', 'warn'],
@@ -185,7 +191,6 @@ it.each([
   '\u00A0OCP_HZ_PROXY=http://proxy:1',
   'MOVEOUT_KEY_FILE=/dev/null',
   'MOVEOUT_PASSWORD_COMMAND=password.sh',
-  'MOVEOUT_PASSWORD_COMMAND=/etc/passwd',
   'MOVEOUT_PASSWORD_COMMAND=/etc',
   'MOVEOUT_PASSWORD_COMMAND=/bin/sh get',
   'MOVEOUT_METRICS_PORT=65536',
@@ -222,6 +227,13 @@ it.each([
   "OCP_HZ_ACCESS_KEY_SECRET='hidden'",
 ])('rejects %s, and names the first of these settings', (changes) => {
   expect(listIssues(changes).map(findSettingName)).toEqual([findSettingName(changes)]);
+});
+
+it('rejects a password command that is not executable', (context) => {
+  skipWithout(context, 'file modes');
+
+  const issues = listIssues('MOVEOUT_PASSWORD_COMMAND=/etc/passwd');
+  expect(issues.map(findSettingName)).toEqual(['MOVEOUT_PASSWORD_COMMAND']);
 });
 
 it.each([

@@ -8,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { signRequest } from '../../../../src/ocp/http/auth.ts';
 import { replaceBuiltin } from '../../../support/builtin-mock.ts';
 import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
+import { toPosixPath } from '../../../support/posix-path.ts';
 import {
   captureOcpError,
   dropConnection,
@@ -194,6 +195,7 @@ it('lets no write of a read-only client leave the process', async () => {
 it('is the only module that can call an OCP', () => {
   const httpCallPattern = /\bfetch\(|from 'undici'|import \{[^}]*\brequest\b[^}]*\} from 'node:https?'/;
   const senders = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map(toPosixPath)
     .filter((file) => /^(ocp|engine|domain|ports|app|practice|simulators\/ocp)\/.*\.ts$/.test(file))
     .filter((file) => httpCallPattern.test(readFileSync(`src/${file}`, 'utf8')));
   expect(senders).toEqual(['ocp/http/transport.ts']);

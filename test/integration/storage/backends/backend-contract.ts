@@ -5,6 +5,7 @@ import { openRequestStore, verifyRequests } from '../../../../src/storage/reques
 import { openStorage } from '../../../../src/storage/storage.ts';
 import { appendToRequest, buildCanceledEvent, buildRequestedEvent } from '../../../fixtures/requests.ts';
 import { watchProcess } from '../../../support/bot-process.ts';
+import { skipWithout } from '../../../support/system-features.ts';
 
 /** A short lease expires during a test, and a long one does not. */
 const [SHORT_TTL_SECONDS, LONG_TTL_SECONDS] = [2, 600];
@@ -72,7 +73,9 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await openAsLeader(location, { secret: 'second' });
     });
 
-    it('takes the lease from a killed or suspended leader, which writes nothing and exits if it resumes', async () => {
+    it('takes the lease from a killed or suspended leader, which writes nothing and exits if it resumes', async (context) => {
+      skipWithout(context, 'signals');
+
       const location = await createLocation();
       const killed = await spawnLeaseHolder(location);
       killed.kill('SIGKILL');

@@ -8,6 +8,7 @@ import { createFilesystemBackend } from '../../../../src/storage/backends/filesy
 import { createFilesystemLeaseStore } from '../../../../src/storage/backends/filesystem-lease.ts';
 import { openRequestStore } from '../../../../src/storage/request-store.ts';
 import { replaceBuiltin } from '../../../support/builtin-mock.ts';
+import { skipWithout } from '../../../support/system-features.ts';
 import { createTempDir } from '../../../support/temp-directory.ts';
 import { describeStorageContract, openAsLeader } from './backend-contract.ts';
 
@@ -18,7 +19,9 @@ beforeEach(async () => {
 
 describeStorageContract('the filesystem backend', async () => `${directory}/deep/data`);
 
-it('restricts access to the owner, and removes partial writes left by a crash', async () => {
+it('restricts access to the owner, and removes partial writes left by a crash', async (context) => {
+  skipWithout(context, 'file modes');
+
   directory += '/data';
   const previous = await openAsLeader(directory);
   await previous.backend.write('active/a', 'whole');
@@ -48,7 +51,9 @@ it('flushes a file, and then checks the lease right before the rename', async ()
   expect(write.mock.lastCall?.[2]).toHaveProperty('flush', true);
 });
 
-it('flushes the directory that a new folder, a write or a removal has changed', async () => {
+it('flushes the directory that a new folder, a write or a removal has changed', async (context) => {
+  skipWithout(context, 'directory flushes');
+
   const backend = createFilesystemBackend(directory, () => true);
   await backend.write('a', '');
   const open = vi.fn(fs.open);
@@ -62,7 +67,9 @@ it('flushes the directory that a new folder, a write or a removal has changed', 
   ]);
 });
 
-it('takes an unlocked lease for dead only if it is whole and from this machine', async () => {
+it('takes an unlocked lease for dead only if it is whole and from this machine', async (context) => {
+  skipWithout(context, 'flock');
+
   await openAsLeader(directory);
   const standby = createFilesystemLeaseStore(directory, '');
   const text = await readFile(`${directory}/lease-1`, 'utf8');
@@ -87,7 +94,9 @@ it('denies the lease to a process that read it before others acquired it', async
   await second.release();
 });
 
-it('rejects writes once its lease file is deleted, and does not release the lease of its successor', async () => {
+it('rejects writes once its lease file is deleted, and does not release the lease of its successor', async (context) => {
+  skipWithout(context, 'immediate deletion of open files');
+
   const { backend, close } = await openAsLeader(directory);
   await rm(`${directory}/lease-1`);
   await expect(backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
@@ -97,7 +106,9 @@ it('rejects writes once its lease file is deleted, and does not release the leas
   await next.backend.write('a', 'ours');
 });
 
-it('names the path in a disk error, and reads a file back after a failed rename or flush', async () => {
+it('names the path in a disk error, and reads a file back after a failed rename or flush', async (context) => {
+  skipWithout(context, 'directory flushes');
+
   const { backend } = await openAsLeader(directory);
   await writeFile(join(directory, 'active'), 'in the way');
   await expect(backend.write('active/a', '')).rejects.toThrow(/cannot be written: active\/a: .+ \(E\w+\)\.$/);
