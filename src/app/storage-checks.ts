@@ -43,6 +43,7 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
 async function checkDirectory(backend: StorageBackend, hasLease: boolean): Promise<CheckOutcome> {
   await assertDirectoryAccess(backend.location);
   const outcome = await checkRecords(backend);
+  // The lease holder is the service itself, so its own access is what counts.
   if (hasLease) return outcome;
 
   // In a terminal, doctor may run with sudo, and then its own access says nothing about the service's.

@@ -12,12 +12,16 @@ const SECRET_NAME_PATTERN = new RegExp(SECRET_NAME, 'i');
 /** Spaces and quotes, which may be escaped for JSON, HTML or a URL. */
 const PADDING = String.raw`(?:[\s"'\\]|u002[27]|&#?\w+;|%2[027]|%5C)*`;
 
-/** MySQL's "(using password: YES)", and a cluster key such as `secrets:1001`, only look like assignments. */
-const HARMLESS_ENDING = String.raw`: (?:YES|NO)\)|(?<!password|passwd|pwd):\d+\.?(?:\s|$)`;
+/** MySQL's "(using password: YES)" only looks like an assignment. */
+const MYSQL_PASSWORD_FLAG = String.raw`: (?:YES|NO)\)`;
+/** So does the ID in a cluster key such as `secrets:1001`. But `password:1234` counts as a secret. */
+const CLUSTER_KEY_ID = String.raw`(?<!password|passwd|phrase|pwd|key):\d+\.?(?:\s|$)`;
 
 const SECRET_LABELS = [
   // An assignment, such as `password=` or `\"secretKey\":`.
-  String.raw`${SECRET_NAME}\w{0,40}(?!${HARMLESS_ENDING})${PADDING}(?:[=:]|%3[AD])`,
+  String.raw`${SECRET_NAME}\w{0,40}(?!${MYSQL_PASSWORD_FLAG}|${CLUSTER_KEY_ID})${PADDING}(?:[=:]|%3[AD])`,
+  // "Pass" is also an ordinary word, so it counts only as in `pass=` or `"rootPass":`.
+  String.raw`pass(?:=|\\*["']\s*:)`,
   // SQL statements.
   String.raw`identified(?:\s|\\+[nrt])+(?:by|with)\b\s*`,
   String.raw`\bset\s+password\s+for\s`,

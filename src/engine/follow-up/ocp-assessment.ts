@@ -12,7 +12,6 @@ import { readListing } from '../../domain/observation/presence.ts';
 import type { Snapshot } from '../../domain/observation/snapshot.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';
 import { isSettled } from '../../domain/request/request.ts';
-import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
@@ -23,12 +22,8 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   const active = await requestStore.listActive();
   const ended = await requestStore.listEnded(Number.POSITIVE_INFINITY);
 
-  // A target gets as much time as in a migration. Without its list, the clusters that it took over would seem lost.
-  const targets = [...active, ...ended].map(({ spec }) => spec.target);
-  const ocps = engine.ocps.map(({ name }) => ({
-    ocp: name,
-    timeoutMs: name === ocp.name || targets.includes(name) ? undefined : COMMAND_TIMEOUT_MS,
-  }));
+  // Each OCP gets as much time as in a migration. Without its list, the clusters that it took over would seem lost.
+  const ocps = engine.ocps.map(({ name }) => ({ ocp: name }));
   const readLists = (snapshot: Snapshot) => ({
     listed: listManagedClusters(readEach(ocps, (source) => readListing(snapshot, source))),
     clusters: read(snapshot, { kind: 'clusters', ocp: ocp.name }),

@@ -22,7 +22,10 @@ const EXCEPTION_PREFIX_PATTERN = new RegExp(`^(?:Caused by: )?(?:${EXCEPTION_CLA
 /** Captures OCP's own description of an error that it expected. */
 const FAILED_MESSAGE_PATTERN = new RegExp(`failedMessage=(.*?)(?:${TRACE_START}|$)`, 's');
 /** Matches a dump of the subtask's variables. Their values may contain brackets, so a bracket does not end it. */
-const CONTEXT_PATTERN = new RegExp(String.raw`\bContext[({].*?(?=, failedMessage=|${TRACE_START}|$)`, 'gs');
+const CONTEXT_PATTERN = new RegExp(
+  String.raw`\b\w*Context[({].*?(?=, failedMessage=|${TRACE_START}|$)`,
+  'gs',
+);
 
 const NOISE_PATTERNS = [
   /^\s*$/,
@@ -52,6 +55,8 @@ export function parseSubtaskFailure(log: string, mask: (text: string) => string)
 
   // The whole entry is searched for labels, because a cause may repeat a secret without its label.
   if (hasSecretLabel(entry) || hasSecretName(reason)) return { ...classification };
+  // The rest of this reason was removed with the subtask's variables.
+  if (reason.endsWith('context=')) return { ...classification };
 
   const detail = mask(reason).replaceAll('\n', ' ').trim().slice(0, MAX_REASON_LENGTH);
   return { detail, ...classification };
