@@ -109,7 +109,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
         ? 'Pause Request'
         : formatMigrationLabel(status, (name) => `Pause After ${name}`),
     shortLabel: () => 'Pause After This Cluster',
-    report: () => 'paused the queued migrations.',
+    report: () => 'paused the request.',
   },
   resume: {
     label(status) {

@@ -8,7 +8,7 @@ import {
 } from '../../domain/status/status.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatLastProblem, formatSetback } from './cluster-notes.ts';
-import { formatTimeAgo } from './dates.ts';
+import { formatTime, formatTimeAgo } from './dates.ts';
 import { formatFollowUpSteps } from './follow-ups.ts';
 import { formatOcpLink } from './links.ts';
 import { formatClusters, selectPlural } from './lists.ts';
@@ -57,7 +57,10 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   if (pause.reason === 'operator')
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
-      decision: `Click ${resume} when the migration should continue.`,
+      decision: compact([
+        `Click ${resume} when the migration should continue.`,
+        status.startsAt && `It will not start before ${formatTime(status.startsAt, view)}.`,
+      ]).join(' '),
     };
   if (pause.reason === 'unapproved-result')
     return {
