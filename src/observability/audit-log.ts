@@ -51,6 +51,7 @@ function describeDecision(decision: Decision): LogFields {
 
   return {
     followUps: joinIfAny(followUps),
+    missingBackups: joinIfAny(decision.missingBackups?.map(({ cluster, scope }) => `${cluster} ${scope}`)),
     coversRest: decision.coversRest || undefined,
     skipped: joinIfAny(skipped),
     waivedOcps: joinIfAny(decision.waivedOcps),

@@ -39,8 +39,7 @@ const ocpOutage = fc.record({
   do: pick('ocp'),
   ocp,
   mode: pick('refused', 'timeout', 'slow', ...OCP_FAILURES),
-  // Few random scenarios have a first backup, so the situations cover that scope.
-  scope: optional(45, pick(...keysOf(OCP_SCOPES).filter((scope) => scope !== 'first-backups'))),
+  scope: optional(45, pick(...keysOf(OCP_SCOPES))),
   seconds,
   rate,
 });
@@ -219,7 +218,7 @@ const setup = fc
     second: optional(12, fc.record(requestOptions)),
     calendar: optional(12, pick(...keysOf(CALENDARS))),
     sourceVersion: optional(40, pick('4.3.3', '4.3.3', '4.2.2')),
-    targetVersion: optional(15, pick('4.3.3', '4.2.2')),
+    targetVersion: optional(25, pick('4.3.5', '4.3.3', '4.2.2')),
     isExportedInConsole: flag(15),
     isSourceBare: flag(20),
     hasThirdOcp: flag(40),

@@ -46,8 +46,6 @@ export interface RequestSetup {
   readonly isWayBack?: boolean;
   readonly hasNoTarget?: boolean;
   readonly hasCanary?: boolean;
-  /** The requester unchecks the box that lets Moveout start first backups. */
-  readonly skipsFirstBackups?: boolean;
   readonly needsTwoApprovals?: boolean;
   /** The source reports the last host of each cluster as offline, so the form leaves it unchecked. */
   readonly hasOfflineHost?: boolean;
@@ -70,14 +68,13 @@ export interface Setup {
   readonly requests: readonly RequestSetup[];
   /** What hz begins with, instead of the example clusters that the requests name. */
   readonly inventory?: Inventory;
-  /** By default, an OCP responds at once, a takeover takes seconds, and a backup 90 seconds. */
-  readonly durations?: Readonly<Partial<Record<'callMs' | 'precheckMs' | 'takeoverMs' | 'backupMs', number>>>;
+  /** By default, an OCP responds at once, and a takeover takes seconds. */
+  readonly durations?: Readonly<Partial<Record<'callMs' | 'precheckMs' | 'takeoverMs', number>>>;
   readonly calendar?: keyof typeof CALENDARS;
   /** Before V4.3.5, hosts are deleted in a separate call. Before V4.3.2, tenants' strategies have no API. */
   readonly sourceVersion?: '4.3.3' | '4.2.2' | undefined;
-  readonly targetVersion?: '4.3.3' | '4.2.2' | undefined;
-  /** Each backup that Moveout starts ends in a failure. */
-  readonly hasFailingBackups?: boolean;
+  /** By default, the source is V4.3.5 and the target V4.4.1. V4.3.5 needs manual first backups. */
+  readonly targetVersion?: '4.3.5' | '4.3.3' | '4.2.2' | undefined;
   readonly isExportedInConsole?: boolean;
   /** The source has no other cluster or host, so its lists end up empty. */
   readonly isSourceBare?: boolean;
@@ -110,7 +107,6 @@ export const OCP_SCOPES = {
   'task-list': /^GET .*tasks\/instances$/,
   backups: /backup/,
   'tenant-strategies': /^POST .*tenants.*backupStrategy$/,
-  'first-backups': /backupNow$/,
   export: /export$/,
   proxies: /obproxy/,
   precheck: /takeOverPreCheck$/,

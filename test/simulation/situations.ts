@@ -60,16 +60,18 @@ export const SITUATIONS = {
       { on: 'stalled', after: 5, do: 'click', button: 'roll-back', user: 'requester' },
     ],
   },
-  'does not repeat a first backup after a restart': {
-    setup: {
-      requests: [{ migrations: ['billing'] }],
-      sourceVersion: undefined,
-      targetVersion: undefined,
-      hasFailingBackups: true,
-    },
+  'does not repeat a backup strategy after a lost response and a restart': {
+    setup: { requests: [{ migrations: ['billing'] }] },
     steps: [
-      { on: 'started', do: 'ocp', ocp: 'sh', mode: 'lost-response', scope: 'first-backups', seconds: 200 },
-      { on: 'takeover-succeeded', after: 20, do: 'restart', seconds: 100 },
+      {
+        on: 'started',
+        do: 'ocp',
+        ocp: 'sh',
+        mode: 'lost-response',
+        scope: 'tenant-strategies',
+        seconds: 200,
+      },
+      { on: 'takeover-succeeded', after: 1, do: 'restart', seconds: 100 },
     ],
   },
 
@@ -302,11 +304,11 @@ export const SITUATIONS = {
     setup: { requests: [{ migrations: ['billing'] }] },
     steps: [REJECT_TAKEOVER, { on: 'stalled', after: 5, do: 'click', button: 'roll-back' }],
   },
-  'reports first backups that were not approved, and starts none': {
+  'asks for the first backups that V4.3.5 needs': {
     setup: {
-      requests: [{ migrations: ['orders'], skipsFirstBackups: true }],
+      requests: [{ migrations: ['orders'] }],
       sourceVersion: undefined,
-      targetVersion: undefined,
+      targetVersion: '4.3.5',
       isSourceBare: true,
     },
     steps: [],

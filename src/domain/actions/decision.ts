@@ -2,7 +2,8 @@
 
 import type { ActionKind, EventBody, RequestSpec } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
-import { includesFollowUp, needsReason } from '../follow-up/follow-up.ts';
+import { includesFollowUp } from '../follow-up/follow-up.ts';
+import { needsReason } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isPending } from '../migration/migration.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';

@@ -29,7 +29,3 @@ export function findPermanentObstacle(
   if (isKeyMissing) return 'storage-key-missing';
   return isClusterScope(scope) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
 }
-
-export const backupObstacleSchema = z.enum([...permanentObstacleSchema.options, 'not-ready']);
-/** What kept Moveout from recreating a backup strategy. Only `not-ready` is worth retrying. */
-export type BackupObstacle = z.infer<typeof backupObstacleSchema>;

@@ -150,7 +150,7 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'host-deletion-deferred':
     case 'backups-awaited':
     case 'strategies-read':
-    case 'strategy-updated':
+    case 'strategy-states-changed':
     case 'cluster-returned':
       return migration;
   }

@@ -1,6 +1,7 @@
 /** Keeps a cluster out of two requests. Each locks its cluster keys in the source and the target. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
+import { getFollowUpRule } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { isUnfinished } from '../migration/migration.ts';
 import type { MigrationRequest } from './request.ts';
@@ -16,7 +17,9 @@ export function toLockKey(
 /** Lists the locks that a request holds. A cluster's locks end once its migration has ended and its follow-ups are closed. */
 export function listLockKeys(request: MigrationRequest): string[] {
   const { source, target = source } = request.spec;
-  const followUps = listFollowUps(request);
+  const followUps = listFollowUps(request).filter(
+    (followUp) => getFollowUpRule(followUp, request.spec).locksCluster,
+  );
   return request.migrations.flatMap((migration) =>
     migration.clusterSpecs.flatMap((clusterSpec) => {
       const followUp = followUps.find(({ cluster }) => cluster === getClusterKey(clusterSpec));

@@ -1,6 +1,6 @@
 /** The one log of what users decided about a request. The thread, the summary and the audit log read it. */
 
-import type { ActionKind, RequestEvent } from '../events/events.ts';
+import type { ActionKind, MissingBackup, RequestEvent } from '../events/events.ts';
 import type { FollowUpRef } from '../events/follow-up-ref.ts';
 import type { FailedSubtask } from '../failure/failure.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -18,8 +18,10 @@ export interface Decision {
   readonly clusters: readonly string[];
   /** Why the request was rejected, or the follow-ups were closed. */
   readonly detail?: string | undefined;
-  /** What was closed, or the missing backups that were accepted. */
+  /** What was closed. */
   readonly followUps?: readonly FollowUpRef[] | undefined;
+  /** The strategies that an operator chose to continue without. */
+  readonly missingBackups?: readonly MissingBackup[] | undefined;
   readonly coversRest?: boolean;
   readonly skipped?: readonly Pick<FailedSubtask, 'name' | 'host'>[];
   /** The names of the unreachable OCPs that the operator chose to continue without. */
@@ -57,7 +59,7 @@ export function toDecision(
     clusters: migration?.clusters ?? request.migrations.flatMap(({ clusters }) => clusters),
     detail: event.type === 'closed' ? event.reason : undefined,
     ...(action === 'skip-backups' && {
-      followUps: migration?.history.stall?.missingBackups,
+      missingBackups: migration?.history.stall?.missingBackups,
       coversRest: 'coversRest' in event,
     }),
     skipped: failed.filter(({ id }) => skip.includes(id)),

@@ -3,7 +3,7 @@ import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
 import type { ActionKind } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
-import { isRoutine } from '../follow-up/follow-up.ts';
+import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
@@ -224,17 +224,12 @@ export function findHeadlineProblem(status: RequestStatus): Problem | undefined 
   return problem && getProblemSeverity(problem, status) === status.severity ? problem : undefined;
 }
 
-/** Without a target, it was approved that a cluster waits for its takeover. */
+/** Returns the severity of the most urgent follow-up. */
 export function getFollowUpSeverity({
   followUps,
   target,
 }: Pick<RequestStatus, 'followUps' | 'target'>): Severity {
-  const isUrgent = followUps.some(
-    ({ kind }) =>
-      kind === 'managed-twice' ||
-      kind === 'obproxy-takeover' ||
-      (kind === 'unmanaged' && target !== undefined),
-  );
+  const isUrgent = followUps.some((followUp) => getFollowUpRule(followUp, { target }).urgency === 'critical');
   if (isUrgent) return 'critical';
   return followUps.every(isRoutine) ? 'none' : 'warning';
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { needsReason } from '../../domain/follow-up/follow-up.ts';
+import { needsReason } from '../../domain/follow-up/follow-up-rules.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { withRequestId } from '../../lib/request-context.ts';

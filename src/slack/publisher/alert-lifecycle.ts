@@ -1,6 +1,6 @@
 /** Opens an alert, repeats it, and closes it, whatever its cause. */
 
-import { isAboutLocation, isUnknown } from '../../domain/follow-up/follow-up.ts';
+import { isAboutLocation, isUnknown } from '../../domain/follow-up/follow-up-rules.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { WAIT_LIMIT_MINUTES } from '../../domain/status/advice.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
@@ -89,7 +89,8 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
 /** Whether a cluster has another problem or cannot be checked, or OCP has yet to answer the attempt that is under way. */
 function mayStillFail(clusters: readonly ClusterStatus[], status: RequestStatus): boolean {
   return clusters.some(
-    ({ key, migrationIndex }) =>
+    ({ key, phase, migrationIndex }) =>
+      phase === 'setting-up-backups' ||
       status.problems.some((problem) => problem.migrationIndex === migrationIndex) ||
       status.followUps.some((followUp) => followUp.cluster === key && isUnknown(followUp)) ||
       status.unapprovedResults.some((result) => result.cluster === key && isAboutLocation(result)) ||

@@ -1,7 +1,7 @@
 /** Lists what a request has to alert about now. `alert-lifecycle.ts` treats all alerts alike. */
 
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
-import { isAboutLocation } from '../../domain/follow-up/follow-up.ts';
+import { isAboutLocation } from '../../domain/follow-up/follow-up-rules.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { getMigration } from '../../domain/request/request.ts';
 import { getResultKey } from '../../domain/request/unapproved-results.ts';

@@ -1,6 +1,7 @@
 /** The headline of a request. It states the impact, and works alone as a notification. */
 
-import { type FollowUp, isRoutine } from '../../domain/follow-up/follow-up.ts';
+import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
+import { isRoutine } from '../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import {

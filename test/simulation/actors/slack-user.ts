@@ -73,7 +73,6 @@ export async function fillForm(
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
-    startsFirstBackups: !form.skipsFirstBackups || undefined,
     connectionMode: form.connectionMode,
     ...(form.isProxied && { proxied: keys, keepClusterInfo: true }),
   };

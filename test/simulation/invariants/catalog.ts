@@ -51,7 +51,6 @@ export const INVARIANTS = {
     { on: 'write', holds: repeats.sendsEachOperationOnce },
     { on: 'write', holds: repeats.sendsEachRecoveryOnce },
     { on: 'event', holds: repeats.decidesEachStallOnce },
-    { on: 'write', holds: repeats.startsEachBackupOnce },
   ],
   'guarantee 2': [
     { on: 'event', holds: completion.confirmsOnlyFinishedOperations },
@@ -108,7 +107,6 @@ export const INVARIANTS = {
     { on: 'write', holds: decisions.takesOverOnlyWhereChosen },
     { on: 'write', holds: decisions.recoversTasksAsChosen },
     { on: 'write', holds: decisions.keepsProxiesWorking },
-    { on: 'write', holds: decisions.startsOnlyApprovedBackups },
   ],
   scheduling: [
     { on: 'event', holds: scheduling.startsOnlyWhenAllowed },

@@ -2,7 +2,7 @@
 
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
-import { findRecord, getStorageUrl, listStrategies, listTasks } from '../world/presence.ts';
+import { findRecord, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
 import { getBody, hadOcpFault, listEvents } from './history.ts';
 import type { Subject } from './subject.ts';
@@ -78,19 +78,4 @@ export function keepsProxiesWorking(
     retainClusterInfo === (isProxied && findRecord(write.before.get('hz'), key)?.type !== 'STANDBY') ||
     findRecord(write.before.get('hz'), key) === undefined
   );
-}
-
-/** A backup starts only with approval, in a target that needs it, and in the storage of a strategy there. */
-export function startsOnlyApprovedBackups(
-  { call, ocp, body }: Entry<'write'>,
-  { key, request, states }: Subject,
-  { setup }: World,
-): boolean {
-  if (call !== 'backupNow') return true;
-  const isApproved =
-    request.isApproved && request.spec.startsFirstBackups === true && ocp === request.spec.target;
-  const hasStorage = listStrategies(states.get(ocp), key).some(
-    ({ storageUrl }) => storageUrl === getStorageUrl(body),
-  );
-  return isApproved && hasStorage && setup.targetVersion === undefined;
 }

@@ -39,18 +39,3 @@ export function decidesEachStallOnce({ event }: Entry<'event'>, subject: Subject
   const previous = listEvents(subject, world, ...types).at(-2)?.event.type;
   return previous !== 'recovery-chosen' && previous !== 'stall-cleared';
 }
-
-/** A backup is asked for again only after Retry Backups, and never if it is running or has succeeded. */
-export function startsEachBackupOnce(write: Entry<'write'>, subject: Subject, world: World): boolean {
-  if (write.call !== 'backupNow') return true;
-  const retry = listEvents(subject, world, 'recovery-chosen').findLast(
-    ({ event }) => event.action === 'retry-backups',
-  );
-  return world.journal
-    .list('write')
-    .filter((other) => other !== write && other.ocp === write.ocp && other.path === write.path)
-    .every(
-      ({ position, outcome }) =>
-        position < (retry?.position ?? 0) && (outcome !== 'accepted' || world.setup.hasFailingBackups),
-    );
-}

@@ -2,18 +2,10 @@
 
 import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
 import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
-import { START_TIME } from '../scenario.ts';
-import { MINUTE, now } from '../virtual-time.ts';
+import { MINUTE } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
-import {
-  findRecord,
-  getOwnerKey,
-  getStorageUrl,
-  listStrategies,
-  listTasks,
-  type Strategy,
-} from '../world/presence.ts';
+import { findRecord, getStorageUrl, listStrategies, listTasks, type Strategy } from '../world/presence.ts';
 import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
@@ -97,18 +89,32 @@ function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean
   return storageUrl.startsWith('/obbackup/') && (scope === CLUSTER_SCOPE || hasTenantApi);
 }
 
-/** Whether each of the cluster's tenants that has a strategy in a V4.3.5 target has had its first backup. */
-function hasFirstBackups({ key, states }: Subject, { setup }: World): boolean {
-  const backups = setup.targetVersion === undefined ? (states.get('sh')?.backups ?? []) : [];
-  return backups
-    .filter((backup) => getOwnerKey(backup) === key && backup.tenantName)
-    .every(({ newestBackup }) => Date.parse(newestBackup ?? '') <= Date.parse(START_TIME) + now());
+/** Returns the follow-up with which a user confirms the first backup, if an OCP has recreated one of the cluster's strategies. */
+function findBackupConfirmation(
+  { key, states, managers: [manager] }: Subject,
+  { setup }: World,
+): Lack | undefined {
+  if (manager === undefined) return undefined;
+  const state = states.get(manager);
+  if (!findRecord(state, key)?.isTakenOver || listStrategies(state, key).length === 0) return undefined;
+
+  const isV435 = manager === 'sh' ? setup.targetVersion === '4.3.5' : setup.sourceVersion === undefined;
+  return { kinds: [isV435 ? 'first-backup' : 'backup-check'], isConfirmation: true };
+}
+
+/** Whether a request without a target has moved out a cluster that had strategies. */
+function hasLeftStrategiesBehind(subject: Subject, world: World): boolean {
+  const moveOut = findMoveOut(subject, world);
+  if (subject.migration.outcome !== 'moved-out' || moveOut === undefined) return false;
+  return listStrategies(moveOut.before.get('hz'), subject.key).length > 0;
 }
 
 /** Something that a cluster really lacks, as the kinds of follow-up that can stand for it. */
 interface Lack {
   readonly kinds: readonly FollowUpKind[];
   readonly scope?: string;
+  /** Closing any follow-up about the cluster's backups ends this one, because Moveout may then never see the strategy. */
+  readonly isConfirmation?: true;
 }
 
 function listLacks(subject: Subject, world: World): Lack[] {
@@ -117,12 +123,16 @@ function listLacks(subject: Subject, world: World): Lack[] {
     states,
     managers: [manager, rival],
   } = subject;
-  if (manager === undefined) return [{ kinds: ['unmanaged', 'location-unknown'] }];
+  if (manager === undefined) {
+    const takeover: Lack = { kinds: ['unmanaged', 'location-unknown'] };
+    return hasLeftStrategiesBehind(subject, world) ? [takeover, { kinds: ['backup-setup'] }] : [takeover];
+  }
   if (rival !== undefined) return [{ kinds: ['managed-twice'] }];
   const lacks = listLostStrategies(subject, world).map(
     ({ scope }): Lack => ({ kinds: ['backups-off', 'backups-unknown'], scope }),
   );
-  if (!hasFirstBackups(subject, world)) lacks.push({ kinds: ['first-backup'] });
+  const confirmation = findBackupConfirmation(subject, world);
+  if (confirmation !== undefined) lacks.push(confirmation);
   if (findRecord(states.get(manager), key)?.isTakenOver) lacks.push({ kinds: ['credential-import'] });
   return lacks;
 }
@@ -139,15 +149,9 @@ function wasClosed({ kinds, scope }: Lack, subject: Subject, world: World): bool
     );
 }
 
-/** With these closed, Moveout can no longer see what becomes of the cluster or its first backups. */
+/** With these closed, Moveout can no longer see what becomes of the cluster or its backups. */
 const LOCATION_KINDS = ['managed-twice', 'unmanaged', 'location-unknown'] as const;
-const BACKUP_KINDS = [
-  'first-backup',
-  'backup-pending',
-  'backup-overdue',
-  'backups-unknown',
-  'backups-off',
-] as const;
+const BACKUP_KINDS = ['first-backup', 'backup-check', 'backups-unknown', 'backups-off'] as const;
 
 /** Whether Moveout's responsibility has ended: a user has taken it on, or has moved a cluster that lacked nothing. */
 function isReleased(subject: ShownSubject, world: World): boolean {
@@ -202,8 +206,7 @@ function wasHiddenFromEveryCheck(subject: Subject, world: World): boolean {
 /** Whatever a cluster lacks because of its migration is visible and reported every morning, until a user closes it. */
 export function reportsWhatIsMissing(subject: ShownSubject, world: World): boolean {
   const lacks = listLacks(subject, world).filter(
-    (lack) =>
-      !wasClosed(lack.kinds.includes('first-backup') ? { kinds: BACKUP_KINDS } : lack, subject, world),
+    (lack) => !wasClosed(lack.isConfirmation ? { kinds: BACKUP_KINDS } : lack, subject, world),
   );
   if (lacks.length === 0 || isReleased(subject, world)) return true;
   const isShown = ({ kinds, scope }: Lack) =>
@@ -217,7 +220,9 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
   const [reminder, repeat] = listPosts(subject, world).filter(
     ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
   );
-  const isRoutine = lacks.every(({ kinds }) => kinds.includes('credential-import'));
+  const isRoutine = lacks.every(
+    ({ kinds }) => kinds.includes('credential-import') || kinds.includes('backup-check'),
+  );
   const recipients = isRoutine ? [REQUESTER] : [...listOperators(subject), ADMIN];
   return (
     lacks.every(isShown) &&
@@ -226,7 +231,7 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
   );
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP, its OBProxy or a first backup, unless a user has closed that. */
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP, its OBProxy or a confirmed backup, unless a user has closed that. */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,
@@ -235,10 +240,14 @@ export function keepsSourceWhileNeeded(
   if (!canShutDown || !subject.request.isApproved) return true;
   if (subject.request.spec.proxied && !wasClosed({ kinds: ['obproxy-takeover'] }, subject, world))
     return false;
-  if (subject.managers.length === 0) return wasClosed({ kinds: ['unmanaged'] }, subject, world);
+  if (subject.managers.length === 0) {
+    const areBackupsSettled =
+      !hasLeftStrategiesBehind(subject, world) || wasClosed({ kinds: ['backup-setup'] }, subject, world);
+    return areBackupsSettled && wasClosed({ kinds: ['unmanaged'] }, subject, world);
+  }
   return (
     subject.managers.length === 1 &&
-    (hasFirstBackups(subject, world) ||
+    (findBackupConfirmation(subject, world) === undefined ||
       wasClosed({ kinds: [...BACKUP_KINDS, ...LOCATION_KINDS] }, subject, world))
   );
 }

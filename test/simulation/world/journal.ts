@@ -14,7 +14,6 @@ export type WriteCall =
   | 'takeOver'
   | 'batchDelete'
   | 'backupStrategy'
-  | 'backupNow'
   | 'retry'
   | 'rollback'
   | 'abort'

@@ -39,7 +39,10 @@ export type OcpNetwork = ReturnType<typeof createOcpNetwork>;
 
 export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faults; journal: Journal }) {
   const { setup, ocps, faults, journal } = world;
-  const versions: Record<string, string | undefined> = { hz: setup.sourceVersion, sh: setup.targetVersion };
+  const versions: Record<string, string | undefined> = {
+    hz: setup.sourceVersion,
+    sh: setup.targetVersion ?? '4.4.1',
+  };
   /** When a cluster list with each record was served, by `<OCP> <record ID>`. */
   const listingTimes = new Map<string, number[]>();
   const calls: { readonly at: number; readonly request: OcpHttpRequest }[] = [];

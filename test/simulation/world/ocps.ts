@@ -9,7 +9,6 @@ import { createInventories } from './inventory.ts';
 import type { OcpStates } from './presence.ts';
 
 const SUBTASK_MS = 3 * SECOND;
-const BACKUP_MS = 90 * SECOND;
 
 export type Ocps = Awaited<ReturnType<typeof openOcps>>;
 
@@ -30,8 +29,7 @@ export async function openOcps(setup: Setup) {
       name,
       file: name,
       adapter: new Memory(),
-      inventory: async () => ({ ...inventory, behavior: { failsBackups: setup.hasFailingBackups } }),
-      backupDurationMs: setup.durations?.backupMs ?? BACKUP_MS,
+      inventory: async () => inventory,
       subtaskDurationMs: takeSubtaskDuration,
       clock: { now: () => new Date(Date.parse(START_TIME) + now()) },
       getPeers: () => [...backends.values()].filter((peer) => peer.name !== name).map(toPeer),

@@ -22,7 +22,6 @@ export const FIELDS = {
   start: 'start',
   startAt: 'start-at',
   canary: 'canary',
-  firstBackups: 'first-backups',
   approvers: 'approvers',
   phrase: 'phrase',
   followUpKinds: 'kinds',

@@ -3,7 +3,7 @@
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { getUniqueHostName } from '../../../domain/cluster/spec-hosts.ts';
 import type { RequestSpec } from '../../../domain/events/events.ts';
-import { isRoutine } from '../../../domain/follow-up/follow-up.ts';
+import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';

@@ -1,4 +1,4 @@
-import { needsReason } from '../../../domain/follow-up/follow-up.ts';
+import { needsReason } from '../../../domain/follow-up/follow-up-rules.ts';
 import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
 import { formatButtonReference } from '../../text/actions.ts';
 import { formatFollowUpSteps, getFollowUpIcon } from '../../text/follow-ups.ts';

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { FOLLOW_UP_KINDS } from '../../../../src/domain/events/follow-up-ref.ts';
-import { areBackupsOff, isAboutLocation, isRoutine } from '../../../../src/domain/follow-up/follow-up.ts';
+import { areBackupsOff } from '../../../../src/domain/follow-up/follow-up.ts';
+import { isAboutLocation, isRoutine } from '../../../../src/domain/follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { isSettled } from '../../../../src/domain/request/request.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
