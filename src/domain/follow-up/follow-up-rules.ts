@@ -131,12 +131,12 @@ const FOLLOW_UP_RULES: Readonly<Record<FollowUpKind, FollowUpRule>> = {
 };
 
 /** Anything that names a request's target, such as its spec or its status. */
-interface Route {
+interface RequestTarget {
   readonly target?: string | undefined;
 }
 
 /** Returns how a follow-up behaves in a request with this target, or without one. */
-export function getFollowUpRule({ kind }: FollowUpRef, { target }: Route): FollowUpRule {
+export function getFollowUpRule({ kind }: FollowUpRef, { target }: RequestTarget): FollowUpRule {
   const rule = FOLLOW_UP_RULES[kind];
   return target === undefined ? { ...rule, ...rule.withoutTarget } : rule;
 }
@@ -153,6 +153,6 @@ export function isRoutine({ kind }: FollowUpRef): boolean {
   return FOLLOW_UP_RULES[kind].urgency === 'routine';
 }
 
-export function needsReason(followUp: FollowUpRef, route: Route): boolean {
+export function needsReason(followUp: FollowUpRef, route: RequestTarget): boolean {
   return getFollowUpRule(followUp, route).needsReason;
 }
