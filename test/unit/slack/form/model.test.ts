@@ -11,10 +11,7 @@ import { createTestCalendar } from '../../../fixtures/calendars.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
 
-const orders = buildClusterFacts(
-  { proxyClusters: ['odp'] },
-  { backupStrategies: [{ scope: 'app', isKeyMissing: false }] },
-);
+const orders = buildClusterFacts({ proxyClusters: ['odp'] });
 const migrations = [[orders], [buildClusterFacts({ name: 'crm', hosts: [] })]];
 const values = {
   reason: 'Change 4812',
@@ -43,10 +40,8 @@ it.each([true, false])(
       target: 'sh',
       pauseAfterFirst: isChecked,
       keepClusterInfo: isChecked,
-      startsFirstBackups: isChecked,
     };
-    const backupSupport = { hasTenantStrategyApi: true, needsFirstBackups: true };
-    const spec = toRequestSpec(buildForm(migrations, 'sh', { values: chosen, backupSupport }));
+    const spec = toRequestSpec(buildForm(migrations, 'sh', { values: chosen }));
     expect(toFormValues(spec, form.now)).toEqual({ ...chosen, retainedHosts: [] });
   },
 );
@@ -62,8 +57,8 @@ it.each([
       buildForm([[buildClusterFacts({ proxyClusters }, { hasMoveOutOptions })]], 'sh'),
     );
     expect(spec.keepClusterInfo).toBe(requested);
-    const { keepClusterInfo, start, startsFirstBackups } = toFormValues(spec, form.now);
-    expect({ keepClusterInfo, start, startsFirstBackups }).toEqual({ keepClusterInfo: prefilled });
+    const { keepClusterInfo, start } = toFormValues(spec, form.now);
+    expect({ keepClusterInfo, start }).toEqual({ keepClusterInfo: prefilled });
   },
 );
 
@@ -145,3 +140,17 @@ it('pauses a large request by default if the earlier form did not ask about a pa
 
   expect(hasCanary(buildForm(Array(6).fill([orders]), undefined, { values: prefilled }))).toBe(true);
 });
+
+it.each([
+  { target: 'sh', needsFirstBackup: true },
+  { target: undefined, needsFirstBackup: undefined },
+])(
+  'warns about first backups only while V4.3.5 is the chosen target: $target',
+  ({ target, needsFirstBackup }) => {
+    const cluster = buildClusterFacts({}, { backupStrategies: [{ scope: 'app', isKeyMissing: false }] });
+    const backupSupport = { hasTenantStrategyApi: true, needsFirstBackups: true };
+    const spec = toRequestSpec(buildForm([[cluster]], target, { backupSupport }));
+
+    expect(spec.migrations[0]?.[0]?.backups.needsFirstBackup).toBe(needsFirstBackup);
+  },
+);

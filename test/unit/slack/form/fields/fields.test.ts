@@ -33,7 +33,7 @@ function submit(changes = {}, shown = form) {
 }
 
 it('parses a valid form, and trims the reason but no secret', () => {
-  expect(submit({ canary: 'yes', proxies: '', 'first-backups': '' })).toEqual({
+  expect(submit({ canary: 'yes', proxies: '' })).toEqual({
     rejected: '',
     values: {
       target: 'bj',
@@ -44,7 +44,6 @@ it('parses a valid form, and trims the reason but no secret', () => {
       start: { kind: 'off-peak' },
       pauseAfterFirst: true,
       keepClusterInfo: false,
-      startsFirstBackups: false,
     },
     secrets: {
       key: 'Abcdefghijk1',
