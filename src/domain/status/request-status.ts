@@ -1,6 +1,7 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import { listBackupRemedies } from '../backup/backup-remedy.ts';
 import type { ActionKind } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
 import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
@@ -332,6 +333,12 @@ function recommendAction(
 ): ActionKind | undefined {
   const findAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
   const stall = findActiveStall(status);
+  if (
+    stall?.code === 'backups-failed' &&
+    !listBackupRemedies(stall.missingBackups).includes('retry-backups')
+  ) {
+    return undefined;
+  }
   if (stall !== undefined) return findAvailable(PROBLEMS[stall.code].recommended);
   // Only a user can tell whether the request is still wanted, or whether a bad result will recur.
   if (status.pause?.reason === 'downtime' || status.pause?.reason === 'unapproved-result') return undefined;

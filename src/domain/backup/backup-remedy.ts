@@ -1,0 +1,49 @@
+/** What an operator can do about the strategies that a migration has stalled on. */
+
+import type { StrategyState } from './strategy-state.ts';
+
+/** Only `retry-backups` is a click in Slack. The others happen in OCP's console, where Moveout sees their result. */
+export type BackupRemedy =
+  | 'retry-backups'
+  | 'retry-task'
+  | 'await-task'
+  | 'create-strategy'
+  | 'resume-schedule'
+  | 'check-strategy'
+  | 'check-ocp';
+
+/** Lists what it takes to turn these strategies on, each remedy once. */
+export function listBackupRemedies(missing: readonly { readonly state: StrategyState }[]): BackupRemedy[] {
+  const remedies = new Set(missing.flatMap(({ state }) => findRemedy(state) ?? []));
+  // If no strategy has a cause of its own, they only need to be sent.
+  return remedies.size === 0 ? ['retry-backups'] : [...remedies];
+}
+
+/** Returns `undefined` for a strategy that is done, or that only waits for those of its tenants. */
+function findRemedy(state: StrategyState): BackupRemedy | undefined {
+  switch (state.kind) {
+    case 'on':
+    case 'paused-as-before':
+    case 'unneeded':
+    case 'unsent':
+    case 'held-back':
+      return undefined;
+    case 'not-ready':
+    case 'rejected':
+    case 'unlisted':
+      return 'retry-backups';
+    case 'task-failed':
+      // Moveout never sends a strategy that OCP lists.
+      return state.isListed ? 'retry-task' : 'retry-backups';
+    case 'task-running':
+      return 'await-task';
+    case 'manual':
+      return 'create-strategy';
+    case 'paused':
+      return 'resume-schedule';
+    case 'unreadable':
+      return 'check-strategy';
+    case 'no-response':
+      return 'check-ocp';
+  }
+}
