@@ -152,10 +152,10 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
     verdict: 'no',
     unsettledRequests: [listed('follow-up-backups-off')],
   },
-  'first backup running': {
+  'backups not checked': {
     ...EMPTY_OCP,
     verdict: 'no',
-    unsettledRequests: [listed('follow-up-backup-pending')],
+    unsettledRequests: [listed('follow-up-backup-check')],
   },
   'damaged file': { ...EMPTY_OCP, verdict: 'no', hasSkippedRecords: true },
   'steps left': BUSY_OCP,

@@ -102,10 +102,6 @@ const MODALS = {
   ),
   'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
   'first backups': renderForm(backupForm),
-  'first backups, unchecked': renderForm({
-    ...backupForm,
-    values: { ...backupForm.values, startsFirstBackups: false },
-  }),
   'two clusters that share a host': renderForm(buildForm(neighbors, 'sh')),
   'a cluster was skipped on submission': renderRejectedForm(
     buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),

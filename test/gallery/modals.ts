@@ -17,7 +17,11 @@ import {
 import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/modals/confirmation.ts';
 import { formatDetails } from '../../src/slack/views/modals/details.ts';
 import { renderClosingInputs } from '../../src/slack/views/modals/follow-up-confirmation.ts';
-import { formatSummary } from '../../src/slack/views/modals/summary.ts';
+import {
+  formatSummary,
+  formatSummaryNotSent,
+  formatSummarySent,
+} from '../../src/slack/views/modals/summary.ts';
 import { formatTask } from '../../src/slack/views/modals/task.ts';
 import { buildFixture, type FixtureName, listFixtures, type RequestFixture } from './requests.ts';
 import { nameSamples, type Sample } from './sample.ts';
@@ -50,6 +54,7 @@ function toTextModal(title: string, name: string, lines: readonly string[]): Sam
 /** The snapshot has the whole of each modal whose name contains one of these. */
 const SHOWN = [
   'approve: awaiting-approval (',
+  'approve: awaiting-approval-with-first-backups (single)',
   'unusual (single)',
   'unusual-off-peak (single)',
   'without-target (single)',
@@ -140,6 +145,9 @@ export const MODAL_SAMPLES: readonly Sample[] = [
     content: formatDenial(denial, kind, buildFixture(name).view.status, '#oncall'),
   })),
   ...nameSamples({
+    'summary sent as a file': formatSummarySent('MO-3QF0T1-summary.txt'),
+    'summary file rejected': formatSummaryNotSent('file_uploads_disabled'),
+    'summary file not sent': formatSummaryNotSent(undefined),
     'not saved': formatNotSaved('The disk is full.'),
   }),
   ...(['maybe-saved', 'operational', 'internal'] as const).map((kind) => ({

@@ -1,5 +1,7 @@
 /** Requests in every state and size. Each is folded from real events, and gets its status as in production. */
 
+import { CLUSTER_SCOPE } from '../../src/domain/backup/backup-scope.ts';
+import type { StrategyState, StrategyStates } from '../../src/domain/backup/strategy-state.ts';
 import type { ClusterCheck } from '../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
 import type { RequestEvent, RequestSpec } from '../../src/domain/events/events.ts';
@@ -62,6 +64,8 @@ interface CardScenario {
   readonly spec?: Partial<RequestSpec>;
   /** The state needs a queued migration, so a request with only one gets a second. */
   readonly needsQueue?: true;
+  /** The target runs V4.3.5. */
+  readonly needsFirstBackup?: true;
 }
 
 const NO_TARGET = { target: undefined };
@@ -69,7 +73,9 @@ const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-runni
 const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
 const STRATEGY = { scope: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
 const STILL_IN_SOURCE = { ocps: ['hz'], hasLeft: false };
-const BACKUPS_OFF = { backups: { points: 'backups-off' } } as const;
+const BACKUPS_OFF = { backups: { points: { kind: 'unsent' } } } as const;
+const BACKUPS_ON = { backups: { points: { kind: 'on' } } } as const;
+const FIRST_BACKUP_NEEDED = { ...BACKUPS_ON, needsFirstBackup: true };
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
 const RUNNING_TASK = {
   name: '',
@@ -121,12 +127,20 @@ const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}
     .begin()
     .moveOut({ deletesHosts: false })
     .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
-function stallOnBackups(story: Story, attempt: { rejection: string } | { taskId: number }) {
+
+function stallOnBackups(story: Story, states: StrategyStates): Story {
   const [cluster = ''] = story.begin().moveOut().takeOver().keys;
+  const strategies = Object.keys(states).map((scope) => ({ ...STRATEGY, scope }));
+  const missingBackups = Object.entries(states).map(([scope, state]) => ({ cluster, scope, state }));
   return story
-    .record({ type: 'strategies-read', cluster, strategies: [{ ...STRATEGY, scope: 'pay', ...attempt }] })
-    .stall({ reason: 'backups-failed', missingBackups: [{ kind: 'backups-off', cluster, scope: 'pay' }] });
+    .record({ type: 'strategies-read', cluster, strategies })
+    .stall({ reason: 'backups-failed', missingBackups });
 }
+
+function rejectStorage(tenant: string): StrategyState {
+  return { kind: 'rejected', reason: `OCP sh reported: The hosts cannot reach /obbackup/${tenant}.` };
+}
+
 const withFinding =
   (finding: Partial<ClusterCheck>): Tell =>
   (story) =>
@@ -183,16 +197,12 @@ export const PAUSE_SCENARIOS = {
   'pause-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    tell: (story) => story.approve().migrate(),
+    tell: (story) => story.willFind(BACKUPS_ON).approve().migrate(),
   },
   'pause-after-failure': { needsQueue: true, tell: rolledBack },
   'pause-unapproved-result': {
     needsQueue: true,
-    tell: (story) =>
-      story
-        .approve()
-        .migrate()
-        .recheck({ backups: { points: 'backups-off' } }),
+    tell: (story) => story.approve().migrate().recheck(BACKUPS_OFF),
   },
   'pause-downtime': (story) => {
     const downSince = story.begin().now;
@@ -240,8 +250,7 @@ export const PROBLEM_SCENARIOS = {
     }),
   'problem-hosts-not-deleted': (story) => stallOnHosts(story),
   'problem-hosts-unreadable': (story) => stallOnHosts(story, { isInventoryUnreadable: true }),
-  'problem-backups-failed': (story) =>
-    stallOnBackups(story, { rejection: 'OCP sh reported: The hosts cannot reach /obbackup/pay.' }),
+  'problem-backups-failed': (story) => stallOnBackups(story, { pay: rejectStorage('pay') }),
   'problem-managed-twice': (story) =>
     takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
@@ -302,13 +311,13 @@ export const FOLLOW_UP_SCENARIOS = {
   'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
   'follow-up-obproxy-takeover': { tell: migrated, spec: { connectionMode: 'proxy' } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
-  'follow-up-first-backup': withFinding({
-    backups: { points: 'first-backup' },
-    firstBackups: { points: { kind: 'failed', reason: 'No space left on device' } },
-  }),
-  'follow-up-backup-overdue': withFinding({ backups: { points: 'backup-overdue' } }),
-  'follow-up-backup-pending': withFinding({ backups: { points: 'backup-pending' } }),
-  'follow-up-backups-unknown': withFinding({ backups: { points: 'backups-unknown' } }),
+  'follow-up-backup-setup': {
+    spec: NO_TARGET,
+    tell: (story) => migrated(story).closeFollowUps('', 'unmanaged'),
+  },
+  'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
+  'follow-up-backup-check': withFinding(BACKUPS_ON),
+  'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
   'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },
   'follow-up-hand-off': (story) => cancel(handOff(failedMoveOut(story), STILL_IN_SOURCE)),
   'follow-up-credential-import': migrated,
@@ -328,7 +337,11 @@ const UNUSUAL_CLUSTER = buildClusterSpec({
   retainedHosts: buildCluster('payments', 1).hostsToDelete.map((host, index) =>
     index === 0 ? { ...host, isOffline: true, deleteIfOnline: true } : host,
   ),
-  backups: { strategies: [], recreated: ['app', 'web'], manual: ['crm'], firstBackups: ['app'] },
+  backups: {
+    strategies: [{ ...STRATEGY, scope: 'app' }, { ...STRATEGY, scope: 'web' }, { scope: 'crm' }],
+    recreated: ['app', 'web'],
+    needsFirstBackup: true,
+  },
 });
 const UNUSUAL_SPEC: Partial<RequestSpec> = {
   migrations: [[UNUSUAL_CLUSTER]],
@@ -340,7 +353,47 @@ const UNUSUAL_SPEC: Partial<RequestSpec> = {
 };
 
 const OTHER_SCENARIOS = {
-  'backups-task-unfinished': (story) => stallOnBackups(story, { taskId: 77 }),
+  'backups-task-running': (story) => stallOnBackups(story, { pay: { kind: 'task-running', taskId: 77 } }),
+  'backups-task-failed': (story) =>
+    stallOnBackups(story, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
+  'backups-task-left-nothing': (story) =>
+    stallOnBackups(story, { pay: { kind: 'task-failed', taskId: 77, isListed: false } }),
+  'backups-task-failed-and-accepted': withFinding({
+    backups: { points: { kind: 'task-failed', taskId: 77, isListed: true } },
+  }),
+  'backups-paused': (story) => stallOnBackups(story, { pay: { kind: 'paused' } }),
+  'backups-unreadable': (story) => stallOnBackups(story, { pay: { kind: 'unreadable' } }),
+  'backups-no-response': (story) => stallOnBackups(story, { pay: { kind: 'no-response' } }),
+  'backups-need-console': (story) =>
+    stallOnBackups(story, {
+      pay: { kind: 'manual', obstacle: 'storage-key-missing' },
+      [CLUSTER_SCOPE]: { kind: 'unsent' },
+    }),
+  'backups-with-many-reasons': (story) =>
+    stallOnBackups(story, {
+      pay: rejectStorage('pay'),
+      web: { kind: 'not-ready' },
+      app: { kind: 'unlisted' },
+      crm: rejectStorage('crm'),
+      [CLUSTER_SCOPE]: { kind: 'held-back' },
+    }),
+  'canary-without-schedules': {
+    ...PAUSE_SCENARIOS['pause-canary'],
+    tell: (story) =>
+      story
+        .willFind({ backups: { points: { kind: 'paused-as-before' } } })
+        .approve()
+        .migrate(),
+  },
+  'canary-without-target': {
+    needsQueue: true,
+    spec: { ...NO_TARGET, pauseAfterFirst: true },
+    tell: (story) => story.approve().migrate(),
+  },
+  'routine-follow-ups-in-both-ocps': {
+    needsQueue: true,
+    tell: (story) => rolledBack(story.willFind(BACKUPS_ON)).add({ type: 'resumed' }).next().migrateRest(),
+  },
   unusual: { spec: UNUSUAL_SPEC, tell: (story) => story },
   'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (story) => story },
   'unusual-completed': {
@@ -510,21 +563,7 @@ const OTHER_SCENARIOS = {
         .next()
         .stall({ reason: 'moved-externally', locations: story.locate('none') }),
   },
-  'awaiting-approval-with-first-backups': { spec: { startsFirstBackups: true }, tell: (story) => story },
-  'first-backup-rejected': (story) => {
-    const firstBackup = { requestedAt: story.now, rejection: { detail: 'Log backup has not started.' } };
-    return story
-      .begin()
-      .moveOut()
-      .takeOver()
-      .record({
-        type: 'strategy-updated',
-        cluster: `${story.keys[0]}`,
-        strategy: { ...STRATEGY, firstBackup },
-      })
-      .check({ backups: { points: 'first-backup' } })
-      .record({ type: 'ended', outcome: 'migrated' });
-  },
+  'awaiting-approval-with-first-backups': { needsFirstBackup: true, tell: (story) => story },
   'move-out-aborted': abortMoveOut,
   'handed-off': (story) => cancel(handOff(failedTakeover(story))),
   'handed-off-and-taken-over': (story) =>
@@ -534,13 +573,7 @@ const OTHER_SCENARIOS = {
   'completed-with-follow-ups': {
     spec: { excluded: [SEARCH] },
     tell: (story) =>
-      story
-        .approve()
-        .willFind(BACKUPS_OFF)
-        .migrate()
-        .next()
-        .willFind({ backups: { points: 'first-backup' } })
-        .migrateRest(),
+      story.approve().willFind(BACKUPS_OFF).migrate().next().willFind(FIRST_BACKUP_NEEDED).migrateRest(),
   },
   'old-record-identified': (story) =>
     rejectTakeover(story, {
@@ -567,9 +600,11 @@ const OTHER_SCENARIOS = {
       .record({
         type: 'strategies-read',
         cluster: `${story.keys[0]}`,
-        strategies: [{ scope: 'crm' }, { ...STRATEGY, obstacle: 'storage-key-missing' }],
+        strategies: [{ scope: 'crm' }, STRATEGY],
       })
-      .check({ backups: { crm: 'backups-unknown', points: 'backups-off' } })
+      .check({
+        backups: { crm: { kind: 'unreadable' }, points: { kind: 'manual', obstacle: 'storage-key-missing' } },
+      })
       .record({ type: 'ended', outcome: 'migrated' }),
   'unmanaged-later': (story) => migrated(story).wait(60).recheck({ ocps: [] }),
   'closed-with-backups-off': (story) =>
@@ -610,13 +645,14 @@ export function buildFixture(
   const scenario: CardScenario = 'tell' in entry ? entry : { tell: entry };
   const layout = LAYOUTS[size];
   const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
-  const { target, startsFirstBackups } = { ...EXAMPLE_SPEC, ...scenario.spec, ...overrides };
-  const backups =
-    target === undefined
-      ? { recreated: [], manual: ['points'], firstBackups: [] }
-      : { recreated: ['points'], manual: [], firstBackups: startsFirstBackups ? ['points'] : [] };
+  const { target } = { ...EXAMPLE_SPEC, ...scenario.spec, ...overrides };
+  const backups = {
+    strategies: [STRATEGY],
+    recreated: target === undefined ? [] : [STRATEGY.scope],
+    needsFirstBackup: scenario.needsFirstBackup,
+  };
   const migrations = [...layout.migrations, ...queue].map((clusters) =>
-    clusters.map((cluster) => ({ ...cluster, backups: { ...backups, strategies: [STRATEGY] } })),
+    clusters.map((cluster) => ({ ...cluster, backups })),
   );
   const spec = {
     ...EXAMPLE_SPEC,

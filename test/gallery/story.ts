@@ -12,6 +12,7 @@ import type {
   RequestEvent,
   RequestSpec,
 } from '../../src/domain/events/events.ts';
+import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
 import { listFollowUps } from '../../src/domain/follow-up/open-follow-ups.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
@@ -198,12 +199,14 @@ export class Story {
     return this.check(finding, Object.keys(this.request.checks));
   }
 
-  /** Has Grace close all open follow-ups. */
-  closeFollowUps(reason = ''): this {
+  /** Has Grace close the open follow-ups: all of them, or those of one kind. */
+  closeFollowUps(reason = '', kind?: FollowUpKind): this {
     const event = {
       type: 'follow-ups-closed',
       action: 'close-follow-ups',
-      followUps: listFollowUps(this.request),
+      followUps: listFollowUps(this.request).filter(
+        (followUp) => kind === undefined || followUp.kind === kind,
+      ),
       reason,
     } as const;
     return this.add(event);

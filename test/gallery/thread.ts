@@ -14,7 +14,11 @@ import {
   formatCredentialThreadIntro,
 } from '../../src/slack/views/thread/direct-messages.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
-import { formatOperatorMentions, formatPublishFailure } from '../../src/slack/views/thread/timeline.ts';
+import {
+  formatChecklist,
+  formatOperatorMentions,
+  formatPublishFailure,
+} from '../../src/slack/views/thread/timeline.ts';
 import { MemoryThread } from '../support/memory-thread.ts';
 import { buildFixture, listFixtures, type RequestFixture } from './requests.ts';
 import { nameSamples, type Sample } from './sample.ts';
@@ -39,7 +43,8 @@ const SHOWN = [
   'follow-up-hand-off (single)',
   'closed-with-backups-off (single)',
   'closed-without-target (single)',
-  'first-backup-rejected (single)',
+  'follow-up-first-backup (single)',
+  'backups-with-many-reasons (single)',
   'stalled-with-follow-ups (single)',
 ];
 
@@ -99,7 +104,13 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     'a closed alert': formatClosedAlert(formatAlertSummary(stalled, stalled.status.problems[0]), 'resolved')
       .text,
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),
-    'a reply that is too long': renderReply({ text: `${'集'.repeat(999)}\n`.repeat(9) }),
+    'a reply that is too long': renderReply({
+      text: `${'集'.repeat(999)}\n`.repeat(9),
+      summaryId: 'MO-3QF0T1',
+    }),
+    'a checklist that is too long': renderReply(
+      formatChecklist(buildFixture('follow-up-unmanaged', 'large').view),
+    ),
     'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,
     'credential file': formatCredentialComment(spec, 'payments:1001', '(How to import it.)'),
     'credential files of several clusters': formatCredentialThreadIntro('hz', 5),

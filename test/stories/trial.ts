@@ -2,6 +2,7 @@
 import { assert } from 'vitest';
 import type { ActionKind } from '../../src/domain/events/events.ts';
 import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
+import type { CardAction } from '../../src/slack/ids.ts';
 import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
 import type { Setup } from '../simulation/scenario.ts';
 import { MINUTE, now, runInVirtualTime, SECOND, sleep } from '../simulation/virtual-time.ts';
@@ -104,7 +105,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   }
 
   /** Clicks a button on the card, and returns its confirmation if it has one. */
-  async function click(kind: ActionKind): Promise<ModalDriver | undefined> {
+  async function click(kind: CardAction): Promise<ModalDriver | undefined> {
     await sleep(10 * SECOND);
     const blocks = getCardBlocks();
     return slack.click(

@@ -84,8 +84,8 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'next subtask': (story) => observeTask(story, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
   restart: (story) => (story.observations = {}),
 
-  'backups off': (story) => story.recheck({ backups: { points: 'backups-off' } }),
-  'backups unknown': (story) => story.recheck({ backups: { points: 'backups-unknown' } }),
+  'backups off': (story) => story.recheck({ backups: { points: { kind: 'unsent' } } }),
+  'backups unknown': (story) => story.recheck({ backups: { points: { kind: 'unreadable' } } }),
   'managed twice': (story) => story.recheck({ ocps: ['hz', 'sh'] }),
   unmanaged: (story) => story.recheck({ ocps: [] }),
   fixed: (story) => story.recheck(),

@@ -24,10 +24,10 @@ import { compact } from '../text/mrkdwn.ts';
 import type { RequestView } from '../text/view-context.ts';
 import { SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
 import { formatDetails } from '../views/modals/details.ts';
-import { formatSummary } from '../views/modals/summary.ts';
 import { formatTask } from '../views/modals/task.ts';
 import { formatStaleClickNotice } from '../views/thread/alerts.ts';
 import { prepareClosing, prepareConfirmation, recordDecision } from './decisions.ts';
+import { deliverSummary } from './summary.ts';
 import { authorizeViewer } from './view-access.ts';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
@@ -122,8 +122,10 @@ async function loadInfoModal(
     const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
     return formatTask(view, { ...report, error });
   }
-  if (action === 'summary')
-    return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...formatSummary(view)]);
+  if (action === 'summary') {
+    const summary = await deliverSummary(slack, view, { userId, surface: 'modal' });
+    return compact([slack.engine.hasSkippedRecords() && SKIPPED_RECORDS_WARNING, ...summary]);
+  }
   return formatDetails(view);
 }
 

@@ -25,7 +25,6 @@ import {
   SKIPPED_RECORDS_WARNING,
 } from '../views/commands/commands.ts';
 import { renderFollowUps } from '../views/commands/follow-ups.ts';
-import { formatSummary } from '../views/modals/summary.ts';
 import { formatRequestLine, loadRequestsWithFollowUps } from './request-list.ts';
 import {
   explainNoMatch,
@@ -34,6 +33,7 @@ import {
   handleStatusCommand,
   loadRequestById,
 } from './status.ts';
+import { deliverSummary } from './summary.ts';
 import { authorizeViewer, checkViewAccess } from './view-access.ts';
 
 interface Subcommand {
@@ -135,9 +135,17 @@ async function handleListCommand(slack: ListenerContext, query: string): Promise
 }
 
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
-async function handleHistoryCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
+async function handleHistoryCommand(
+  slack: ListenerContext,
+  query: string,
+  userId: string,
+): Promise<MessageContent> {
   const request = await loadRequestById(slack, query);
-  if (request !== undefined) return buildMessage('Summary', formatSummary(createRequestView(slack, request)));
+  if (request !== undefined) {
+    const view = createRequestView(slack, request);
+    return buildMessage('Summary', await deliverSummary(slack, view, { userId, surface: 'message' }));
+  }
+
   const ended = await slack.engine.loadEndedRequests(20, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
   const lines = await Promise.all(ended.map((request) => formatRequestLine(slack, request, query)));

@@ -184,6 +184,9 @@ export function formatLink(url: string | undefined, label: string): string {
   return url === undefined ? label : `<${url.replaceAll('&', '&amp;')}|${label}>`;
 }
 
+/** How many full sections a message can have. Slack rejects one of more than about 11,000 characters. */
+export const MAX_MESSAGE_SECTIONS = 3;
+
 /** Leaves room in every section for the line that counts the omitted lines. */
 const MAX_SECTION_LENGTH = SLACK_LIMITS.sectionText - 60;
 /** Matches one word, treating code spans, mentions and links as indivisible. */
@@ -194,14 +197,19 @@ export function buildSections(
   lines: readonly string[],
   { maxBlocks, overflowHint = '' }: { readonly maxBlocks: number; readonly overflowHint?: string },
 ): SectionBlock[] {
-  const texts = lines.flatMap((line) =>
-    getTextLength(line) <= MAX_SECTION_LENGTH ? [line] : packIntoChunks(line.match(WORD_PATTERN) ?? [], ''),
-  );
-  const chunks = packIntoChunks(texts, '\n');
+  const chunks = packLines(lines);
   const visible = chunks.slice(0, maxBlocks);
   const hiddenCount = chunks.slice(maxBlocks).join('\n').split('\n').length;
   if (chunks.length > maxBlocks) visible.push(`${visible.pop()}\n… and ${hiddenCount} more${overflowHint}`);
   return visible.map(buildSection);
+}
+
+/** Joins lines of mrkdwn into as few texts as possible, each of which fits in a section. */
+export function packLines(lines: readonly string[]): string[] {
+  const texts = lines.flatMap((line) =>
+    getTextLength(line) <= MAX_SECTION_LENGTH ? [line] : packIntoChunks(line.match(WORD_PATTERN) ?? [], ''),
+  );
+  return packIntoChunks(texts, '\n');
 }
 
 function packIntoChunks(pieces: readonly string[], separator: string): string[] {

@@ -131,9 +131,9 @@ function formatPauseHeadline({ status }: RequestView): string {
 function formatFinalHeadline(view: RequestView): string {
   const outcome = formatOutcome(view);
   const { status } = view;
-  // Then the outcome already says that the takeover is open.
-  const isAwaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').some(isUnmanaged);
-  const worst = status.followUps.find(({ kind }) => kind !== 'unmanaged' || !isAwaitingTakeover);
+  // The outcome already says what a cluster that awaits its takeover lacks.
+  const awaitingTakeover = listClustersInPhase(status, 'moved-out', 'handed-off').filter(isUnmanaged);
+  const worst = status.followUps.find(({ cluster }) => !awaitingTakeover.some(({ key }) => key === cluster));
   if (worst === undefined || isRoutine(worst)) return outcome;
   // The outcome already names a single cluster.
   return `${outcome} · ${status.clusters.length === 1 ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;

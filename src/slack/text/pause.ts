@@ -1,5 +1,8 @@
 /** Why a request is paused or will pause, and what to do about it. */
+
+import { hasActiveSchedule } from '../../domain/backup/strategy-state.ts';
 import {
+  type ClusterStatus,
   listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
@@ -82,13 +85,9 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   const clusters = listMigrationClusters(status, pause.migrationIndex);
   const names = formatClusters(clusters);
   if (pause.reason === 'canary') {
-    const result = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
     return {
       summary: 'The request also paused after the first cluster.',
-      check:
-        status.target === undefined
-          ? `Take ${names} over in the new OCP. Check that ${result}.`
-          : `In ${formatOcpLink(status.target, view)}, check that ${result}.`,
+      check: formatCanaryCheck(clusters, view),
       decision: `Then click ${resume}.`,
     };
   }
@@ -99,6 +98,24 @@ function describePause(pause: Pause, view: RequestView): PauseText {
     check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
     decision: `Then click ${resume}, or choose ${cancel} from the ⋯ menu.`,
   };
+}
+
+/** Asks for what Moveout cannot see. OCP does not document whether log archiving survives a move. */
+function formatCanaryCheck(clusters: readonly ClusterStatus[], view: RequestView): string {
+  const { target } = view.status;
+  const names = formatClusters(clusters);
+  const archiving = clusters.some(shouldHaveBackups) ? ' that log archiving runs,' : '';
+  const result = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics and alerts,${archiving} and that applications can connect`;
+  if (target !== undefined) return `In ${formatOcpLink(target, view)}, check that ${result}.`;
+
+  const setup = clusters.some(shouldHaveBackups) ? ', and set up the backups' : '';
+  return `Take ${names} over in the new OCP${setup}. Check that ${result}.`;
+}
+
+/** Whether a cluster has an active schedule in its new OCP. Until Moveout has looked there, the previous ones decide. */
+function shouldHaveBackups({ strategies, strategyStates = {} }: ClusterStatus): boolean {
+  const isChecked = Object.keys(strategyStates).length > 0;
+  return isChecked ? hasActiveSchedule(strategyStates) : strategies.some(({ isPaused }) => !isPaused);
 }
 
 /** Announces that a request with queued clusters will pause after a migration; `undefined` if it will not. */

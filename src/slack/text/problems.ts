@@ -18,11 +18,11 @@ import {
 import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
-import { formatMissingBackups } from './follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
 import { formatClusters, formatNames, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
 import { compact, type TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatNextStep, listReleaseSteps, OLD_RECORD_WARNING } from './next-step.ts';
+import { formatMissingBackups, listBackupSteps } from './strategies.ts';
 import type { RequestView } from './view-context.ts';
 
 /** The wording of a problem, in mrkdwn. `nextStep` includes its label. */
@@ -131,10 +131,11 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   ],
   'backups-failed': ({ missingBackups }, { view, ocpLink, button }) => [
     [formatMissingBackups(missingBackups, view)],
-    [
-      button('retry-backups') && `Fix the cause, and click ${button('retry-backups')}.`,
-      `If that fails, set up the backups in ${ocpLink}, under Backup & Recovery, with the settings in the thread. Moveout then continues.`,
-    ],
+    listBackupSteps(missingBackups, {
+      ocpLink,
+      retryButton: button('retry-backups'),
+      skipButton: button('skip-backups'),
+    }),
   ],
   'managed-twice': (_, { view, status: { source, target = source } }) => [
     ['Two OCPs can run conflicting tasks on the cluster.'],

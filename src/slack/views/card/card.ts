@@ -72,7 +72,8 @@ interface CardBody {
   readonly notes?: TextParts;
 }
 
-const MAX_FOLLOW_UPS = 3;
+/** How many lines of follow-ups a card shows. If there are more, it refers to the thread's checklist. */
+export const MAX_CARD_FOLLOW_UPS = 3;
 /** Limits the lines above the buttons, and also those below them. */
 const TEXT_LIMIT = { maxBlocks: 10 };
 
@@ -238,7 +239,7 @@ function formatTopFollowUps(view: RequestView, format: typeof formatTasks = form
   const { status } = view;
   const candidates =
     listPlacementFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
-  const shown = groupFollowUps(candidates).slice(0, MAX_FOLLOW_UPS).flat();
+  const shown = groupFollowUps(candidates).slice(0, MAX_CARD_FOLLOW_UPS).flat();
   return [
     ...format(view, shown),
     shown.length < status.followUps.length && 'The thread lists all follow-ups.',
@@ -250,7 +251,7 @@ function describeEnded(view: RequestView): CardBody {
   return {
     ...describeOpenWork(view),
     remarks: [
-      ...overrides.slice(-MAX_FOLLOW_UPS).map((decision) => formatDecision(decision, view)),
+      ...overrides.slice(-MAX_CARD_FOLLOW_UPS).map((decision) => formatDecision(decision, view)),
       ...formatClusterNotes(view),
       formatClosure(view),
       ...formatSkippedClusters(view.spec),

@@ -8,19 +8,21 @@ import { formatDecision } from '../../text/decisions.ts';
 import { formatClusterPhase, formatManagement } from '../../text/facts.ts';
 import { formatFailure } from '../../text/failures.ts';
 import { formatSkippedClusters } from '../../text/findings.ts';
-import { formatAdviceLines, formatChecklistLines } from '../../text/follow-ups.ts';
+import { formatAdviceLines, formatSummaryFollowUps } from '../../text/follow-ups.ts';
+import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { compact, formatCode } from '../../text/mrkdwn.ts';
+import { formatAllStrategies } from '../../text/strategies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { formatRequestRecord } from './details.ts';
 
-/** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions and open follow-ups. */
+/** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions, open follow-ups and backup strategies. */
 export function formatSummary(view: RequestView): string[] {
   const { spec, status } = view;
   const { startedAt, endedAt, closed, clusters, phase } = status;
   const decisions = status.decisions
     .filter(({ action }) => action !== 'approve')
     .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, view)}`);
-  const followUps = formatChecklistLines({ ...view, hasFullDates: true });
+  const followUps = formatSummaryFollowUps({ ...view, hasFullDates: true });
   return compact([
     ...formatRequestRecord(view),
     startedAt && `Started on ${formatFullTime(startedAt, view)}`,
@@ -34,7 +36,26 @@ export function formatSummary(view: RequestView): string[] {
     followUps.length > 0 ? '\n*Open follow-ups*' : phase === 'completed' && '\nNo follow-ups are open.',
     ...followUps,
     ...formatAdviceLines(view),
+    ...formatSection(`Backup strategies, as last read in OCP ${spec.source}`, formatAllStrategies(view)),
   ]);
+}
+
+/** Takes the place of a summary that was sent as a file. */
+export function formatSummarySent(filename: string): string {
+  return `The summary is too long to show here, so Moveout sent you ${formatCode(filename)} by direct message.`;
+}
+
+/**
+ * Precedes the beginning of a summary whose file could not be sent.
+ *
+ * @param rejectionCode Slack's error code, if trying again cannot help.
+ */
+export function formatSummaryNotSent(rejectionCode: string | undefined): string {
+  const advice =
+    rejectionCode === undefined
+      ? 'Try again in a minute.'
+      : `Slack rejected it (${formatCode(rejectionCode)}). Ask a Slack administrator to allow files and direct messages from Moveout, and try again.`;
+  return `${SEVERITY_ICONS.error} *This summary is incomplete.* It is too long to show here, and Moveout could not send it to you as a file. ${advice}`;
 }
 
 function formatSection(title: string, items: readonly string[]): string[] {

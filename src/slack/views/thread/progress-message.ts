@@ -4,10 +4,10 @@ import { getProblemSeverity } from '../../../domain/status/request-status.ts';
 import { type ClusterStatus, hasBackupsOff, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';
-import { formatPreviousStrategy } from '../../text/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatNames, formatOnHost } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
+import { formatPreviousStrategy } from '../../text/strategies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
@@ -16,7 +16,11 @@ const INDENT = '      ';
 /** Formats the progress of the migrations with these indexes. A start that OCP has rejected may leave none. */
 export function formatProgressMessage(view: RequestView, indexes: readonly number[]): Reply {
   const lines = indexes.flatMap((index) => formatMigration(view, index));
-  return { text: lines.join('\n') || 'The migration has not started.', topic: { kind: 'progress' } };
+  return {
+    text: lines.join('\n') || 'The migration has not started.',
+    topic: { kind: 'progress' },
+    summaryId: view.status.id,
+  };
 }
 
 /** A request with only one migration keeps its steps after the end. */
@@ -34,13 +38,16 @@ function formatMigration(view: RequestView, index: number): string[] {
 }
 
 /** The source has deleted the strategies, so whoever sets them up in the console needs their settings. */
-function formatStalledStrategies({ status }: RequestView, index: number): string[] {
-  if (
-    !status.problems.some(({ code, migrationIndex }) => code === 'backups-failed' && migrationIndex === index)
-  )
-    return [];
-  return listMigrationClusters(status, index).flatMap(({ label, strategies }) =>
-    strategies.map((strategy) => formatPreviousStrategy(label, strategy)),
+function formatStalledStrategies(view: RequestView, index: number): string[] {
+  const isStalled = view.status.problems.some(
+    ({ code, migrationIndex }) => code === 'backups-failed' && migrationIndex === index,
+  );
+  if (!isStalled) return [];
+
+  // This text is also the message's notification, which cannot show links.
+  const unlinked = { ...view, consoles: {} };
+  return listMigrationClusters(view.status, index).flatMap((cluster) =>
+    cluster.strategies.map((strategy) => formatPreviousStrategy(cluster, strategy, unlinked)),
   );
 }
 

@@ -1,13 +1,18 @@
-import { buildContextBlock, buildSections, type MessageContent } from '../../text/blocks.ts';
+import {
+  buildContextBlock,
+  buildSections,
+  MAX_MESSAGE_SECTIONS,
+  type MessageContent,
+} from '../../text/blocks.ts';
 import { truncateFallback } from '../../text/mrkdwn.ts';
 import { renderAlertButtons } from '../card/buttons.ts';
 import type { Reply } from './reply.ts';
 
-/** Slack rejects a message of more than about 11,000 characters. */
-const TEXT_LIMIT = { maxBlocks: 3, overflowHint: '. Click *Summary* once the request ends.' };
-
-export function renderReply({ text, notification = text, topic, alert, isBroadcast }: Reply): MessageContent {
-  const blocks = buildSections(text.split('\n'), TEXT_LIMIT).map((block, index) =>
+export function renderReply(reply: Reply): MessageContent {
+  const { text, notification = text, topic, alert, isBroadcast, summaryId } = reply;
+  const overflowHint = summaryId === undefined ? '' : `. Run \`/moveout history ${summaryId}\` for all.`;
+  const sections = buildSections(text.split('\n'), { maxBlocks: MAX_MESSAGE_SECTIONS, overflowHint });
+  const blocks = sections.map((block, index) =>
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
   );
   const buttons = alert === undefined ? [] : renderAlertButtons(alert.problem, alert.view.status);

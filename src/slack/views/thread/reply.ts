@@ -8,6 +8,8 @@ export interface Reply {
   /** The text of its notification, without markup. Defaults to `text`. */
   readonly notification?: string;
   readonly topic?: ReplyTopic;
+  /** The ID of the request whose summary has whatever does not fit in the reply. */
+  readonly summaryId?: string;
   /** Whether it also appears in the channel. */
   readonly isBroadcast?: boolean;
   /** Set for an alert, which has buttons and is kept up to date. Without a problem, it is about the pause. */

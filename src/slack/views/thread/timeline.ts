@@ -149,6 +149,7 @@ export function formatChecklist(view: RequestView): Reply {
     ].join('\n'),
     notification: `Follow-ups for ${view.status.id}`,
     topic: { kind: 'checklist' },
+    summaryId: view.status.id,
   };
 }
 

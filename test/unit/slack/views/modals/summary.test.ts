@@ -8,5 +8,5 @@ const summarize = (story: Story) => formatSummary(createSnapshotView(story.reque
 
 it('lists the import without a file when no delivery is recorded, as after restoring a backup', () => {
   const story = startThreadStory('single').approve().check().record({ type: 'ended', outcome: 'migrated' });
-  expect(summarize(story).at(-1)).toMatch(/Credential Management\.$/);
+  expect(summarize(story).join('\n')).toContain('Credential Management.\n\n');
 });

@@ -1,0 +1,110 @@
+/** A move-out deletes the backup strategies, so their settings must stay available in the request's summary. */
+
+import { expect, it } from 'vitest';
+import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
+import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
+import { fillForm } from '../simulation/actors/slack-user.ts';
+import { APPROVER, readTopic } from '../simulation/world/slack.ts';
+import { UNTIL_REPAIRED } from './story.ts';
+import { runTrial, type Trial } from './trial.ts';
+
+/** Builds an inventory in which each tenant backs up to a directory of its own, such as `/obbackup/shop0/app0`. */
+function buildTenantInventory(clusterCount: number, tenantCount: number): Inventory {
+  const names = Array.from({ length: clusterCount }, (_, index) => `shop${index}`);
+  const inventory = buildInventory(names);
+  const clusters = inventory.clusters.map((cluster, clusterIndex) => ({
+    ...cluster,
+    tenants: Array.from({ length: tenantCount }, (_, index) => ({
+      id: 100 + clusterIndex * tenantCount + index,
+      name: `app${index}`,
+      status: 'NORMAL',
+    })),
+  }));
+  const backups = clusters.flatMap(({ name: clusterName, obClusterId, tenants }) =>
+    tenants.map(({ name: tenantName }) =>
+      createBackupStrategy(
+        { clusterName, obClusterId, tenantName },
+        createFileStorage(`/obbackup/${clusterName}/${tenantName}`),
+      ),
+    ),
+  );
+  return { ...inventory, clusters, backups };
+}
+
+/** Requests the move-out of all clusters, and waits for the pause after the first. Returns the request's ID. */
+async function moveFirstClusterOut(trial: Trial): Promise<string> {
+  const migrations = trial.hz.state().clusters.map(({ name, obClusterId }) => [`${name}:${obClusterId}`]);
+  const form = { migrations: [], hasNoTarget: true, hasCanary: true };
+  await trial.getEngine().submitRequest(await fillForm(trial.world, form, migrations));
+  await trial.attempt('approve');
+  await trial.waitMinutes(2);
+
+  expect(trial.getStatus().phase).toBe('paused');
+  return trial.getStatus().id;
+}
+
+/** Returns a list that receives the text of each file that is uploaded from now on. */
+function recordUploads({ world }: Trial): string[] {
+  const uploads: string[] = [];
+  const { call } = world.slack;
+  world.slack.call = async (method, body) => {
+    if (body instanceof FormData) uploads.push(await new Blob([...body.values()]).text());
+    return call(method, body);
+  };
+  return uploads;
+}
+
+function countStorages(text: string): number {
+  return new Set(text.match(/\/obbackup\/shop\d+\/app\d+/g)).size;
+}
+
+function readChecklist({ world }: Trial): string | undefined {
+  return world.slack.messages.find((message) => readTopic(message)?.kind === 'checklist')?.blocks;
+}
+
+it('keeps the backup follow-up after a confirmed takeover, and the old settings after archiving', () =>
+  runTrial({}, async (trial) => {
+    const id = await trial.request({ hasNoTarget: true });
+    await trial.waitMinutes(4);
+    await trial.closeFollowUps('unmanaged');
+    await trial.waitMinutes(1);
+    expect(trial.listFollowUps()).toEqual(['backup-setup', 'credential-import']);
+    expect(trial.getStatus().severity).toBe('warning');
+    expect(readChecklist(trial)).toContain('/obbackup/');
+
+    const { followUps } = trial.getStatus();
+    expect(await trial.attempt('close-follow-ups', { followUps })).toBeUndefined();
+    await trial.waitHours(1.1);
+    expect(trial.isArchived()).toBe(true);
+    expect(await trial.slack.ask(`history ${id}`)).toContain('/obbackup/');
+    expect((await trial.click('summary'))?.text()).toContain('/obbackup/');
+    expect(trial.world.journal.list('file')).toEqual([]);
+  }));
+
+it('sends all 1,000 strategies of 50 clusters as a file, for the command and for the button', () =>
+  runTrial({ inventory: buildTenantInventory(50, 20) }, async (trial) => {
+    const id = await moveFirstClusterOut(trial);
+    const uploads = recordUploads(trial);
+    const file = { user: APPROVER, name: `${id}-summary.txt` };
+
+    expect(await trial.slack.ask(`history ${id}`)).toContain(file.name);
+    await trial.attempt('cancel');
+    expect((await trial.click('summary'))?.text()).toContain(file.name);
+
+    expect(trial.world.journal.list('file')).toMatchObject([file, file]);
+    expect(uploads.map(countStorages)).toEqual([1_000, 1_000]);
+  }));
+
+it('points from a shortened checklist to the summary, which says so if Slack rejects its file', () =>
+  runTrial({ inventory: buildTenantInventory(2, 70) }, async (trial) => {
+    const id = await moveFirstClusterOut(trial);
+    expect(readChecklist(trial)).toContain(`/moveout history ${id}`);
+    expect(readChecklist(trial)?.match(/☐/g)).toHaveLength(trial.listFollowUps().length);
+
+    await trial.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
+    const response = await trial.slack.ask(`history ${id}`);
+    expect(response).toContain('file_uploads_disabled');
+    expect(countStorages(response)).toBeGreaterThan(0);
+    expect(response.length).toBeLessThan(11_000);
+  }));
