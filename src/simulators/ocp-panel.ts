@@ -9,7 +9,6 @@ export type ConsoleActionKind =
   | 'bring-hosts-online'
   | 'mount-storage'
   | 'set-up-backups'
-  | 'back-up-now'
   | 'delete-record';
 
 /** A fix that currently applies. */

@@ -124,7 +124,7 @@ function listStorageFixes(ocp: OcpBackend, cluster: SimulatedCluster): readonly 
   return subjects.length === 0 ? [] : [{ kind: 'mount-storage', subjects, run: ocp.mountStorage }];
 }
 
-/** Offers to replace the strategies that a migration has lost, and to run the first backup of new ones. */
+/** Offers to replace the strategies that a migration has lost. */
 function listBackupFixes(
   ocp: OcpBackend,
   cluster: SimulatedCluster,
@@ -139,18 +139,13 @@ function listBackupFixes(
     .filter((followUp) => followUp.cluster === getClusterKey(cluster))
     .flatMap(({ scope }) => scope ?? []);
   const lacksClusterStrategy = scopes.some(isClusterScope) && findBackup(state, cluster) === undefined;
-  const lost = tenants.filter(
+  const subjects = tenants.filter(
     (tenant) =>
       findBackup(state, cluster, tenant) === undefined && (lacksClusterStrategy || scopes.includes(tenant)),
   );
-  const waiting = tenants.filter((tenant) => {
-    const strategy = findBackup(state, cluster, tenant);
-    return strategy !== undefined && strategy.newestBackup == null;
-  });
-  const subjects = [...lost, ...waiting];
   if (subjects.length === 0) return [];
   const { name: clusterName, obClusterId } = cluster;
   const run = () =>
     ocp.setUpBackups(subjects.map((tenantName) => ({ clusterName, obClusterId, tenantName })));
-  return [{ kind: lost.length > 0 ? 'set-up-backups' : 'back-up-now', subjects, run }];
+  return [{ kind: 'set-up-backups', subjects, run }];
 }

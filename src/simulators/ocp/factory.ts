@@ -104,6 +104,8 @@ async function openPersistentSimulator(
   return simulator;
 }
 
+const TARGET_VERSION = '4.4.1';
+
 /** Clusters of the example whose hosts `sh` does not know. */
 const CLUSTERS_UNKNOWN_TO_TARGET = ['orders:1002', 'orders:1003', 'logistics:1005'];
 
@@ -116,5 +118,5 @@ export function toIdleHostInventory({ hosts }: Inventory): Inventory {
     .filter(({ services }) => services.some(({ type }) => type === 'OB_CLUSTER'))
     .filter(({ services }) => !services.some(({ name }) => CLUSTERS_UNKNOWN_TO_TARGET.includes(name)))
     .map(({ goesDown: _goesDown, ...host }) => ({ ...host, status: 'AVAILABLE', services: [] }));
-  return { clusters: [], hosts: idleHosts, credentials: [] };
+  return { version: TARGET_VERSION, clusters: [], hosts: idleHosts, credentials: [] };
 }

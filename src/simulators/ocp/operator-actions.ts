@@ -1,12 +1,11 @@
 /** Changes that an operator makes to an OCP or its hosts, outside of Moveout. */
 import { isOffline } from '../../domain/cluster/cluster.ts';
-import type { Clock } from '../../ports/runtime.ts';
-import { listTenantsWithoutBackup, withCompletedBackups } from './operations/backups.ts';
+import { listTenantsWithoutBackup, withConsoleStrategies } from './operations/backups.ts';
 import { withoutClusterRecord } from './operations/move-out-subtasks.ts';
 import { type OcpSimulatorState, type SimulatorBehavior, withCluster, withHost } from './state/state.ts';
 import type { OcpStateStore } from './state/store.ts';
 
-export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
+export function createOperatorActions({ update }: OcpStateStore) {
   const updateState = (change: (state: OcpSimulatorState) => OcpSimulatorState) =>
     update((state) => [change(state), undefined]);
   const setBehavior = (behavior: Partial<SimulatorBehavior>) =>
@@ -31,11 +30,9 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
     /** Makes all backup storage reachable. */
     mountStorage: () => setBehavior({ isStorageMounted: true }),
-    /** Configures and completes a backup of the given tenants, by default of all that lack one. */
+    /** Creates a backup strategy for the given tenants, by default for all that lack one. */
     setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
-      updateState((state) =>
-        withCompletedBackups(state, owners ?? listTenantsWithoutBackup(state), clock.now().toISOString()),
-      ),
+      updateState((state) => withConsoleStrategies(state, owners ?? listTenantsWithoutBackup(state))),
     /** Deletes the record of a cluster that was moved out or whose takeover was aborted. */
     deleteClusterRecord: (clusterId: number) =>
       updateState((state) => withoutClusterRecord(state, clusterId)),

@@ -50,7 +50,6 @@ export function createBackupStrategy(
 ): StoredBackup {
   return {
     ...owner,
-    newestBackup: '2026-01-06T02:41:00Z',
     backupMode: 'PHYSICAL_BACKUP',
     obBackupScheduleConfig: {
       backupScheduleMode: 'WEEK',

@@ -14,6 +14,11 @@ import { runningClusterSchema, storedBackupSchema } from './state.ts';
 
 // OCP's responses are read leniently, but in a handwritten file a missing field is a mistake.
 const inventorySchema = z.looseObject({
+  /** The OCP's version. Defaults to 4.3.5. */
+  version: z
+    .string()
+    .regex(/^\d+\.\d+\.\d+$/, 'Expected a version such as 4.3.5')
+    .optional(),
   clusters: z.array(
     simulatedClusterSchema.extend({ obClusterId: z.int(), type: z.string(), status: z.string() }),
   ),

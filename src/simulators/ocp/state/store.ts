@@ -24,7 +24,7 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
     // The parser's message is omitted, because it may quote a password.
     throw error instanceof SyntaxError ? createDamagedStateError(file, 'It is not valid JSON.') : error;
   });
-  let state = parseState(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
+  let state = parseState(file, stored ?? toInitialState(await inventory()));
   if (stored === null) await adapter.write(state);
   const queue = new PQueue({ concurrency: 1 });
   const listeners = new Set<() => void>();
@@ -46,6 +46,11 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
         return result;
       }),
   };
+}
+
+/** An inventory's `version` is that of its OCP, whereas a state's is that of the file format. */
+function toInitialState({ version, ...records }: Inventory): unknown {
+  return { ...records, ocpVersion: version, version: STATE_VERSION };
 }
 
 function parseState(file: string, stored: unknown): OcpSimulatorState {

@@ -52,9 +52,7 @@ export function describeAction({ kind, subjects }: ConsoleAction): { label: stri
     case 'mount-storage':
       return { label: 'Mount Backup Storage', hint: `Mounts ${names} on the cluster's hosts.` };
     case 'set-up-backups':
-      return { label: 'Set Up Backups', hint: `Sets up and runs a backup of ${names}.` };
-    case 'back-up-now':
-      return { label: 'Back Up Now', hint: `Runs the first backup of ${names}.` };
+      return { label: 'Set Up Backups', hint: `Sets up the backups of ${names}.` };
     case 'delete-record':
       return { label: 'Clear Record', hint: 'In a real OCP, ask OceanBase support to clear this record.' };
   }
