@@ -59,7 +59,7 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createHostApi(api, lists),
     ...createTaskApi(api, hasMoveOutOptions),
     ...createTakeoverApi(api, lists),
-    ...createBackupApi(api, lists, fetchCachedVersion),
+    ...createBackupApi(api, { lists, fetchVersion: fetchCachedVersion, monotonicClock }),
   };
   return { ocp, close: api.close };
 }

@@ -46,13 +46,22 @@ export const apiStrategySchema = backupSettingsSchema.loose().extend({
     .extend({ storageId: tolerate(z.int()) }),
 });
 
+/** A record that has no ID, no schedule and no storage, and does not say that backups are on. */
+const blankRecordSchema = z.object({
+  id: z.never().optional(),
+  obBackupScheduleConfig: z.never().optional(),
+  obBackupServiceStorageConfig: z.never().optional(),
+  backupEnabled: z.literal(false).optional(),
+});
+
 /**
- * Matches a response that means "no strategy": no record, a disabled one without an ID (seen in V4.4.1), or one
- * that holds nothing but `false`.
+ * Matches a response that means "no strategy", whose form OCP does not document. A blank record must also have a
+ * field that was seen in V4.4.1, because it could otherwise be a strategy in a format that Moveout does not know.
  */
 const noStrategySchema = z.union([
   z.undefined(),
-  z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }),
+  blankRecordSchema.extend({ backupEnabled: z.literal(false) }),
+  blankRecordSchema.extend({ retainMode: z.json() }),
   z.record(z.string(), z.literal(false)),
 ]);
 
@@ -120,7 +129,8 @@ function getStorage({ settings }: BackupStrategy) {
 const LOCATION_FIELDS = ['backupStorageType', 'storageUrl', 'endpoint', 'appId'];
 const ACCESS_FIELDS = ['ossAccessKey', 'cosAccessKey', 's3AccessKey'];
 
-function getStorageLocation(strategy: BackupStrategy): string {
+/** Identifies where a strategy's backups go. The result is secret, because a storage's URL may contain keys. */
+export function getStorageLocation(strategy: BackupStrategy): string {
   return JSON.stringify(getStorage(strategy).obBackupStorageBaseInfo, [...LOCATION_FIELDS, ...ACCESS_FIELDS]);
 }
 

@@ -90,6 +90,6 @@ it("gives a cluster's new strategy the storage that another cluster's tenant has
   assert(invoices);
   const { id } = await fetchCluster(hz, 1009);
   const strategy = { ...invoices, scope: 'the cluster' };
-  expect(await hz.createBackupStrategy(id, strategy)).toHaveProperty('set');
+  expect(await hz.createBackupStrategy(id, strategy)).toMatchObject({ kind: 'accepted' });
   expect(await hz.fetchBackups(id)).toMatchObject({ strategies: [strategy] });
 });

@@ -18,7 +18,6 @@ const INFO = '/api/v2/info';
 const TENANTS = '/api/v2/ob/clusters/5/tenants';
 const CLUSTER_STRATEGY = '/api/v2/ob/clusters/5/backup/config/backupStrategy';
 const PAY_STRATEGY = '/api/v2/ob/clusters/5/tenants/9/backup/config/backupStrategy';
-const PAY_BACKUPS = '/api/v2/ob/clusters/5/tenants/9/backup/task/dataBackupTasks';
 const CREATE = `POST ${PAY_STRATEGY}`;
 const PAY = { id: 9, name: 'pay', status: 'NORMAL', obVersion: '4.2.1.0' };
 const OWNER = { clusterId: 5, tenantId: 9, backupDimension: 'TENANT' };
@@ -41,15 +40,10 @@ const connect = (routes: StubRoutes) =>
     [PAY_STRATEGY]: SETTINGS,
     ...routes,
   });
-const backup = (status: string, finishTime?: number) => ({ status, startTime: finishTime, finishTime });
 
 it.each<[string, StubRoutes, object]>([
   ['an OCP before V4.3.2', { [INFO]: { buildVersion: '4.3.1' } }, { unreadable: ['pay'] }],
-  [
-    'an OCP after V4.3.5',
-    { [INFO]: { buildVersion: '4.3.6' } },
-    { firstBackups: [], coversAllTenants: true },
-  ],
+  ['an OCP after V4.3.5', { [INFO]: { buildVersion: '4.3.6' } }, { coversAllTenants: true }],
   [
     'a denied strategy',
     { [CLUSTER_STRATEGY]: denyAccess },
@@ -82,29 +76,9 @@ it.each<[string, StubRoutes, object]>([
     { [TENANTS]: [PAY, { id: 2, name: 'sys_copy', role: 'STANDBY' }] },
     { standbyTenants: ['sys_copy'], unreadable: ['sys_copy'], coversAllTenants: false },
   ],
-  [
-    'a failing backup list',
-    { [PAY_BACKUPS]: SERVER_ERROR },
-    { firstBackups: [{ scope: 'pay', tenantId: 9, activity: 'unreadable' }] },
-  ],
-  [
-    'backups in any order',
-    { [PAY_BACKUPS]: [backup('DONE', 4), backup('CANCELED', 3), backup('DONE', 2), backup('FAILED', 1)] },
-    { firstBackups: [{ activity: { succeededAt: new Date(4), failedAt: new Date(3), isRunning: false } }] },
-  ],
-  [
-    'a success without a start',
-    { [PAY_BACKUPS]: [backup('DONE')] },
-    { firstBackups: [{ activity: 'unreadable' }] },
-  ],
-  [
-    'running backups',
-    { [PAY_BACKUPS]: ['FAILED', 'BEGINNING', 'INITIALIZING', 'DOING', 'CANCELING'].map(backup) },
-    { firstBackups: [{ activity: { succeededAt: undefined, failedAt: new Date(0), isRunning: true } }] },
-  ],
 ])('reports what is known of the backups with %s', async (_, routes, expected) => {
   const { ocp } = await connect(routes);
-  expect(await ocp.fetchBackups(5, true)).toMatchObject(expected);
+  expect(await ocp.fetchBackups(5)).toMatchObject(expected);
 });
 
 it.each<StubReply>([
@@ -118,22 +92,18 @@ it.each<StubReply>([
     [PAY_STRATEGY]: reply,
     [CLUSTER_STRATEGY]: { ...SETTINGS, backupDimension: 'CLUSTER' },
   });
-  expect(await ocp.fetchBackups(5, true)).toMatchObject({
+  expect(await ocp.fetchBackups(5)).toMatchObject({
     strategies: [{ scope: 'the cluster' }],
     unreadable: [],
-    firstBackups: [],
   });
 });
 
-it.each([CLUSTER_STRATEGY, PAY_STRATEGY, TENANTS, PAY_BACKUPS])(
-  'throws if %s does not respond',
-  async (path) => {
-    const { ocp } = await connect({ [path]: dropConnection });
-    await captureOcpError(ocp.fetchBackups(5, true));
-  },
-);
+it.each([CLUSTER_STRATEGY, PAY_STRATEGY, TENANTS])('throws if %s does not respond', async (path) => {
+  const { ocp } = await connect({ [path]: dropConnection });
+  await captureOcpError(ocp.fetchBackups(5));
+});
 
-const REJECTED = { rejected: expect.any(String) };
+const REJECTED = { kind: 'rejected', reason: expect.any(String) };
 const SHARED = buildSettings({ config: { storageId: 26, configName: 'shared' } });
 const listClusters = (length: number) => ({
   '/api/v2/ob/clusters': Array.from({ length }, (_, index) => ({ id: 100 + index, name: 'other' })),
@@ -143,7 +113,7 @@ const SHARED_WITH_OLDEST = {
 };
 
 it.each<[string, StubRoutes, object, object[]]>([
-  ['OCP accepts it', { [CREATE]: ACCEPTED }, { set: { taskId: 41 } }, [SETTINGS]],
+  ['OCP accepts it', { [CREATE]: ACCEPTED }, { kind: 'accepted', taskId: 41 }, [SETTINGS]],
   ['OCP fails', { [CREATE]: SERVER_ERROR }, REJECTED, [SETTINGS]],
   ['the response is malformed', { [CREATE]: S3_KEY, ...listClusters(1) }, REJECTED, [SETTINGS]],
   [
@@ -155,16 +125,16 @@ it.each<[string, StubRoutes, object, object[]]>([
   [
     'it exists after a lost response',
     { [CREATE]: dropConnection, [PAY_STRATEGY]: SETTINGS },
-    { set: {} },
+    { kind: 'accepted' },
     [SETTINGS],
   ],
   [
     'another one exists',
     { [PAY_STRATEGY]: buildSettings({ schedule: { startLogBackup: true } }) },
-    { set: {} },
+    { kind: 'accepted' },
     [SETTINGS],
   ],
-  ['the 20th newest cluster has its storage', listClusters(20), { set: {} }, [SETTINGS, SHARED]],
+  ['the 20th newest cluster has its storage', listClusters(20), { kind: 'accepted' }, [SETTINGS, SHARED]],
   [
     'OCP also refuses the shared storage',
     { [CREATE]: replyInTurn(REFUSED, REFUSED, ACCEPTED), ...listClusters(1) },
@@ -176,17 +146,12 @@ it.each<[string, StubRoutes, object, object[]]>([
   [
     'its own cluster has its storage',
     { ...listClusters(21), [CLUSTER_STRATEGY]: SHARED },
-    { set: {} },
+    { kind: 'accepted' },
     [SETTINGS, SHARED],
   ],
-  [
-    'the tenant is being created',
-    { [TENANTS]: [{ ...PAY, status: 'CREATING' }] },
-    { obstacle: 'not-ready' },
-    [],
-  ],
-  ['the tenant is not listed', { [TENANTS]: [{ ...PAY, name: 'pay2' }] }, { obstacle: 'not-ready' }, []],
-  ['OCP is too old', { [INFO]: { buildVersion: '4.3.1' } }, { obstacle: 'ocp-too-old' }, []],
+  ['the tenant is being created', { [TENANTS]: [{ ...PAY, status: 'CREATING' }] }, { kind: 'not-ready' }, []],
+  ['the tenant is not listed', { [TENANTS]: [{ ...PAY, name: 'pay2' }] }, { kind: 'not-ready' }, []],
+  ['OCP is too old', { [INFO]: { buildVersion: '4.3.1' } }, { kind: 'manual', obstacle: 'ocp-too-old' }, []],
 ])(
   "sends a strategy without the source's IDs, only as often as is safe, if %s",
   async (_, routes, expected, sent) => {
@@ -203,40 +168,87 @@ it.each<[string, StubRoutes, object, object[]]>([
   },
 );
 
-it.each<[string, StubReply, string | undefined]>([
-  ['rejected', REFUSED, '29023'],
-  ['unknown', S3_KEY, undefined],
-  ['unknown', dropConnection, undefined],
-])(
-  "asks once for a full backup to the strategy's storage, even if the outcome is %s",
-  async (outcome, reply, code) => {
-    const { ocp, requestBodies, loggedCalls } = await connect({ [`${TENANTS}/9/backup/backupNow`]: reply });
-    await expect(ocp.startBackup(5, 9, STRATEGY)).rejects.toMatchObject({
-      outcome,
-      message: expect.not.stringContaining('hidden'),
-    });
-    expect(loggedCalls).toMatchObject([{ code }]);
-    expect(requestBodies).toEqual([
-      {
-        obBackupObject: OWNER,
-        backupMode: 'PHYSICAL_BACKUP',
-        dataBackupMode: 'FULL_BACKUP',
-        obBackupServiceStorageConfig: { ...SETTINGS.obBackupServiceStorageConfig, storageId: 7 },
-      },
-    ]);
-  },
-);
-
 it('quotes a storage path that holds no key', async () => {
   const storageUrl = 'file:///obbackup/pay';
-  const { ocp } = await stubOcp(replyWithError(400, 'BAK30008', storageUrl));
-  await expect(ocp.startBackup(5, 9, parseStrategy({ storage: { storageUrl } }))).rejects.toThrow(storageUrl);
+  const { ocp } = await connect({
+    [CREATE]: replyWithError(400, 'BAK30008', storageUrl),
+    [PAY_STRATEGY]: NO_STRATEGY,
+  });
+  const outcome = await ocp.createBackupStrategy(5, parseStrategy({ storage: { storageUrl } }));
+  expect(outcome).toEqual({ kind: 'rejected', reason: expect.stringContaining(storageUrl) });
 });
 
-it('reads the latest backups only on request, and the tenants of every page', async () => {
+it('masks a secret that it never sent in a rejection with HTTP 200, and logs the code', async () => {
+  const result = { beSuccessful: false, errorCode: 30008, hint: 'The mount failed with password=unseen-7' };
+  const { ocp, loggedCalls } = await connect({
+    [CREATE]: { backupObjectOpsResultList: [result] },
+    [PAY_STRATEGY]: NO_STRATEGY,
+  });
+  const outcome = await ocp.createBackupStrategy(5, STRATEGY);
+  expect(outcome).toEqual({ kind: 'rejected', reason: expect.stringContaining('The mount failed') });
+  expect(loggedCalls).toContainEqual(expect.objectContaining({ code: '30008' }));
+  expect(JSON.stringify([outcome, loggedCalls])).not.toContain('unseen');
+});
+
+it.each([
+  { cause: 'an unreachable storage', reply: replyWithError(400, 'BAK30008', 'Unreachable.') },
+  { cause: 'a missing permission', reply: denyAccess },
+])('does not search for a shared storage after $cause', async ({ reply }) => {
+  const { ocp, requests } = await connect({
+    [CREATE]: reply,
+    [PAY_STRATEGY]: NO_STRATEGY,
+    ...listClusters(1),
+  });
+  expect(await ocp.createBackupStrategy(5, STRATEGY)).toMatchObject(REJECTED);
+  expect(requests.filter((request) => request.includes('/clusters/100/'))).toEqual([]);
+});
+
+it('searches a cluster only once for a storage that no strategy uses', async () => {
+  const { ocp, requests } = await connect({
+    [CREATE]: REFUSED,
+    [PAY_STRATEGY]: NO_STRATEGY,
+    ...listClusters(1),
+  });
+  await ocp.createBackupStrategy(5, STRATEGY);
+  await ocp.createBackupStrategy(5, STRATEGY);
+  expect(requests.filter((request) => request.includes('/clusters/100/backup'))).toHaveLength(1);
+});
+
+it('does not reuse a storage whose location has changed since it was seen', async () => {
+  const moved = buildSettings({ config: { storageId: 26 }, storage: { storageUrl: 'elsewhere' } });
+  const { ocp, requestBodies } = await connect({
+    [CREATE]: REFUSED,
+    [PAY_STRATEGY]: NO_STRATEGY,
+    [CLUSTER_STRATEGY]: replyInTurn(SHARED, moved),
+    ...listClusters(0),
+  });
+  await ocp.fetchBackups(5);
+  expect(await ocp.createBackupStrategy(5, STRATEGY)).toMatchObject(REJECTED);
+  expect(requestBodies).toHaveLength(1);
+});
+
+it.each([
+  {
+    content: 'all settings',
+    fields: { ...SETTINGS, backupEnabled: false },
+    expected: { strategies: [{ scope: 'pay' }] },
+  },
+  {
+    content: 'a schedule',
+    fields: { obBackupScheduleConfig: SETTINGS.obBackupScheduleConfig },
+    expected: { unreadable: ['pay'] },
+  },
+  { content: 'enabled backups', fields: { backupEnabled: true }, expected: { unreadable: ['pay'] } },
+  { content: 'an ID', fields: { id: 7 }, expected: { unreadable: ['pay'] } },
+])('does not take a record with `retainMode` and $content for no strategy', async ({ fields, expected }) => {
+  const { ocp } = await connect({ [PAY_STRATEGY]: { retainMode: 'DAYS', ...fields } });
+  expect(await ocp.fetchBackups(5)).toMatchObject(expected);
+});
+
+it('reads the tenants of every page', async () => {
   const pages = ['sys', 'crm', 'pay'].map((name, index) =>
     replyWithPage([{ id: 7 + index, name }], { totalElements: 3 }),
   );
   const { ocp } = await connect({ [TENANTS]: replyInTurn(...pages) });
-  expect(await ocp.fetchBackups(5)).toMatchObject({ tenantNames: ['sys', 'crm', 'pay'], firstBackups: [] });
+  expect(await ocp.fetchBackups(5)).toMatchObject({ tenantNames: ['sys', 'crm', 'pay'] });
 });
