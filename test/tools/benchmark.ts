@@ -1,7 +1,7 @@
 /**
  * `npm run bench`: compares Moveout, connected to an OCP over HTTP, with a minimal Bolt app. That app runs both
  * from a bundle, as Moveout does, and from node_modules, as Bolt apps usually do. Only the ratios are meaningful.
- * It also reports the OCP calls and the delay of one simulated migration.
+ * It also reports the OCP calls and the delay of one simulated migration, and the calls of a large batch.
  */
 import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -13,6 +13,7 @@ import { spawnBot, type WatchedProcess, watchProcess } from '../support/bot-proc
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { startSlackProcess } from '../support/slack-process.ts';
 import { NODE_BUNDLE, REQUIRE_SHIM } from '../support/source-patch.ts';
+import { reportBatchCosts } from './batch-benchmark.ts';
 import { reportMigrationCosts } from './migration-benchmark.ts';
 
 const START_COUNT = 9;
@@ -24,6 +25,7 @@ const IDLE_MINUTES = 2;
 
 // Virtual time replaces the timers of this process, so it must end before any real I/O begins.
 await reportMigrationCosts();
+await reportBatchCosts();
 
 const directory = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const PROGRAMS = {
