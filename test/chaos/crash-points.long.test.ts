@@ -30,8 +30,7 @@ it.each([
           outcome,
           operations,
         ]);
-        const tenantStrategies = story.sh.state().backups.filter(({ tenantName }) => tenantName);
-        expect(story.countWrites('backupNow')).toBe(tenantStrategies.length);
+        expect(story.sh.state().backups).toHaveLength(outcome === 'migrated' ? 1 : 0);
         const moveOut = journal.list('write').find(({ call }) => call === 'moveOut');
         expect(journal.list('file')[0]?.position).toBeLessThan(moveOut?.position ?? 0);
         return journal.list('process').some(({ state }) => state === 'killed');

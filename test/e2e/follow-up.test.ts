@@ -69,8 +69,8 @@ it('offers closing in every list after a restart, and archives the request once 
   // Only the check that the click starts can notice this fix.
   await app.controls.runConsoleActions('set-up-backups/sh/billing:1010');
   const modal = await openCardModal(app.ada, status, CLOSE);
-  expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import']);
-  await submitKinds(modal, 'credential-import');
+  expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import', 'backup-check']);
+  await submitKinds(modal, 'backup-check', 'credential-import');
   await (await waitUntilClosed(modal)).close();
   await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
   expect(offersClosing(await runSubcommand(app, 'status'))).toBe(false);
@@ -85,7 +85,7 @@ it('updates App Home after a member has closed the follow-ups there, and denies 
   await expect.poll(app.log).toMatch(/denied.*U0GUEST.*close-follow-ups/);
 
   await (await ada.openHome()).click(BUTTONS.closeFollowUps);
-  await submitKinds(await waitForConfirmation(ada, CLOSE), 'credential-import');
+  await submitKinds(await waitForConfirmation(ada, CLOSE), 'backup-check', 'credential-import');
   await ada.waitForHome(({ view }) => !offersClosing(view));
 });
 
@@ -97,7 +97,7 @@ it('confirms the takeover without an override if only one OCP is configured', as
 
   const modal = await openCardModal(app.ada, card, CLOSE);
   expect(modal.text()).not.toMatch(/override/i);
-  await submitKinds(modal, 'unmanaged', 'credential-import');
+  await submitKinds(modal, 'unmanaged', 'backup-setup', 'credential-import');
   await waitForCardIcon(app.ada, PHASE_ICONS.completed, card);
   expect((await app.getStatus(card)).followUps).toEqual([]);
 });

@@ -64,12 +64,12 @@ it('stops at the first rejected backup storage, and finishes after one repair', 
     (INVENTORY.backups ?? []).map(({ clusterName, tenantName }) => ({
       clusterName,
       tenantName,
-      newestBackup: expect.any(String),
     })),
   );
   await confirmCredentialImport(ada, card);
+  await confirmFollowUps(ada, card, 'backup-check');
   const summary = await openCardModal(ada, finishedCard, 'summary');
-  expect(summary.text()).toContain('60 schedules recreated, 60 first backups succeeded');
+  expect(summary.text()).toContain('60 schedules recreated');
   await summary.close();
 
   // Once the OBProxies have moved out, only their takeover is left.

@@ -38,17 +38,16 @@ it('leaves the backup strategies that it cannot reproduce as follow-ups', async 
     { kind: 'backups-off', scope: 'ledger' },
     { kind: 'backups-unknown', scope: 'the second copy of the cluster' },
     { kind: 'credential-import' },
+    { kind: 'backup-check' },
   ]);
-  expect(clusters[0]?.strategies).toEqual(
-    expect.arrayContaining([
-      expect.objectContaining({
-        scope: 'invoices',
-        obstacle: 'separate-log-storage',
-        summary: expect.stringMatching(/S3 invoice-logs$/),
-      }),
-      expect.objectContaining({ scope: 'ledger', obstacle: 'storage-key-missing' }),
-    ]),
-  );
+  expect(clusters[0]?.strategies).toContainEqual({
+    scope: 'invoices',
+    summary: expect.stringMatching(/S3 invoice-logs$/),
+  });
+  expect(clusters[0]?.strategyStates).toMatchObject({
+    invoices: { kind: 'manual', obstacle: 'separate-log-storage' },
+    ledger: { kind: 'manual', obstacle: 'storage-key-missing' },
+  });
   const { backups } = JSON.parse(await readFile(`${app.dataDir}/ocp-sh.json`, 'utf8'));
   expect(backups).toEqual([expect.not.objectContaining({ tenantName: expect.any(String) })]);
 });

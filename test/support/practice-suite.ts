@@ -11,7 +11,12 @@ import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import { type AppHarness, captureEphemeralReply, fillRequestForm, startAppHarness } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
-import { clickCardAction, confirmCredentialImport, waitForCardAction } from './slack/card-driver.ts';
+import {
+  clickCardAction,
+  confirmCredentialImport,
+  confirmFollowUps,
+  waitForCardAction,
+} from './slack/card-driver.ts';
 import { FIELDS } from './slack/ids.ts';
 import { selectAllClusters } from './slack/picker-driver.ts';
 import { waitUntil } from './wait-until.ts';
@@ -66,7 +71,8 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     subscribe('http.server.request.start', recordMethod);
     const ocps = {
       ...(await serve('hz', buildInventoryWithS3Backup(names))),
-      ...(await serve('sh', { clusters: [], hosts: [], credentials: [] })),
+      // If practice mode fell back to the simulator's V4.3.5, the follow-up would ask for a first backup.
+      ...(await serve('sh', { version: '4.4.1', clusters: [], hosts: [], credentials: [] })),
     };
     const env = { MOVEOUT_PRACTICE: 'yes', OCP_NAMES: 'hz,sh', MOVEOUT_OCP_PACE_MS: '1', ...ocps };
     // Most real OCPs can export credentials only in their console.
@@ -133,6 +139,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       progress: { done: clusterCount },
     });
     await confirmCredentialImport(ada, card);
+    await confirmFollowUps(ada, card, 'backup-check');
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅/);
@@ -144,7 +151,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       clusterCount,
     ]);
     expect(listLoggedCalls(/takeOver"/)[0]).toMatch(/10\.30\.\d+\.1.*rootSysPassword: '\*\*\*'/);
-    expect(listLoggedCalls(/backupNow"/)).toHaveLength(1);
+    expect(listLoggedCalls(/backupStrategy"/)).toHaveLength(1);
     for (const secret of [TYPED_PASSWORD, LOGIN.password, ...Object.values(S3_KEYS)])
       expect(harness.log()).not.toContain(secret);
   });

@@ -89,6 +89,8 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 3. Resolve the follow-ups, here for all requests at once
+  const cardsWithBackups = [...proxyCards.slice(0, 1), card];
+  for (const requestCard of cardsWithBackups) await confirmFollowUps(ada, requestCard, 'backup-check');
   await waitForResponse('/moveout status hz', (text) => text.includes('Backup & Recovery'));
   const backupActions = ['set-up-backups/sh/billing:1010'];
   expect(await controls.listConsoleActions()).toEqual(backupActions);

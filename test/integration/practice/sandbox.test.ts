@@ -43,7 +43,6 @@ async function openSandbox(routes?: StubRoutes) {
     '/api/v2/ob/clusters/6/tenants/9/backup/config/backupStrategy': buildSettings({
       storage: { s3AccessKey: { ...S3_KEY, accessKeySecret: 'SK**88' } },
     }),
-    '/api/v2/ob/clusters/6/tenants/9/backup/task/dataBackupTasks': [{ status: 'DOING' }],
     ...routes,
   });
   const connection = {
@@ -80,10 +79,9 @@ it('reads each path until it succeeds once, and manages without the OBProxies', 
 
 it('copies backup strategies without their keys, but knows which keys OCP masks', async () => {
   const { ocp } = await openSandbox();
-  const report = await ocp.fetchBackups(6, true);
+  const report = await ocp.fetchBackups(6);
   expect(report).toMatchObject({
     strategies: [{ isKeyMissing: false }, { isKeyMissing: true }],
-    firstBackups: [{ activity: { isRunning: true } }],
   });
   expect(JSON.stringify(report)).not.toContain('hidden');
 });
