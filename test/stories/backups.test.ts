@@ -1,9 +1,8 @@
 /** A batch whose backups the target does not set up. It cannot reach the backup storage of `loyalty`. */
 
 import { expect, it, vi } from 'vitest';
-import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
 import { MINUTE, sleep } from '../simulation/virtual-time.ts';
-import { accepting, patch, respondWith, showTask, type Variation, when } from './ocp-variation.ts';
+import { accepting, patch, respondWith, showTask } from './ocp-variation.ts';
 import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
 
 it('stalls on a rejected strategy, sends nothing more, and finishes after a repair and Retry Backups', () =>
@@ -26,41 +25,12 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
     await expectState(story, 'migrated, migrated');
     expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(attentionSince);
     await story.checkFollowUps();
-    expect(story.listFollowUps()).toEqual(['credential-import', 'credential-import']);
-  }));
-
-it('repeats only the first backup that was rejected', () =>
-  runStory({ clusters: ['billing'] }, async (story) => {
-    await story.hz.updateState((state) => ({
-      ...state,
-      backups: ['invoices', 'ledger'].map((tenantName) =>
-        createBackupStrategy(
-          { clusterName: 'billing', obClusterId: 1010, tenantName },
-          createFileStorage(`/obbackup/${tenantName}`),
-        ),
-      ),
-    }));
-    story.vary({ backupNow: when(() => story.countWrites('backupNow') === 1, refuse) });
-    await story.request();
-    await expectState(story, 'backups-failed');
-    await story.click('retry-backups');
-    await expectState(story, 'backups-failed');
-    await story.repair();
-    await story.click('retry-backups');
-    await expectState(story, 'migrated');
-    expect([story.countWrites('backupStrategy'), story.countWrites('backupNow')]).toEqual([2, 2]);
-  }));
-
-it('does not repeat an accepted first backup that it could not read when it stalled', () =>
-  runStory({ clusters: ['billing'] }, async (story) => {
-    const backupNow = vi.fn(respondWith(accepting(77)));
-    story.vary({ backupNow, 'instances/77': () => ({ status: 502 }) });
-    await story.request();
-    await expectState(story, 'backups-failed', { afterMinutes: 7 });
-    await story.click('retry-backups');
-    story.vary({ backupNow, ...showTask(77, 'RUNNING') });
-    await expectState(story, 'migrated');
-    expect(backupNow).toHaveBeenCalledOnce();
+    expect(story.listFollowUps()).toEqual([
+      'credential-import',
+      'credential-import',
+      'backup-check',
+      'backup-check',
+    ]);
   }));
 
 it('stalls five minutes after it began to wait, even across a restart', () =>
@@ -73,20 +43,16 @@ it('stalls five minutes after it began to wait, even across a restart', () =>
     await expectState(story, 'backups-failed', { afterMinutes: 3 });
   }));
 
-it.each<[string, Variation]>([
-  ['accepts a strategy, but never lists it', { 'POST .*backupStrategy': respondWith(accepting()) }],
-  ['does not respond to a first backup, and starts none', { backupNow: () => ({ status: 502 }) }],
-])('stalls until Retry Backups if the target %s', (_, variation) =>
+it('stalls until Retry Backups if the target accepts a strategy, but never lists it', () =>
   runStory({ clusters: ['payments', 'billing', 'logistics'] }, async (story) => {
-    story.vary(variation);
+    story.vary({ 'POST .*backupStrategy': respondWith(accepting()) });
     await story.request();
     await story.waitMinutes(8);
     expect(story.getState()).toContain('backups-failed, open');
     await story.repair();
     await story.click('retry-backups');
     await expectState(story, 'migrated, migrated, migrated');
-  }),
-);
+  }));
 
 it('stays stalled on a listed strategy until its failed task has succeeded', () =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
@@ -151,35 +117,4 @@ it.each([
     expect(story.listFollowUps()).toContain('backups-off');
     expect(story.listMentions('unapproved-result')).toEqual([]);
   }),
-);
-
-it('starts no cluster while a second read confirms that an earlier first backup has failed', () =>
-  runStory(
-    {
-      clusters: ['billing', 'logistics', 'payments'],
-      hasFailingBackups: true,
-      durations: { takeoverMs: 5 * MINUTE },
-    },
-    async (story) => {
-      story.vary({ backupNow: patch(() => accepting(77)) });
-      await story.request();
-      await expectState(story, 'migrated, migrated, open', { afterMinutes: 25 });
-      expect(story.getStatus().pause?.reason).toBe('unapproved-result');
-    },
-  ));
-
-it.each([false, true])(
-  "starts no cluster on Resume if the canary's first backup has failed since the last check (which failed: %s)",
-  (hasCheckFailed) =>
-    runStory({ clusters: ['billing', 'payments'], hasFailingBackups: true }, async (story) => {
-      const isEnding = () => story.getRequest().migrations[0]?.areBackupsRecreated === true;
-      if (hasCheckFailed) story.vary({ dataBackupTasks: when(isEnding, refuse) });
-      await story.request({ hasCanary: true });
-      await story.waitMinutes(10);
-      story.vary({});
-      await story.click('resume');
-      await expectState(story, 'migrated, open');
-      await story.click('resume');
-      await expectState(story, 'migrated, migrated');
-    }),
 );

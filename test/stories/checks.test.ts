@@ -7,9 +7,10 @@ import { buildInventory } from '../fixtures/large-inventory.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
 import { fillForm } from '../simulation/actors/slack-user.ts';
 import { OCP_SCOPES } from '../simulation/scenario.ts';
-import { HOUR, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { HOUR, MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
 import {
   breakOcp,
+  confirmImportAndBackups,
   expectState,
   runAfterMigration,
   runStory,
@@ -66,7 +67,7 @@ it('keeps the result and the time of the last successful read, and mentions no o
     await story.waitHours(3);
     expect(story.getStatus()).toMatchObject({
       clusters: [{ checkedAt }],
-      followUps: [{ kind: IMPORT, ocps: ['sh'] }],
+      followUps: [{ kind: IMPORT, ocps: ['sh'] }, { kind: 'backup-check' }],
     });
     expect(story.listMentions()).toEqual(mentions);
   }));
@@ -75,7 +76,7 @@ it('believes an empty list only after five minutes, even if the last follow-up i
   runAfterMigration({}, async (story) => {
     await story.cause(breakOcp('sh', 'empty'));
     await story.checkFollowUps();
-    await story.closeFollowUps(IMPORT);
+    await confirmImportAndBackups(story);
     await story.waitMinutes(4.5);
     expect([story.listFollowUps(), story.isArchived()]).toEqual([[], false]);
     await story.waitMinutes(1);
@@ -135,6 +136,7 @@ it('follows only the cluster that was just seen to leave when a request is cance
     await expectState(story, 'not-migrated, not-migrated');
     expect(story.getStatus().followUps).toMatchObject([
       { kind: 'unmanaged', cluster: PAYMENTS },
+      { kind: 'backup-setup' },
       { kind: IMPORT },
     ]);
   }));
@@ -147,7 +149,7 @@ it('keeps checking a cluster until the source that an operator went on without h
     await expectState(story, 'unreachable', { afterMinutes: 7 });
     await story.click('roll-forward');
     await expectState(story, 'migrated');
-    await story.closeFollowUps('credential-import');
+    await confirmImportAndBackups(story);
     expect(story.listFollowUps()).toEqual(['location-unknown']);
     await story.repair();
     await story.waitHours(2);
@@ -169,8 +171,37 @@ it('confirms that a cluster has left, even if its last follow-up is closed and t
   runAfterMigration({}, async (story) => {
     await story.useConsole('sh', 'move-out');
     await story.checkFollowUps();
-    await story.closeFollowUps('credential-import');
+    await confirmImportAndBackups(story);
     await story.cause({ ...breakOcp('sh', 'refused'), seconds: 100 });
     await story.waitMinutes(8);
     expect(story.listFollowUps()).toEqual(['unmanaged']);
+  }));
+
+it('starts no cluster while a second read confirms that an earlier one has left the target', () =>
+  runStory(
+    { clusters: ['billing', 'logistics', 'payments'], durations: { takeoverMs: 5 * MINUTE } },
+    async (story) => {
+      await story.request();
+      await expectState(story, 'migrated, open, open', { afterMinutes: 8 });
+      await story.useConsole('sh', 'move-out');
+
+      await expectState(story, 'migrated, migrated, open', { afterMinutes: 15 });
+      expect(story.getStatus().pause?.reason).toBe('unapproved-result');
+      expect(story.countWrites('moveOut')).toBe(2);
+    },
+  ));
+
+it('starts no cluster on Resume if the canary has left the target since the last check', () =>
+  runStory({ clusters: ['billing', 'payments'] }, async (story) => {
+    await story.request({ hasCanary: true });
+    await expectState(story, 'migrated, open');
+    await story.useConsole('sh', 'move-out');
+    expect(story.listFollowUps()).not.toContain('unmanaged');
+
+    await story.click('resume');
+    await expectState(story, 'migrated, open', { afterMinutes: 8 });
+    expect(story.getStatus().pause?.reason).toBe('unapproved-result');
+
+    await story.click('resume');
+    await expectState(story, 'migrated, migrated');
   }));

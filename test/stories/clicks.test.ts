@@ -200,12 +200,16 @@ it('closes only the checked follow-ups of the selected clusters, and asks for a 
     expect(trial.getStatus().followUps).toMatchObject([
       { kind: 'backups-off', cluster: 'billing:1010' },
       { kind: 'credential-import', cluster: 'billing:1010' },
+      { kind: 'backup-check', cluster: 'billing:1010' },
     ]);
     expect((await trial.openForm('loyalty')).hasField('phrase')).toBe(true);
 
     // Opening the modal checks the clusters again.
     await trial.sh.setUpBackups();
-    expect((await trial.click('close-follow-ups'))?.listOptionValues('kinds')).toEqual(['credential-import']);
+    expect((await trial.click('close-follow-ups'))?.listOptionValues('kinds')).toEqual([
+      'credential-import',
+      'backup-check',
+    ]);
   }));
 
 it('offers a button for the cluster that a mistyped name may mean', () =>

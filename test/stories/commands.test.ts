@@ -21,6 +21,7 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
     expect(await slack.ask('status payments')).toContain(`cancel|${paused}`);
     expect(await slack.ask('list')).toContain(paused);
     await closeFollowUps('credential-import');
+    await closeFollowUps('backup-check');
     const back = await request({ migrations: ['payments'], isWayBack: true, startsInMinutes: 60 });
     const names = { [ended]: 'ended', [paused]: 'paused', [back]: 'back' };
 

@@ -7,6 +7,7 @@ import { HOUR, MINUTE } from '../simulation/virtual-time.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
 import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
 import {
+  confirmImportAndBackups,
   expectState,
   runAfterMigration,
   runStory,
@@ -24,6 +25,7 @@ async function rollBack(story: StoryDriver): Promise<void> {
 it('reports a rolled-back cluster that is moved out by hand the next night, while its import is open', () =>
   runStory({}, async (story) => {
     await rollBack(story);
+    await story.closeFollowUps('first-backup');
     await story.waitHours(22);
     await story.useConsole('hz', 'move-out');
     await story.waitHours(24);
@@ -41,7 +43,7 @@ it('waits for the takeovers of three OBProxies, and neither checks nor locks the
     for (const name of ['payments', 'logistics', 'orders'] as const) {
       ids.push(await story.request({ migrations: [name], connectionMode: 'proxy' }));
       await story.waitHours(2);
-      await story.closeFollowUps('credential-import');
+      await confirmImportAndBackups(story);
       expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
       expect(story.getStatus().severity).toBe('critical');
       expect(listLockKeys(story.getRequest())).toEqual([]);
@@ -64,7 +66,7 @@ it('waits for the takeovers of three OBProxies, and neither checks nor locks the
 it('names a cluster of an archived request in the verdict if no OCP lists it', () =>
   runStory({}, async (story) => {
     await rollBack(story);
-    await story.closeFollowUps('credential-import');
+    await confirmImportAndBackups(story);
     await story.waitHours(22);
     await story.useConsole('hz', 'move-out');
     expect(story.isArchived()).toBe(true);
@@ -108,7 +110,7 @@ it('blocks the way back until the import, and does not bring back a strategy tha
     await story.sh.setUpBackups();
     const replaced = listStrategies(story.sh.state(), PAYMENTS);
     await expect(story.submit({ isWayBack: true })).rejects.toThrow('not opened');
-    await story.closeFollowUps('credential-import');
+    await confirmImportAndBackups(story);
     await story.request({ isWayBack: true });
     await expectState(story, 'migrated');
     expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(replaced);
@@ -134,7 +136,7 @@ it('blocks a second request after a rollback until the import, names its file di
     expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(strategies);
     await story.waitHours(23);
     await expect(story.submit()).rejects.toThrow('not opened');
-    await story.closeFollowUps('credential-import');
+    await confirmImportAndBackups(story);
     const secondId = await story.request({ startsInMinutes: 60 });
     await story.restart();
     await expectState(story, 'open', { afterMinutes: 55 });
@@ -165,7 +167,7 @@ it('follows a move-out without a target until its takeover, backups and import a
   runStory({}, async (story) => {
     await story.request({ hasNoTarget: true });
     await expectState(story, 'moved-out');
-    expect(story.listFollowUps()).toEqual(['unmanaged', 'credential-import']);
+    expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'credential-import']);
     await story.waitHours(12);
     await story.restart();
     await story.useConsole('sh', 'takeover');
@@ -173,8 +175,11 @@ it('follows a move-out without a target until its takeover, backups and import a
     expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
     await story.sh.setUpBackups();
     await story.checkFollowUps();
-    expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([['credential-import'], 'no']);
-    await story.closeFollowUps('credential-import');
+    expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([
+      ['credential-import', 'backup-check'],
+      'no',
+    ]);
+    await confirmImportAndBackups(story);
     expect(await story.fetchVerdict()).toBe('one-cluster-left');
   }));
 
@@ -186,33 +191,13 @@ it('reports missing backups every morning, and archives the request once they ar
     expect([story.isArchived(), await story.fetchVerdict()]).toEqual([false, 'no']);
     await story.cause({ do: 'remove-ocp', ocp: 'hz' });
     await story.sh.setUpBackups();
+    await story.waitHours(2);
+    await story.closeFollowUps('backup-check');
     await story.waitHours(48);
     expect(story.listMentions('daily-reminder')).toHaveLength(2);
     expect(story.isArchived()).toBe(true);
     expect(await story.getContext().secretStore.listIds()).toEqual([]);
   }));
-
-it.each([
-  { hasFailingBackups: false, mentions: 0, verdict: 'one-cluster-left' },
-  { hasFailingBackups: true, mentions: 1, verdict: 'no' },
-])(
-  'follows a six-hour first backup across a restart (fails: $hasFailingBackups)',
-  ({ hasFailingBackups, mentions, verdict }) =>
-    runAfterMigration(
-      { clusters: ['orders'], durations: { backupMs: 6 * HOUR }, hasFailingBackups },
-      async (story) => {
-        await story.closeFollowUps('credential-import');
-        await story.waitHours(2);
-        await story.restart();
-        expect(await story.fetchVerdict()).toBe('no');
-        const earlierCount = story.listMentions().length;
-        // The first hourly check after the backup shows its result.
-        await story.waitHours(5);
-        expect(story.listMentions()).toHaveLength(earlierCount + mentions);
-        expect(await story.fetchVerdict()).toBe(verdict);
-      },
-    ),
-);
 
 it('follows a handed-off cluster while an operator finishes in the console', () =>
   runStory({}, async (story) => {
@@ -224,7 +209,7 @@ it('follows a handed-off cluster while an operator finishes in the console', () 
     await story.repair();
     await story.useConsole('hz', 'retry');
     await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['unmanaged', 'hand-off', 'credential-import']);
+    expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'hand-off', 'credential-import']);
     expect(story.listOperations()).toEqual(['hz moveOut']);
   }));
 
@@ -244,12 +229,12 @@ it('reports a cluster as managed twice after a second read of a restored source'
 it('lets only an operator close a follow-up, and records a double click once', () =>
   runAfterMigration({}, async (story) => {
     await story.closeFollowUps('credential-import', USER_IDS.stranger);
-    expect(story.listFollowUps()).toEqual(['credential-import']);
+    expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
     await Promise.all([
       story.closeFollowUps('credential-import', ADMIN),
       story.closeFollowUps('credential-import', ADMIN),
     ]);
     await story.restart();
-    expect(story.listFollowUps()).toEqual([]);
+    expect(story.listFollowUps()).toEqual(['backup-check']);
     expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
   }));

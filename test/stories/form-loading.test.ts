@@ -224,10 +224,8 @@ it('updates the form when a box with consequences is unchecked', () =>
     { requests: [{ migrations: ['payments', 'billing'], isProxied: true }] },
     async ({ openForm, settle }) => {
       const form = await openForm('payments billing');
-      for (const field of [FIELDS.proxies, FIELDS.firstBackups]) {
-        await form.uncheck(field);
-        expect((await settle(form)).getFieldText(field)).toContain('[ ]');
-      }
+      await form.uncheck(FIELDS.proxies);
+      expect((await settle(form)).getFieldText(FIELDS.proxies)).toContain('[ ]');
     },
   ));
 

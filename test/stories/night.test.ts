@@ -139,9 +139,9 @@ it('gives up at once on a cluster that OCP rejects as its metadata cluster', () 
 
 it('goes on without a click if the approvers were warned about the missing backups', () =>
   runStory({ clusters: ['billing', 'payments'] }, async (story) => {
-    await story.request({ skipsFirstBackups: true });
+    await story.request();
     await expectState(story, 'migrated, migrated', { afterMinutes: 10 });
-    expect(story.listFollowUps()).toEqual(expect.arrayContaining(['backups-off', 'first-backup']));
+    expect(story.listFollowUps()).toEqual(expect.arrayContaining(['backups-off', 'backup-check']));
     expect(story.listMentions('unapproved-result')).toEqual([]);
   }));
 

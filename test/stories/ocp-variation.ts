@@ -48,7 +48,7 @@ export const patch =
       : response;
   };
 
-/** OCP's acceptance of a backup operation. Its samples have a task for a backup, and for a cluster's strategy. */
+/** OCP's acceptance of a strategy. Its samples have a task for that of a cluster. */
 export const accepting = (...taskIdList: number[]) => ({
   backupObjectOpsResultList: [{ beSuccessful: true, taskIdList }],
 });

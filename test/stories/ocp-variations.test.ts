@@ -6,7 +6,6 @@ import { MINUTE, sleep } from '../simulation/virtual-time.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import {
   type ApiData,
-  accepting,
   delay,
   object,
   patch,
@@ -162,10 +161,6 @@ it.each<[string, Conditions]>([
   ],
   ['a missing strategy is an error', { ocp: { [STRATEGY]: withoutStrategy(crash) } }],
   ['the tenants appear late', { ocp: { 'sh .*tenants': rightAfterTakeover(replaceRows(() => [])) } }],
-  [
-    'the first backup is not listed',
-    { ocp: { backupNow: patch(() => accepting(77)), dataBackupTasks: replaceRows(() => []) } },
-  ],
 ])('migrates without help if %s', (_, conditions) =>
   runTrial(conditions, async (trial) => {
     await trial.migrate();

@@ -14,7 +14,7 @@ it('checks a migrated cluster in a slow target', () =>
     await expectState(story, 'migrated', { afterMinutes: 10 });
 
     expect(Object.values(story.getRequest().checks)).toMatchObject([{ ocps: ['sh'] }]);
-    expect(story.listFollowUps()).toEqual(['credential-import']);
+    expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
   }));
 
 it('rolls back without waiving a slow target', () =>

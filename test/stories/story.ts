@@ -114,7 +114,7 @@ function createQueries({ bot, journal, ocps, storage }: World) {
     /** Lists the kinds of the open follow-ups. */
     listFollowUps: (id?: string) => getStatus(id).followUps.map(({ kind }) => kind),
     countEvents: () => journal.list('event').length,
-    /** Counts the writes with this name, such as `backupNow`. */
+    /** Counts the writes with this name, such as `backupStrategy`. */
     countWrites: (name: string) => journal.list('write').filter(({ call }) => call === name).length,
     checkFollowUps: () => getEngine().checkFollowUps(),
     /** Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. */
@@ -242,6 +242,13 @@ export function runWithoutBackups(script: (story: StoryDriver) => Promise<void>)
     await skipBackups(story);
     await script(story);
   });
+}
+
+/** Confirms what every cluster with backups needs after its takeover: the import, and the first backup. */
+export async function confirmImportAndBackups(story: Pick<StoryDriver, 'closeFollowUps'>): Promise<void> {
+  for (const kind of ['credential-import', 'backup-check', 'first-backup'] as const) {
+    await story.closeFollowUps(kind);
+  }
 }
 
 /** Waits for a stall on backups, and continues without them. */

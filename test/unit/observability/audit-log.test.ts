@@ -51,7 +51,11 @@ interface DecisionCase {
 const STALL = { type: 'stalled', migration: 1 } as const;
 const RECOVERY = { type: 'recovery-chosen' as const, migration: 1, locations: {}, clusters: [PAYMENTS] };
 const MISSING_BACKUP = { kind: 'backups-off', cluster: PAYMENTS, scope: 'app' } as const;
-const BACKUP_STALL: EventBody = { ...STALL, reason: 'backups-failed', missingBackups: [MISSING_BACKUP] };
+const BACKUP_STALL: EventBody = {
+  ...STALL,
+  reason: 'backups-failed',
+  missingBackups: [{ cluster: PAYMENTS, scope: 'app', state: { kind: 'unlisted' } }],
+};
 
 it.each<DecisionCase>([
   {
@@ -60,7 +64,7 @@ it.each<DecisionCase>([
     decision: { ...RECOVERY, action: 'skip-backups', coversRest: true },
     expected: {
       clusters: 'payments:1001, loyalty:1001',
-      followUps: 'backups-off payments:1001 app',
+      missingBackups: 'payments:1001 app',
       coversRest: true,
     },
   },
@@ -68,7 +72,7 @@ it.each<DecisionCase>([
     title: "neither other clusters nor an earlier waiver for a decision about one cluster's backups",
     before: [BACKUP_STALL],
     decision: { ...RECOVERY, action: 'skip-backups', waivedOcps: ['hz'] },
-    expected: { clusters: PAYMENTS, followUps: 'backups-off payments:1001 app' },
+    expected: { clusters: PAYMENTS, missingBackups: 'payments:1001 app' },
   },
   {
     title: 'the OCPs that an operator continues without',

@@ -222,7 +222,6 @@ testRule(
     'no target: move-out, ended moved-out | location-unknown | | reason-missing',
     'move-out, ended handed-off | hand-off | | hand-off payments:1001',
     'migrate, check hz+sh | managed-twice | | reason-missing',
-    'migrate, check sh backup-pending | backup-pending pay | | reason-missing',
     'migrate, check sh backups-off | backups-off pay | | reason-missing',
     'migrate, check sh backups-off | backups-off crm | Retired | action-unavailable',
   ],

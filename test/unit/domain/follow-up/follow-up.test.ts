@@ -1,7 +1,4 @@
 import { expect, it } from 'vitest';
-import { FOLLOW_UP_KINDS } from '../../../../src/domain/events/follow-up-ref.ts';
-import { areBackupsOff } from '../../../../src/domain/follow-up/follow-up.ts';
-import { isAboutLocation, isRoutine } from '../../../../src/domain/follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { isSettled } from '../../../../src/domain/request/request.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
@@ -13,20 +10,19 @@ const listOpen = (script: string) =>
 testRule('lists the open follow-ups, the most urgent first', listOpen, [
   'move-out |',
   'closed canceled |',
-  'cluster-returned, closed canceled | location-unknown, credential-import',
-  'closed canceled, check none | unmanaged, credential-import',
+  'cluster-returned, closed canceled | location-unknown, backup-setup, credential-import',
+  'closed canceled, check none | unmanaged, backup-setup, credential-import',
   'closed canceled, check hz+sh | managed-twice hz, sh',
   'migrate | location-unknown, credential-import',
   'migrate, check sh, check unknown | location-unknown, credential-import',
-  'migrate, check sh on | credential-import sh',
-  'migrate, check sh backup-pending | credential-import sh, backup-pending sh pay',
+  'migrate, check sh on | credential-import sh, backup-check sh',
   'move-out, ended rolled-back, check hz backups-off | backups-off hz pay, credential-import hz',
   'moving-out, ended rolled-back | location-unknown',
   'moving-out, ended rolled-back, check hz |',
   'moving-out, ended handed-off, check hz | hand-off hz',
   'moving-out, ended handed-off, check sh backups-unknown | backups-unknown sh pay, hand-off sh, credential-import sh',
   'batch: settle, check unknown, next, settle, check none, next, settle, check hz+sh | managed-twice hz, sh, unmanaged, location-unknown',
-  'batch: settle, check sh backups-unknown, next, settle, check sh first-backup, next, settle, check sh backups-off | backups-off sh pay, first-backup sh pay, backups-unknown sh pay',
+  'batch: settle, check sh backups-unknown, next, settle, check sh on, next, settle, check sh backups-off | backups-off sh pay, backups-unknown sh pay, backup-check sh',
 ]);
 
 testRule('opens the OBProxy takeover at the end of an approved request that uses one', listOpen, [
@@ -43,7 +39,7 @@ testRule('keeps exactly the named follow-up closed, until a check shows it gone'
   'settle, check none, close unmanaged, check sh, check none | unmanaged',
   'settle, check sh backups-off, close backups-off pay |',
   'settle, check sh backups-off, close backups-off crm | backups-off sh pay',
-  'settle, check sh backups-off, close backups-off pay, check sh first-backup | first-backup sh pay',
+  'settle, check sh backups-off, close backups-off pay, check sh backups-unknown | backups-unknown sh pay',
   'settle, check sh backups-off, close backups-off pay, check sh on, check sh backups-off | backups-off sh pay',
   'batch: settle, next, migrate, check bj | credential-import bj',
 ]);
@@ -54,10 +50,14 @@ testRule(
   ['settle | true', 'batch: settle | false', 'migrate, check sh | false'],
 );
 
-it.each([
-  ['are about the location', isAboutLocation, ['managed-twice', 'unmanaged', 'location-unknown']],
-  ['mean that backups are off', areBackupsOff, ['backups-off', 'first-backup']],
-  ['are routine', isRoutine, ['hand-off', 'credential-import', 'backup-pending']],
-])('knows which follow-ups %s', (_, predicate, kinds) => {
-  expect(FOLLOW_UP_KINDS.filter((kind) => predicate({ kind, cluster: '' }))).toEqual(kinds);
+it('asks for the backups of a cluster without a target as soon as it has left', () => {
+  expect(listOpen('no target: moving-out')).toEqual([]);
+  expect(listOpen('no target: move-out')).toEqual([{ kind: 'backup-setup', ocps: [] }]);
+});
+
+it('asks for the backups of a cluster that was handed off in no OCP', () => {
+  expect(listOpen('move-out, ended handed-off, check none')).toContainEqual({
+    kind: 'backup-setup',
+    ocps: [],
+  });
 });

@@ -1,6 +1,7 @@
 import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/check-reading.ts';
 import { getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
+import { TENANT_STRATEGY } from '../../../fixtures/backups.ts';
 import {
   answer,
   DOWN,
@@ -13,27 +14,18 @@ import {
   takingOver,
 } from '../../../fixtures/planner.ts';
 import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute, buildClusterSpec } from '../../../fixtures/requests.ts';
+import { buildClusterSpec } from '../../../fixtures/requests.ts';
 import { combine, testRule } from '../../../fixtures/rule-table.ts';
 
 const SOURCES = ['hz', 'sh', 'bj'].map((ocp) => ({ ocp }));
 const clusterSpec = buildClusterSpec({
   backups: { ...buildClusterSpec().backups, strategies: [{ scope: 'pay', summary: 'daily' }] },
 });
-const backedUpAt = (minute: number): OcpState => ({
-  ...managing({ id: 5 }),
-  backups: {
-    firstBackups: [
-      { scope: 'pay', tenantId: 1, activity: { isRunning: false, succeededAt: atMinute(minute) } },
-    ],
-  },
-});
 const REPORTS: Record<string, OcpState> = {
   original: managing(),
-  manages: backedUpAt(20),
-  'old backup': backedUpAt(0.5),
+  manages: { ...managing({ id: 5 }), backups: { strategies: [TENANT_STRATEGY] } },
   'no strategy': managing({ id: 5 }),
-  'unread backups': { ...managing(), failing: ['first-backups'] },
+  'unread backups': { ...managing(), failing: ['backups'] },
   offline: managing({ hosts: [OFFLINE_HOST] }),
   'odd status': managing({ status: 'ODD' }),
   hidden: { ...EMPTY, hosts: [HOST] },
@@ -54,17 +46,11 @@ function check(script: string, hz: string, sh: string, bj: string) {
   const queries = SOURCES.flatMap(({ ocp }): Query[] => [
     { kind: 'clusters', ocp },
     { kind: 'hosts', ocp },
-    ...(['cluster', 'tasks', 'first-backups'] as const).flatMap((kind) =>
-      [1, 5].map((id) => ({ kind, ocp, id })),
-    ),
+    { kind: 'backup-support', ocp },
+    ...(['cluster', 'tasks', 'backups'] as const).flatMap((kind) => [1, 5].map((id) => ({ kind, ocp, id }))),
   ]);
   const reads = new Map(queries.map((query) => [getQueryKey(query), answer(situation, query)]));
-  const reading = checkCluster(
-    { scope: {}, startedAt: 0, reads },
-    SOURCES,
-    buildSubject(script),
-    atMinute(30),
-  );
+  const reading = checkCluster({ scope: {}, startedAt: 0, reads }, SOURCES, buildSubject(script));
   if (reading === undefined) return 'no result';
   const {
     check: { ocps, backups, hasLeft },
@@ -90,7 +76,7 @@ testRule('needs a second read for any move but an arrival, given hz, sh and bj',
 testRule('needs an answer only from the OCPs that matter, given hz, sh and bj', check, [
   'migrate | down | manages | down | in [sh], on',
   'migrate | offline | manages | | in [sh], on',
-  'migrate | | offline | | in [sh], backups-off',
+  'migrate | | offline | | in [sh], unsent',
   'migrate | | down | | no result',
   'migrate | | hidden | | no result',
   'migrate | | | down | unknown, needsSecondRead',
@@ -104,24 +90,21 @@ testRule('needs an answer only from the OCPs that matter, given hz, sh and bj', 
 
 testRule('reads the backups only of a cluster that has left, given hz, sh and bj', check, [
   'moving-out, ended handed-off | leaving | | | in [hz], neverLeft',
-  'moving-out, ended handed-off | no strategy | | | in [hz], backups-off',
+  'moving-out, ended handed-off | no strategy | | | in [hz], unsent',
   'moving-out, ended handed-off | | | | in [], needsSecondRead',
-  'moving-out, ended handed-off | | original | | in [sh], backups-off, needsSecondRead',
+  'moving-out, ended handed-off | | original | | in [sh], unsent, needsSecondRead',
   'moving-out, ended handed-off | original | manages | | in [hz,sh], neverLeft, needsSecondRead',
   'moving-out, ended handed-off | | down | | unknown, neverLeft, needsSecondRead',
-  'moving-out, ended handed-off, check none | original | | | in [hz], backups-off, needsSecondRead',
-  'move-out, ended rolled-back | original | | | in [hz], backups-off',
+  'moving-out, ended handed-off, check none | original | | | in [hz], unsent, needsSecondRead',
+  'move-out, ended rolled-back | original | | | in [hz], unsent',
 ]);
 
-testRule('keeps the last state of unread backups, and reads worse ones again, given hz, sh and bj', check, [
-  'migrate | | unread backups | | in [sh], backups-unknown',
+testRule('keeps the last state of backups that are unread or done, given hz, sh and bj', check, [
+  'migrate | | unread backups | | in [sh], no-response',
   'migrate, check sh on | | unread backups | | in [sh], on',
-  'migrate, check sh on | | | unread backups | in [bj], backups-unknown, needsSecondRead',
-  'migrate, check sh on | | no strategy | | in [sh], backups-off, needsSecondRead',
-  'migrate, check sh backup-pending | | old backup | | in [sh], first-backup, needsSecondRead',
-  'migrate, check sh backup-pending | | manages | | in [sh], on',
-  'migrate, check sh backups-off | | old backup | | in [sh], first-backup',
-  'migrate, check sh backups-unknown | | no strategy | | in [sh], backups-off',
+  'migrate, check sh on | | | unread backups | in [bj], no-response, needsSecondRead',
+  'migrate, check sh on | | no strategy | | in [sh], on',
+  'migrate, check sh backups-unknown | | no strategy | | in [sh], unsent',
 ]);
 
 testRule('expects a cluster where it was last seen', (script) => listExpectedOcps(buildSubject(script)), [

@@ -150,7 +150,7 @@ testRule(
 
 it("collects a cluster's facts without the settings of its strategies, which may hold keys", () => {
   const traits = { scope: 'pay', summary: 'daily', isKeyMissing: true, hasSeparateLogStorage: true } as const;
-  const tenants = { standbyTenants: ['crm'], tenantNames: ['pay'], coversAllTenants: true };
+  const tenants = { standbyTenants: ['crm'], tenantNames: ['pay'] };
   const backups = { ...tenants, strategies: [{ ...traits, settings: {} }] };
   const facts = readClusterFacts(buildSnapshot({ ...movingOut('failed'), backups }), [], HZ);
   expect(facts).toMatchObject({ ...tenants, task: { id: 8 } });

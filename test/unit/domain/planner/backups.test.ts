@@ -1,25 +1,20 @@
 import { describe } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
-import type {
-  BackupActivity,
-  BackupReport,
-  BackupStrategy,
-} from '../../../../src/domain/backup/backup-strategy.ts';
+import type { BackupReport, BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
+import { CLUSTER_STRATEGY, OTHER_STRATEGY, REJECTED, TENANT_STRATEGY } from '../../../fixtures/backups.ts';
 import { choose } from '../../../fixtures/migration-states.ts';
 import {
   accepted,
   approving,
   buildTask,
   CLUSTER,
-  FAILURE,
   managing,
-  NOT_SENT,
   type OcpState,
   type PlannerCase,
   REPLICA,
   REPLICA_SPEC,
   RETRIES,
-  rejected,
+  STAYS_STALLED,
   TAKEN_OVER,
   testPlans,
   UNANSWERED,
@@ -27,14 +22,6 @@ import {
 } from '../../../fixtures/planner.ts';
 import { atMinute, buildClusterSpec, PAYMENTS } from '../../../fixtures/requests.ts';
 
-const TENANT: BackupStrategy = {
-  scope: 'pay',
-  summary: 'daily',
-  settings: { key: 'saved' },
-  isKeyMissing: false,
-};
-const CRM = { ...TENANT, scope: 'crm' };
-const WHOLE_CLUSTER = { ...TENANT, scope: CLUSTER_SCOPE };
 const FINISHES = 'backups-recreated';
 
 /** The cluster is in the target, and had these strategies in the source. */
@@ -48,15 +35,19 @@ function arrivedWith(...saved: BackupStrategy[]): PlannerCase {
 }
 
 const reporting = (backups: Partial<BackupReport>): OcpState => ({ ...TAKEN_OVER.sh, backups });
-const SETTING_UP = accepted({ strategy: { set: { taskId: 20 } } });
+const SETTING_UP = accepted({ strategy: { kind: 'accepted', taskId: 20 } });
+
+const ACCEPTANCE = accepted({ strategy: { kind: 'accepted' } });
+const REJECTION = accepted({ strategy: REJECTED });
+const THREE_REJECTIONS = [REJECTION, { atSecond: 30 }, REJECTION, { atSecond: 60 }, REJECTION];
 
 describe('a backup strategy', () => {
-  const BOTH = arrivedWith(WHOLE_CLUSTER, TENANT);
+  const BOTH = arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY);
   const TENANT_RUNNING = [BOTH, { ...SETTING_UP, sh: { ...BOTH.sh, tasks: [buildTask(20, 'running')] } }];
-  const backups = { ...REPLICA_SPEC.backups, strategies: [TENANT, CRM] };
+  const backups = { ...REPLICA_SPEC.backups, strategies: [TENANT_STRATEGY, OTHER_STRATEGY] };
   const IN_PAIR = [
     {
-      savedStrategies: { [PAYMENTS]: [TENANT], 'replica:1001': [CRM] },
+      savedStrategies: { [PAYMENTS]: [TENANT_STRATEGY], 'replica:1001': [OTHER_STRATEGY] },
       spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
       sh: { clusters: [CLUSTER, REPLICA] },
     },
@@ -66,12 +57,12 @@ describe('a backup strategy', () => {
     [
       'of a tenant is recreated first',
       BOTH,
-      { kind: 'create-strategy', ocp: 'sh', clusterId: 5, strategy: TENANT },
+      { kind: 'create-strategy', ocp: 'sh', clusterId: 5, strategy: TENANT_STRATEGY },
     ],
     [
       'is skipped if it exists',
-      { ...BOTH, sh: reporting({ strategies: [TENANT] }) },
-      { strategy: WHOLE_CLUSTER },
+      { ...BOTH, sh: reporting({ strategies: [TENANT_STRATEGY] }) },
+      { strategy: CLUSTER_STRATEGY },
     ],
     [
       'is skipped if its settings do not match the record',
@@ -79,8 +70,8 @@ describe('a backup strategy', () => {
         ...BOTH,
         savedStrategies: {
           [PAYMENTS]: [
-            { ...TENANT, summary: 'weekly' },
-            { ...TENANT, scope: 'other' },
+            { ...TENANT_STRATEGY, summary: 'weekly' },
+            { ...TENANT_STRATEGY, scope: 'other' },
           ],
         },
       },
@@ -91,139 +82,153 @@ describe('a backup strategy', () => {
       { ...BOTH, sh: { ...BOTH.sh, failing: ['backups'] } },
       RETRIES,
     ],
-    [
-      'is not repeated once it is set',
-      [BOTH, accepted({ strategy: { set: {} } })],
-      { strategy: WHOLE_CLUSTER },
-    ],
-    [
-      'is not repeated after a rejection',
-      [arrivedWith(TENANT), accepted({ strategy: { rejected: 'No' } })],
-      { strategy: { scope: 'pay', rejection: 'No' } },
-      'stalled',
-    ],
-    [
-      'of the cluster does not replace that of a tenant which was rejected',
-      [BOTH, accepted({ strategy: { rejected: 'No' } })],
-      'strategy-updated',
-      { missingBackups: [{ scope: CLUSTER_SCOPE }, { scope: 'pay' }] },
-    ],
-    ['is not repeated at once after a lost response', [BOTH, UNANSWERED], RETRIES],
+    ['is not repeated once OCP has accepted it', [BOTH, ACCEPTANCE, { atSecond: 299 }], 'wait'],
+    ['is not repeated at once after a lost response', [BOTH, UNANSWERED, { atSecond: 29 }], 'wait'],
     [
       'is repeated if a later read does not show it',
-      [BOTH, UNANSWERED, { atSecond: 2 }],
-      { strategy: TENANT },
+      [BOTH, UNANSWERED, { atSecond: 30 }],
+      { strategy: TENANT_STRATEGY },
+    ],
+    [
+      'is stored as done once OCP lists it',
+      [arrivedWith(TENANT_STRATEGY), ACCEPTANCE, { sh: reporting({ strategies: [TENANT_STRATEGY] }) }],
+      { entry: { ocp: 'sh', id: 5 }, states: { pay: { kind: 'on' } } },
+    ],
+    [
+      'is not sent again if it disappears after it was done',
+      [
+        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ strategies: [TENANT_STRATEGY] }) },
+        { sh: reporting({}) },
+      ],
+      FINISHES,
+    ],
+    [
+      'is sent again if its cluster has a new entry',
+      [
+        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ strategies: [TENANT_STRATEGY] }) },
+        { sh: managing({ id: 6 }) },
+      ],
+      { kind: 'create-strategy', clusterId: 6 },
+    ],
+    [
+      'is not overwritten if OCP lists it as paused',
+      {
+        ...arrivedWith(TENANT_STRATEGY),
+        sh: reporting({ strategies: [{ ...TENANT_STRATEGY, isPaused: true }] }),
+        atSecond: 300,
+      },
+      { missingBackups: [{ state: { kind: 'paused' } }] },
+    ],
+    [
+      'gets a moment if it was sent at the end of the five minutes',
+      [{ ...arrivedWith(TENANT_STRATEGY), atSecond: 290 }, ACCEPTANCE, { atSecond: 319 }],
+      'wait',
+    ],
+    [
+      'of the cluster is not reported missing if no tenant needs it',
+      [
+        BOTH,
+        SETTING_UP,
+        {
+          sh: {
+            ...reporting({ strategies: [TENANT_STRATEGY], coversAllTenants: true }),
+            tasks: [buildTask(20, 'failed')],
+          },
+        },
+        {},
+      ],
+      { missingBackups: [{ scope: 'pay' }] },
     ],
     [
       'of a tenant does not wait for the setup of another',
-      [arrivedWith(TENANT, CRM), SETTING_UP, {}],
+      [arrivedWith(TENANT_STRATEGY, OTHER_STRATEGY), SETTING_UP, {}],
       { strategy: { scope: 'crm' } },
     ],
-    ['has its task stored', [BOTH, SETTING_UP], { strategy: { scope: 'pay', taskId: 20 } }],
-    ['of the cluster waits for the setup of a tenant', [...TENANT_RUNNING, { atSecond: 299 }], RETRIES],
+    ['has its task stored', [BOTH, SETTING_UP], { states: { pay: { kind: 'task-running', taskId: 20 } } }],
+    ['of the cluster waits for the setup of a tenant', [...TENANT_RUNNING, { atSecond: 299 }], 'wait'],
     [
       'of the cluster stalls with that tenant after five minutes',
       [...TENANT_RUNNING, { atSecond: 300 }],
-      { missingBackups: [{ scope: CLUSTER_SCOPE }, { scope: 'pay' }] },
+      { missingBackups: [{ scope: 'pay' }, { scope: CLUSTER_SCOPE }] },
     ],
     [
       'stalls the migration after five minutes',
-      [arrivedWith(TENANT), { ...UNANSWERED, atSecond: 300 }],
-      { strategy: { scope: 'pay', obstacle: 'not-ready' } },
-      'stalled',
+      [arrivedWith(TENANT_STRATEGY), UNANSWERED, { atSecond: 300 }],
+      { missingBackups: [{ scope: 'pay', state: { kind: 'not-ready' } }] },
     ],
     ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
-    ['goes to each cluster of a pair', [...IN_PAIR, SETTING_UP, {}], { clusterId: 2, strategy: CRM }],
+    [
+      'goes to each cluster of a pair',
+      [...IN_PAIR, SETTING_UP, {}],
+      { clusterId: 2, strategy: OTHER_STRATEGY },
+    ],
     [
       'is sent while the target is busy with the cluster',
       { ...BOTH, sh: managing({ status: 'OPERATING' }) },
       'create-strategy',
     ],
     [
-      'does not wait for a setup that cannot be observed',
-      [BOTH, { ...SETTING_UP, sh: reporting({ unreadable: ['pay'] }) }, { atSecond: 2 }, {}],
-      { strategy: WHOLE_CLUSTER },
+      'stalls the migration if it stays unreadable',
+      [
+        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ unreadable: ['pay'] }) },
+        ACCEPTANCE,
+        { atSecond: 300 },
+      ],
+      { missingBackups: [{ state: { kind: 'unreadable' } }] },
     ],
   ]);
 });
 
-describe('a first backup', () => {
-  const spec = {
-    ...approving({ backups: { strategies: [], recreated: ['pay'], manual: [], firstBackups: ['pay'] } }),
-    startsFirstBackups: true,
-  } as const;
-  const listing = (
-    strategy: BackupStrategy,
-    activity: BackupActivity | 'unreadable' = { isRunning: false },
-  ) =>
-    reporting({
-      strategies: [WHOLE_CLUSTER, strategy],
-      firstBackups: [
-        { scope: 'crm', tenantId: 29, activity },
-        { scope: 'pay', tenantId: 30, activity },
-      ],
-    });
-  const MISSING = { ...arrivedWith(TENANT), spec };
-  const DUE = { ...MISSING, sh: listing(TENANT) };
-  const MASKED = listing({ ...TENANT, settings: {}, isKeyMissing: true, storageId: 40 });
-  const firstBackup = { requestedAt: atMinute(30).toISOString() };
+describe('a rejected strategy', () => {
+  const MISSING = arrivedWith(TENANT_STRATEGY);
+  const STALLED = [MISSING, ...THREE_REJECTIONS, {}];
+  const waived = approving({ backups: { strategies: [TENANT_STRATEGY], recreated: [] } });
+
   testPlans([
+    ['has its reason stored', [MISSING, REJECTION], { states: { pay: REJECTED } }],
+    ['waits before its next attempt', [MISSING, REJECTION, { atSecond: 29 }], 'wait'],
+    ['is sent again after half a minute', [MISSING, REJECTION, { atSecond: 30 }], 'create-strategy'],
     [
-      'is started after its intent is stored',
-      DUE,
-      { type: 'strategy-updated', strategy: { scope: 'pay', firstBackup } },
-      { kind: 'start-backup', ocp: 'sh', tenantId: 30, strategy: TENANT },
+      'is not delayed by a clock that was set back',
+      [MISSING, REJECTION, { atSecond: -60 }],
+      'create-strategy',
     ],
-    ['needs the approval', { ...DUE, spec: { ...spec, startsFirstBackups: undefined } }, FINISHES],
-    ['needs the approval for its tenant', { ...arrivedWith(CRM), spec, sh: listing(CRM) }, FINISHES],
+    ['gets no attempt after five minutes', [MISSING, REJECTION, { atSecond: 300 }], 'stalled'],
     [
-      'is not started after a rollback',
-      { ...DUE, events: [choose('roll-back')], hz: { ...DUE.sh, ...managing() }, sh: {} },
-      FINISHES,
-    ],
-    ['is never requested twice', [DUE, { atSecond: 900 }], 'stalled'],
-    ['is not started while one runs', { ...DUE, sh: listing(TENANT, { isRunning: true }) }, FINISHES],
-    ['waits while the backups are unreadable', { ...DUE, sh: listing(TENANT, 'unreadable') }, RETRIES],
-    ['waits until its strategy is listed', [MISSING, accepted({ strategy: { set: {} } })], RETRIES],
-    [
-      'does not wait for a strategy that cannot be created',
-      [MISSING, accepted({ strategy: { obstacle: 'separate-log-storage' } })],
-      { strategy: { obstacle: 'separate-log-storage' } },
-      'stalled',
+      'stalls the migration after three attempts',
+      STALLED,
+      { reason: 'backups-failed', missingBackups: [{ cluster: PAYMENTS, scope: 'pay', state: REJECTED }] },
     ],
     [
-      'waits for the setup of its strategy',
-      [MISSING, { ...SETTING_UP, sh: { ...DUE.sh, tasks: [buildTask(20, 'running')] } }, {}],
-      RETRIES,
+      'of a tenant holds back that of the cluster',
+      [arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY), ...THREE_REJECTIONS, {}],
+      { missingBackups: [{ state: REJECTED }, { state: { kind: 'held-back' } }] },
     ],
     [
-      'uses the saved key for a recreated strategy',
-      [MISSING, { ...SETTING_UP, sh: MASKED, savedStrategies: { [PAYMENTS]: [WHOLE_CLUSTER, TENANT] } }, {}],
-      'strategy-updated',
-      { strategy: { ...TENANT, storageId: 40 } },
-    ],
-    ['uses the saved key in a later attempt', { ...DUE, sh: MASKED }, 'strategy-updated', 'start-backup'],
-    [
-      'does not use the saved key for another strategy',
-      { ...DUE, sh: listing({ ...TENANT, summary: 'weekly', isKeyMissing: true }) },
+      'causes no stall if the approvers were warned',
+      [{ ...MISSING, spec: waived }, ...THREE_REJECTIONS, {}],
       FINISHES,
     ],
     [
-      'is withdrawn if it was not sent',
-      [DUE, NOT_SENT],
-      { strategy: { scope: 'pay', firstBackup: undefined } },
+      'holds nothing back if the approvers were warned',
+      [{ ...arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY), spec: waived }, ...THREE_REJECTIONS, {}],
+      { strategy: CLUSTER_STRATEGY },
     ],
-    ['backs off if it was not sent', [DUE, NOT_SENT, { atSecond: 15 }], RETRIES],
-    ['is sent after the backoff', [DUE, NOT_SENT, { atSecond: 16 }], 'strategy-updated', 'start-backup'],
+    ['is not sent during the stall', [...STALLED, { atSecond: 120 }], STAYS_STALLED],
     [
-      'keeps its intent after a lost response',
-      [DUE, { ...UNANSWERED, sh: listing(TENANT, { isRunning: true }) }],
-      FINISHES,
+      'stays stalled while OCP does not respond',
+      [...STALLED, { sh: { ...MISSING.sh, failing: ['backups'] } }],
+      STAYS_STALLED,
     ],
     [
-      'records a rejection',
-      [DUE, rejected()],
-      { strategy: { scope: 'pay', firstBackup: { rejection: FAILURE } } },
+      'stays stalled while it is unreadable',
+      [...STALLED, { sh: reporting({ unreadable: ['pay'] }) }],
+      STAYS_STALLED,
+    ],
+    [
+      'is sent again after Retry Backups',
+      [...STALLED, { events: [choose('retry-backups')] }],
+      'create-strategy',
     ],
   ]);
 });

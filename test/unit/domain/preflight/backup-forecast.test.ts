@@ -1,31 +1,36 @@
+import { expect, it } from 'vitest';
 import { parseBackupScope } from '../../../../src/domain/backup/backup-scope.ts';
-import { forecastBackups } from '../../../../src/domain/preflight/backup-forecast.ts';
+import { forecastBackups, listManualScopes } from '../../../../src/domain/preflight/backup-forecast.ts';
 import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
 import { testRule } from '../../../fixtures/rule-table.ts';
 
-testRule(
-  'forecasts the backups with and without first backups, and lists the manual ones',
-  (traits) => {
-    const spec = buildSpecWithTraits(traits);
-    return [
-      forecastBackups(spec, { startsFirstBackups: true }),
-      forecastBackups(spec, {}),
-      spec.backups.manual,
-    ];
+it.each([
+  { traits: 'to V4.3.5', forecast: 'none', manual: [] },
+  { traits: 'to V4.3.5, cluster strategy', forecast: 'kept', manual: [] },
+  { traits: 'to V4.3.5, tenant strategy', forecast: 'kept', manual: [] },
+  { traits: 'to V4.2.2, tenant strategy', forecast: 'manual', manual: ['pay'] },
+  { traits: 'to sh, tenant strategy', forecast: 'kept', manual: [] },
+  { traits: 'tenant strategy', forecast: 'manual', manual: ['pay'] },
+  { traits: 'to sh, one masked key', forecast: 'manual', manual: ['pay'] },
+  { traits: 'to sh, tenant strategy, unread strategies', forecast: 'manual', manual: ['the cluster', 'crm'] },
+])('forecasts $forecast backups for $traits', ({ traits, ...expected }) => {
+  const spec = buildSpecWithTraits(traits);
+
+  expect({ forecast: forecastBackups(spec), manual: listManualScopes(spec) }).toEqual(expected);
+});
+
+it.each(['tenant strategy', 'cluster strategy', 'masked key', 'unread strategies'])(
+  'warns that V4.3.5 needs a first backup, given %s',
+  (trait) => {
+    expect(buildSpecWithTraits(`to V4.3.5, ${trait}`).backups.needsFirstBackup).toBe(true);
   },
-  [
-    'to V4.3.5 | none, none',
-    'to V4.3.5, cluster strategy | kept, kept',
-    'to V4.3.5, tenant strategy | kept, manual',
-    'to V4.3.3, tenant strategy | kept, kept',
-    'to V4.2.2, tenant strategy | manual, manual, pay',
-    'to sh, tenant strategy | kept, kept',
-    'tenant strategy | manual, manual, pay',
-    'to sh, one masked key | manual, manual, pay',
-    'to V4.3.5, masked key | manual, manual, pay',
-    'to sh, tenant strategy, unread strategies | manual, manual, the cluster, crm',
-    'to sh, unread strategies, all tenants covered | manual, manual, crm',
-  ],
+);
+
+it.each(['to V4.3.5', 'to V4.3.5, paused strategy', 'to V4.3.3, tenant strategy'])(
+  'does not warn about a first backup, given %s',
+  (traits) => {
+    expect(buildSpecWithTraits(traits).backups).not.toHaveProperty('needsFirstBackup');
+  },
 );
 
 testRule('parses a scope', parseBackupScope, [

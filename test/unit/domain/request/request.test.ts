@@ -141,17 +141,27 @@ it('logs each cluster of the closed follow-ups once, with the reason', () => {
 
 it('updates one strategy of one cluster, without restarting the timers of the step', () => {
   const [pay, crm] = [{ scope: 'pay' }, { scope: 'crm' }];
-  const rejected = { ...pay, rejection: 'No' };
+  const state = { kind: 'rejected', reason: 'No' } as const;
+  const entry = { ocp: 'sh', id: 5 };
   const [migration] = buildRequest(
     [
       { migration: 0, type: 'strategies-read', cluster: 'replica:1001', strategies: [pay] },
       { migration: 0, type: 'strategies-read', cluster: 'payments:1001', strategies: [pay, crm] },
-      { migration: 0, type: 'strategy-updated', cluster: 'payments:1001', strategy: rejected },
+      {
+        migration: 0,
+        type: 'strategy-states-changed',
+        cluster: 'payments:1001',
+        entry,
+        states: { pay: state },
+      },
     ],
     playScript('pair:').request.spec,
   ).migrations;
   expect(migration?.history).toEqual({
     ...EMPTY_HISTORY,
-    strategies: { 'replica:1001': [pay], 'payments:1001': [rejected, crm] },
+    strategies: { 'replica:1001': [pay], 'payments:1001': [pay, crm] },
+    backupSetups: {
+      'payments:1001': { entry, records: { pay: { state, at: expect.any(String), rejectionCount: 1 } } },
+    },
   });
 });

@@ -119,7 +119,7 @@ testRule(
     'batch: migrate, check none | misplaced payments:1001',
     'moving-out, ended handed-off, check hz | misplaced payments:1001',
     'moving-out, ended handed-off, check sh |',
-    'move-out, ended rolled-back, check hz first-backup | payments:1001',
+    'move-out, ended rolled-back, check hz backups-off | payments:1001',
     'migrate, check sh backups-off, close backups-off pay | payments:1001',
   ],
 );
