@@ -24,6 +24,8 @@ export interface CheckMemory {
   readonly readAt: number;
   /** A change that awaits its second read. */
   readonly unconfirmed?: Timer | undefined;
+  /** Whether that change rests on an empty list, which takes longer to confirm. */
+  readonly isListEmpty?: boolean;
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */
