@@ -9,7 +9,7 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
   runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {
     await story.request();
     await expectState(story, 'backups-failed, open');
-    const { attentionSince } = story.getStatus();
+    const awaitedAt = story.getRequest().migrations[0]?.history.backupsAwaitedAt;
     const sent = story.countWrites('backupStrategy');
     await story.restart();
     await story.waitMinutes(20);
@@ -23,7 +23,7 @@ it('stalls on a rejected strategy, sends nothing more, and finishes after a repa
     await story.repair();
     await story.click('retry-backups');
     await expectState(story, 'migrated, migrated');
-    expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(attentionSince);
+    expect(story.getStatus().clusters[0]?.managedAgainAt).toBe(awaitedAt);
     await story.checkFollowUps();
     expect(story.listFollowUps()).toEqual([
       'credential-import',

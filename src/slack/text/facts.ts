@@ -93,7 +93,7 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
     ? selectPlural(clusterSpecs.length, 'The database keeps running.', 'The databases keep running.')
     : 'Moveout does not start or stop any database.';
   return target === undefined
-    ? `${database} Monitoring and backups stop until someone performs the takeover in another OCP.`
+    ? `${database} Monitoring stops until a takeover in another OCP. Backups stay off until someone sets them up again.`
     : `${database} Monitoring and backups pause until the takeover.`;
 }
 

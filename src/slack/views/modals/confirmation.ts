@@ -268,7 +268,7 @@ function describeRollForward({ status }: RequestView): TextParts {
   if (target === undefined)
     return [
       `Moveout moves ${names} out of OCP ${source}, as approved.`,
-      '⚠️ *Monitoring and backups stop until someone performs the takeover.*',
+      '⚠️ *Monitoring stops until the takeover. Backups stay off until someone sets them up again.*',
     ];
   return [
     `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
