@@ -208,6 +208,10 @@ export const PAUSE_SCENARIOS = {
     const downSince = story.begin().now;
     return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
   },
+  'pause-manual-first-backups': (story) => {
+    const pause = { by: 'moveout', at: story.begin().now, hasManualFirstBackups: true } as const;
+    return story.add({ type: 'upgraded', pauses: [pause], settledFollowUps: [] }, 'moveout');
+  },
 } as const satisfies Record<`pause-${Pause['reason']}`, CardScenario | Tell>;
 
 /** One scenario per problem code. */

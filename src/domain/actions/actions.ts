@@ -109,7 +109,7 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   resume: {
     role: 'operator',
     isAvailable: ({ request, active, hasPending }) =>
-      hasPending && request.paused !== undefined && active === undefined,
+      request.isApproved && hasPending && request.paused !== undefined && active === undefined,
     isHarmless: (request) => !isPausedAfterDowntime(request) && !request.migrations.some(isReadyToStart),
     toEvents: () => [{ type: 'resumed' }],
   },

@@ -8,6 +8,7 @@ import type {
   LifecycleEvent,
   MigrationEvent,
   OcpRole,
+  PauseCause,
   RequestEvent,
   RequestSpec,
   StoredLifecycleEvent,
@@ -33,18 +34,6 @@ import { isCanaryPending } from './canary.ts';
 import { type Decision, toDecision } from './decision-log.ts';
 import { shouldPauseRequest } from './sequencing.ts';
 import { getResultKey, listUnapprovedResults } from './unapproved-results.ts';
-
-/** One cause of a pause, by a user or by Moveout. */
-export interface PauseCause {
-  readonly by: string;
-  readonly at: string;
-  /** The index of the migration whose end caused the pause. */
-  readonly migration?: number;
-  /** Set if a check has shown a result that no one approved. */
-  readonly isUnapproved?: true;
-  /** The start of the downtime that caused the pause. */
-  readonly downSince?: string | undefined;
-}
 
 /** The current state of a request. Times are ISO 8601. */
 export interface MigrationRequest extends FollowUpState {
@@ -170,6 +159,12 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return applyCheck(request, event);
     case 'follow-ups-closed':
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
+    case 'upgraded':
+      return {
+        ...request,
+        paused: event.pauses.length > 0 ? event.pauses : undefined,
+        closedFollowUps: [...request.closedFollowUps, ...event.settledFollowUps],
+      };
     case 'resumed':
       return {
         ...request,
@@ -229,7 +224,8 @@ function addPause(request: MigrationRequest, cause: PauseCause): MigrationReques
  */
 export function isPausedAfterDowntime({ paused = [] }: Pick<MigrationRequest, 'paused'>): boolean {
   return paused.some(
-    ({ by, migration, isUnapproved }) => by === 'moveout' && migration === undefined && !isUnapproved,
+    ({ by, migration, isUnapproved, hasManualFirstBackups }) =>
+      by === 'moveout' && migration === undefined && !isUnapproved && !hasManualFirstBackups,
   );
 }
 

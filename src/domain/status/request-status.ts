@@ -2,7 +2,7 @@ import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
 import { listBackupRemedies } from '../backup/backup-remedy.ts';
-import type { ActionKind } from '../events/events.ts';
+import type { ActionKind, PauseCause } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
 import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
@@ -13,7 +13,6 @@ import {
   findActiveMigrationIndex,
   hasEnded,
   type MigrationRequest,
-  type PauseCause,
 } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
 import { listUnapprovedResults } from '../request/unapproved-results.ts';
@@ -272,12 +271,14 @@ const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
   downtime: 0,
   'after-failure': 1,
   'unapproved-result': 2,
-  canary: 3,
-  operator: 4,
+  'manual-first-backups': 3,
+  canary: 4,
+  operator: 5,
 };
 
 function derivePauses(request: MigrationRequest): Pause[] {
-  if (request.paused === undefined || hasEnded(request)) return [];
+  // An upgrade can pause a request that still lacks an approval. That pause begins with the last one.
+  if (request.paused === undefined || !request.isApproved || hasEnded(request)) return [];
   const pauses = request.paused.map((cause) => toPause(cause, request));
   return sortBy(pauses, ({ reason }) => PAUSE_RANKS[reason]);
 }
@@ -285,6 +286,7 @@ function derivePauses(request: MigrationRequest): Pause[] {
 function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
   if (cause.isUnapproved) return { reason: 'unapproved-result', since };
+  if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
   if (migrationIndex === undefined)
     return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
   const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});

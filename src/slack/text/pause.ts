@@ -71,6 +71,14 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       check: 'Make sure that the queued clusters will not have the same problem.',
       decision: `Then click ${resume}.`,
     };
+  if (pause.reason === 'manual-first-backups') {
+    return {
+      cause:
+        'This request was approved with automatic first backups, but Moveout has been upgraded and no longer starts them.',
+      check: `Arrange for someone to click *Back Up Now* in OCP ${spec.target} after each takeover, for every tenant with a backup schedule.`,
+      decision: `Then click ${resume}.`,
+    };
+  }
   if (pause.reason === 'downtime') {
     const downtime =
       pause.downSince === undefined
