@@ -1,8 +1,8 @@
 /**
- * Versions the stored data. Moveout reads one format, and refuses data in any other.
+ * Versions the stored data. Moveout writes one format, converts the previous one, and refuses any other.
  *
  * The `version` file names the format of the data. Each record repeats it inside the signed text, so that a
- * file restored from another version's backup is reported as damaged instead of being misread.
+ * file restored from another version's backup is never misread.
  */
 import * as z from 'zod';
 import { findRootCause } from '../lib/errors.ts';
@@ -10,19 +10,27 @@ import { getErrorCode, SetupError, StorageError } from '../ports/errors.ts';
 import { type StorageBackend, VERSION_FILE } from '../ports/storage.ts';
 
 /** The format of the data. Raise it when the previous release could not read new records, or would misread them. */
-export const FORMAT_VERSION = 4;
+export const FORMAT_VERSION = 5;
+const PREVIOUS_FORMAT = 4;
 
+/** The `version` file says this while records are being converted. The previous release refuses it. */
+const PARTLY_CONVERTED = `${PREVIOUS_FORMAT} to ${FORMAT_VERSION}`;
+const READABLE_VERSIONS = [String(PREVIOUS_FORMAT), PARTLY_CONVERTED, String(FORMAT_VERSION)];
 const EARLIER_VERSIONS = ['1', '2', '3'];
 
 /**
  * Whether Moveout has stored data here. Never writes, and needs no lease.
  *
- * @throws {SetupError} If the data is in another format.
+ * @throws {SetupError} If the data is in a format that this version cannot read.
  */
 export async function hasData(backend: StorageBackend): Promise<boolean> {
+  return (await loadVersion(backend)) !== undefined;
+}
+
+async function loadVersion(backend: StorageBackend): Promise<string | undefined> {
   const version = (await backend.read(VERSION_FILE).catch(ignoreMissingTable))?.toString().trim();
-  if (version === undefined) return false;
-  if (version === String(FORMAT_VERSION)) return true;
+  if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
+
   if (EARLIER_VERSIONS.includes(version))
     throw new SetupError(
       `The data in ${backend.location} was written by an earlier version of Moveout, and this version cannot read it. ` +
@@ -42,28 +50,50 @@ function ignoreMissingTable(error: unknown): undefined {
 }
 
 /**
- * Accepts empty storage and data in the current format. Never writes, and needs no lease.
+ * Accepts empty storage and data in the current or the previous format. Never writes, and needs no lease.
  *
- * @throws {SetupError} If the data is in another format.
+ * @throws {SetupError} If the data is in a format that this version cannot read.
  */
 export async function assertReadableFormat(backend: StorageBackend): Promise<void> {
   await hasData(backend);
 }
 
 /**
- * Writes the `version` file if the storage is empty. The leader calls this before its first write.
+ * Brings the storage to the current format, or continues to after an interruption. The leader calls this before its
+ * first write.
  *
- * @throws {SetupError} If the data is in another format.
+ * @param rewriteRecords Writes every intact record in the current format. It must be safe to repeat.
+ * @throws {SetupError} If the data is in a format that this version cannot read.
  */
-export async function ensureVersionFile(backend: StorageBackend): Promise<void> {
-  if (!(await hasData(backend))) await backend.write(VERSION_FILE, String(FORMAT_VERSION));
+export async function ensureCurrentFormat(
+  backend: StorageBackend,
+  rewriteRecords: () => Promise<void>,
+): Promise<void> {
+  const version = await loadVersion(backend);
+  if (version === String(FORMAT_VERSION)) return;
+
+  if (version !== undefined) {
+    // This comes first, because the previous release would otherwise start, and skip the converted requests.
+    await backend.write(VERSION_FILE, PARTLY_CONVERTED);
+    await rewriteRecords();
+  }
+  await backend.write(VERSION_FILE, String(FORMAT_VERSION));
 }
 
 const formatHeader = z.looseObject({
-  format: z.literal(FORMAT_VERSION, 'another version of Moveout wrote it'),
+  format: z.literal([PREVIOUS_FORMAT, FORMAT_VERSION], 'another version of Moveout wrote it'),
 });
 
-/** Extends a record's schema to require the current format. The parsed record has no `format` field. */
-export function withFormatCheck<T>(schema: z.ZodType<T>): z.ZodType<T> {
-  return formatHeader.transform(({ format: _, ...record }): unknown => record).pipe(schema);
+/**
+ * Extends a record's schema to require a readable format. The parsed record has no `format` field.
+ *
+ * @param convert Converts a record of the previous format in memory.
+ */
+export function withFormatCheck<T>(
+  schema: z.ZodType<T>,
+  convert: (record: unknown) => unknown,
+): z.ZodType<T> {
+  return formatHeader
+    .transform(({ format, ...record }): unknown => (format === FORMAT_VERSION ? record : convert(record)))
+    .pipe(schema);
 }

@@ -16,7 +16,7 @@ const DAMAGED_REMEDY = 'Restore it from a backup, or move it out of the storage.
 /** Called for each record that is skipped because it cannot be read. */
 export type DamagedRecordHandler = (error: Error) => void;
 
-interface RecordFormat<T> {
+export interface RecordFormat<T> {
   readonly schema: z.ZodType<T & { readonly id: string }>;
   /** Returns what is stored of a record. By default, that is all of it. */
   toJson?(record: T): unknown;
@@ -43,20 +43,29 @@ export function createRecordStore<T>(backend: StorageBackend, format: RecordForm
   }
 
   /** Yields the records in a folder in descending order of name. Unreadable ones go to `onDamaged` instead. */
-  async function* list(folder: string, onDamaged: DamagedRecordHandler) {
+  async function* list(folder: string, onDamaged: DamagedRecordHandler): AsyncGenerator<T> {
+    for await (const { record } of listWithPaths(folder, onDamaged)) yield record;
+  }
+
+  /** Writes a folder's records again, in the current format. One that is unreadable or badly signed is left as it is. */
+  async function rewrite(folder: string): Promise<void> {
+    for await (const { path, record } of listWithPaths(folder)) await write(path, record);
+  }
+
+  async function* listWithPaths(folder: string, onDamaged?: DamagedRecordHandler) {
     for (const path of (await listRecordPaths(backend, folder)).reverse())
       try {
         const record = await read(path);
-        if (record !== undefined) yield record;
+        if (record !== undefined) yield { path, record };
       } catch (error) {
         if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError)
           throw error;
-        onDamaged(error instanceof Error ? error : new Error(String(error)));
+        onDamaged?.(error instanceof Error ? error : new Error(String(error)));
       }
   }
 
   const write = (path: string, record: T) => new Low(createAdapter(backend, path, format), record).write();
-  return { read, list, write };
+  return { read, list, write, rewrite };
 }
 
 /** Creates the lowdb adapter that serializes and validates one file. */

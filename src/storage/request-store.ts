@@ -17,18 +17,21 @@ import {
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
+import { convertFormat4 } from './format-4-conversion.ts';
 import {
   assertReadableFormat,
-  ensureVersionFile,
+  ensureCurrentFormat,
   FORMAT_VERSION,
   withFormatCheck,
 } from './format-version.ts';
-import { createRecordStore, type DamagedRecordHandler } from './record-store.ts';
+import { createRecordStore, type DamagedRecordHandler, type RecordFormat } from './record-store.ts';
+
+const FOLDERS = ['active', 'archive'] as const;
 
 type AppendListener = (request: MigrationRequest, events: readonly RequestEvent[]) => void;
 
 /**
- * Opens the request store, and refuses data in another format. Requires the leader lease.
+ * Opens the request store, and converts data in the previous format. Requires the leader lease.
  *
  * @param onDamaged Called for each active request that is skipped because it cannot be read.
  * @param onEvents Called with new events just before they are written.
@@ -38,10 +41,14 @@ export async function openRequestStore(
   onDamaged?: DamagedRecordHandler,
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
-  await ensureVersionFile(backend);
+  await ensureCurrentFormat(backend, async () => {
+    for (const folder of FOLDERS)
+      await createRecordStore(backend, createRequestFormat(folder)).rewrite(folder);
+  });
+
   const cache = new Map();
-  const activeFiles = createRecordStore(backend, { ...REQUEST_FORMAT, cache });
-  const archivedFiles = createRecordStore(backend, REQUEST_FORMAT);
+  const activeFiles = createRecordStore(backend, { ...createRequestFormat('active'), cache });
+  const archivedFiles = createRecordStore(backend, createRequestFormat('archive'));
   async function readArchived(id: string): Promise<RequestFile | undefined> {
     const name = (await backend.list('archive')).find((fileName) => fileName.endsWith(`${id}.json`));
     return name === undefined ? undefined : archivedFiles.read(`archive/${name}`);
@@ -167,7 +174,7 @@ function throwUnreadableRequest(): never {
  * Validates all requests. It never writes, and needs no lease.
  *
  * @returns The number of valid requests, and a message for each damaged record.
- * @throws {SetupError} If the data is in another format.
+ * @throws {SetupError} If the data is in a format that this version cannot read.
  */
 export async function verifyRequests(backend: StorageBackend) {
   await assertReadableFormat(backend);
@@ -175,8 +182,11 @@ export async function verifyRequests(backend: StorageBackend) {
   const problems: string[] = [];
   const onDamaged = ({ message }: Error) => problems.push(message);
   // Active requests are read first, so that one that the leader archives meanwhile is not missed.
-  for (const folder of ['active', 'archive'])
-    for await (const { id } of createRecordStore(backend, REQUEST_FORMAT).list(folder, onDamaged))
+  for (const folder of FOLDERS)
+    for await (const { id } of createRecordStore(backend, createRequestFormat(folder)).list(
+      folder,
+      onDamaged,
+    ))
       validIds.add(id);
   return { requests: validIds.size, problems };
 }
@@ -193,8 +203,12 @@ const requestSchema = z
   })
   // Folding throws if the sequence of events is invalid.
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
-const REQUEST_FORMAT = {
-  schema: withFormatCheck<RequestFile>(requestSchema),
-  toJson: ({ id, events, cursor }: RequestFile) => ({ format: FORMAT_VERSION, id, events, cursor }),
-};
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
+
+function createRequestFormat(folder: (typeof FOLDERS)[number]): RecordFormat<RequestFile> {
+  const isArchived = folder === 'archive';
+  return {
+    schema: withFormatCheck<RequestFile>(requestSchema, (record) => convertFormat4(record, { isArchived })),
+    toJson: ({ id, events, cursor }) => ({ format: FORMAT_VERSION, id, events, cursor }),
+  };
+}

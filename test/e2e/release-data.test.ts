@@ -10,23 +10,18 @@ import moveout from '../../package.json' with { type: 'json' };
 import { eventSchema } from '../../src/domain/events/events.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
+import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../fixtures/format-4-data.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
-import { startAppHarness } from '../support/app-harness.ts';
-import { openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
+import { type AppHarness, startAppHarness } from '../support/app-harness.ts';
+import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const versions = await readdir(RELEASE_DATA.directory);
 const readableVersions = versions.filter(
   (version) =>
-    Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) === FORMAT_VERSION,
+    Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) >= FORMAT_VERSION - 1,
 );
 
-it('has a fixture of this version, and one in this format', () => {
-  expect(versions).toContain(moveout.version);
-  expect(readableVersions).not.toEqual([]);
-});
-
-it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
-  const fixture = join(RELEASE_DATA.directory, version);
+async function startWithData(fixture: string): Promise<AppHarness> {
   const startTime = new Date(RELEASE_DATA.writtenAt.getTime() + 60_000);
   const app = await startAppHarness({ env: RELEASE_DATA.env, startTime });
   onTestFinished(app.stop);
@@ -34,6 +29,17 @@ it.each(readableVersions)('finishes the requests that version %s has left open',
     await rm(app.dataDir, { recursive: true });
     await cp(fixture, app.dataDir, { recursive: true });
   });
+  return app;
+}
+
+it('has a fixture of this version, and one in a format that it reads', () => {
+  expect(versions).toContain(moveout.version);
+  expect(readableVersions).not.toEqual([]);
+});
+
+it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
+  const fixture = join(RELEASE_DATA.directory, version);
+  const app = await startWithData(fixture);
 
   const [archivedId = ''] = /MO-\w+/.exec(String(await readdir(join(fixture, 'archive')))) ?? [];
   expect((await app.getStatus(archivedId)).clusters).toMatchObject([{ phase: 'migrated' }]);
@@ -49,6 +55,35 @@ it.each(readableVersions)('finishes the requests that version %s has left open',
   }
   const countCalls = (name: string) => app.faults.calls.filter((call) => call.name === name).length;
   expect(['hz.moveOut', 'sh.takeOver', 'sh.createBackupStrategy'].map(countCalls)).toEqual([1, 2, 3]);
+  expect(app.log()).not.toContain('"level":"error"');
+});
+
+it('continues after the backup stalls and first backups of version 4.0.0', async () => {
+  const { stalled, refused, running, failed } = BACKUP_REQUESTS;
+  const app = await startWithData(BACKUP_DIRECTORY);
+
+  // The stall and the pause still wait for an operator.
+  const stalledCard = await waitForCardAction(app.ada, 'retry-backups', stalled);
+  const pausedCard = await waitForCardAction(app.ada, 'resume', failed);
+  for (const card of [stalledCard, pausedCard]) await app.reconcile(card);
+  expect(app.faults.calls.filter(({ name }) => /moveOut|createBackupStrategy/.test(name))).toEqual([]);
+  expect((await app.getStatus(failed)).pauses).toMatchObject([
+    { reason: 'unapproved-result' },
+    { reason: 'manual-first-backups' },
+  ]);
+
+  await app.controls.runConsoleActions('mount-storage/sh/shop05:1');
+  await clickCardAction(app.ada, stalledCard, 'retry-backups');
+  await clickCardAction(app.ada, pausedCard, 'resume');
+
+  for (const id of [stalled, refused, running, failed]) {
+    const { backupCounts } = await app.waitForStatus(id, 'completed');
+    expect(backupCounts).toMatchObject({ off: 0, unknown: 0 });
+  }
+  expect((await app.getStatus(running)).followUps).toMatchObject([
+    { kind: 'first-backup' },
+    { kind: 'credential-import' },
+  ]);
   expect(app.log()).not.toContain('"level":"error"');
 });
 

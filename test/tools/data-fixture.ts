@@ -7,7 +7,12 @@ import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
 import { rejectWith } from '../support/fault-injector.ts';
-import { clickCardAction, confirmCredentialImport, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  confirmCredentialImport,
+  confirmFollowUps,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
 // A new format needs a fixture before its release: `npm run fixture -- 5.0.0-dev`.
@@ -32,8 +37,8 @@ await clickCardAction(app.grace, finished, 'approve');
 await waitForCardAction(app.ada, 'summary', finished);
 await app.reconcile(finished);
 await confirmCredentialImport(app.ada, finished);
+await confirmFollowUps(app.ada, finished, 'backup-check');
 await app.advanceToNextMorning();
-// The check at startup finds that the first backups have finished.
 await app.restart();
 await waitUntil(
   async () => {

@@ -1,4 +1,4 @@
-/** Every command of the built program refuses the data of an earlier version, and leaves it untouched. */
+/** The built program leaves an earlier version's data untouched, unless it is the leader and can convert it. */
 
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -38,6 +38,22 @@ it.each([
 
   await bot.waitForOutput(REFUSAL);
   expect(await bot.exited).toMatchObject({ code });
+  expect(await snapshotDirectory(directory)).toEqual(before);
+});
+
+it.each([
+  { command: 'start', output: /waiting for the leader lease/ },
+  { command: 'doctor', output: /ok +Storage \(/ },
+  { command: 'verify', output: /Intact requests: 3/ },
+])('moveout $command changes no file while version 4.0.0 is the leader', async ({ command, output }) => {
+  const lease = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
+  const { env, directory } = await createSetup({ 'lease-1': lease });
+  await cp(join(RELEASE_DATA.directory, '4.0.0'), directory, { recursive: true });
+  const before = await snapshotDirectory(directory);
+
+  const bot = await startCommand(command, env);
+
+  await bot.waitForOutput(output);
   expect(await snapshotDirectory(directory)).toEqual(before);
 });
 

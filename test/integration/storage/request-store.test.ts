@@ -203,9 +203,9 @@ it.each([
   [/MO-\w+/, C, C],
   ['"requested"', '"of tomorrow"', 'events'],
   ['"requested"', '"reminded"', 'the first event'],
-  ['"format":4,', '', 'another version'],
-  ['"format":4', '"format":3', 'another version'],
-  ['"format":4', '"format":5', 'another version'],
+  ['"format":5,', '', 'another version'],
+  ['"format":5', '"format":3', 'another version'],
+  ['"format":5', '"format":6', 'another version'],
 ])(
   'skips and reports only the requests in which %s became %j, and keeps their locks',
   async (search, replacement, reason) => {
@@ -236,10 +236,10 @@ it.each([
 it.each([
   ['1', 'an earlier version'],
   ['3\n', 'an earlier version'],
-  ['5', 'a newer version'],
+  ['6', 'a newer version'],
   ['', 'version'],
 ])('refuses data in format %j, and writes nothing', async (version, expected) => {
-  expect(await readText('version')).toBe('4');
+  expect(await readText('version')).toBe('5');
   await disk.write('version', version);
   disk.write = () => expect.unreachable();
   await expect(restart()).rejects.toThrow(expected);

@@ -8,6 +8,7 @@ import {
   OCEANBASE,
   startDatabase,
 } from '../../../support/database-server.ts';
+import { describeConversionContract } from '../conversion-contract.ts';
 import { describeStorageContract, openAsLeader, openTestStorage } from './backend-contract.ts';
 
 describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
@@ -19,6 +20,7 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
   afterAll(() => server.stop());
 
   describeStorageContract('the MySQL backend', () => server.createDatabase());
+  describeConversionContract(() => server.createDatabase());
 
   it.each([
     ['late', true],

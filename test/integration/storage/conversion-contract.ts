@@ -1,0 +1,117 @@
+/** How the data of 4.0.0 is converted in any storage backend. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { StorageBackend } from '../../../src/ports/storage.ts';
+import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
+import { withSignatures } from '../../../src/storage/backends/signing.ts';
+import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
+import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../../fixtures/format-4-data.ts';
+import { RELEASE_DATA } from '../../fixtures/release-data.ts';
+import { openAsLeader, openTestStorage } from './backends/backend-contract.ts';
+
+const KEY = readFileSync(RELEASE_DATA.env.MOVEOUT_KEY_FILE, 'utf8').trim();
+/** The tests use only a few requests, because each one adds a write to crash at. */
+const REQUEST_IDS = [BACKUP_REQUESTS.stalled, BACKUP_REQUESTS.failed, BACKUP_REQUESTS.archived];
+const REQUEST_COUNT = REQUEST_IDS.length;
+const INTACT = { requests: REQUEST_COUNT, problems: [] };
+const STALLED_PATH = `active/${BACKUP_REQUESTS.stalled}.json`;
+
+/** The bytes of each file as Latin-1, by path. */
+type Files = Record<string, string>;
+
+async function loadFiles(backend: StorageBackend): Promise<Files> {
+  const paths = ['version', 'alive.json'];
+  for (const folder of ['active', 'archive', 'sealed']) {
+    for (const name of await backend.list(folder)) {
+      if (REQUEST_IDS.some((id) => name.includes(id))) paths.push(`${folder}/${name}`);
+    }
+  }
+
+  const files: Files = {};
+  for (const path of paths) files[path] = (await backend.read(path))?.toString('latin1') ?? '';
+  return files;
+}
+
+async function saveFiles(backend: StorageBackend, files: Files): Promise<void> {
+  for (const [path, text] of Object.entries(files)) await backend.write(path, Buffer.from(text, 'latin1'));
+}
+
+function crashAfterWrites(backend: StorageBackend, count: number): StorageBackend {
+  let remaining = count;
+  return {
+    ...backend,
+    async write(path, content) {
+      await backend.write(path, content);
+      remaining--;
+      if (remaining === 0) throw new Error('crashed');
+    },
+  };
+}
+
+/** Defines the tests for the empty directories or databases that `createLocation` returns. */
+export function describeConversionContract(createLocation: () => Promise<string>): void {
+  async function createOldStorage(key: string | undefined) {
+    const fixture = createFilesystemBackend(BACKUP_DIRECTORY, () => false);
+    // Reading without a key removes the signatures.
+    const original = await loadFiles(key === undefined ? withSignatures(fixture) : fixture);
+    const location = await createLocation();
+    const { backend: raw } = await openAsLeader(location);
+    await saveFiles(raw, original);
+    return { location, raw, original, backend: withSignatures(raw, key) };
+  }
+
+  describe.each([
+    { name: 'signed', key: KEY },
+    { name: 'unsigned', key: undefined },
+  ])('$name data of 4.0.0', ({ key }) => {
+    it('is converted to the same files after a crash at any write', async () => {
+      const { raw, original, backend } = await createOldStorage(key);
+      await openRequestStore(backend);
+      const converted = await loadFiles(raw);
+      const changed = Object.values(converted).filter((text) => !Object.values(original).includes(text));
+      expect(changed).toEqual(['5', ...Array(REQUEST_COUNT).fill(expect.stringMatching(/^{"format":5,/))]);
+
+      // The `version` file is written before and after the requests.
+      for (let count = 1; count <= REQUEST_COUNT + 2; count++) {
+        await saveFiles(raw, original);
+        await expect(openRequestStore(crashAfterWrites(backend, count))).rejects.toThrow('crashed');
+        expect(String(await raw.read('version'))).not.toBe('4');
+        expect(await verifyRequests(backend)).toEqual(INTACT);
+
+        await openRequestStore(backend);
+        expect(await loadFiles(raw)).toEqual(converted);
+      }
+    });
+
+    it('can be verified without the lease, but not converted', async () => {
+      const { location, raw, original } = await createOldStorage(key);
+      const backend = withSignatures((await openTestStorage(location)).backend, key);
+
+      expect(await verifyRequests(backend)).toEqual(INTACT);
+      await expect(openRequestStore(backend)).rejects.toThrow();
+      expect(await loadFiles(raw)).toEqual(original);
+    });
+  });
+
+  it.each([
+    { name: 'forged', key: KEY, damage: (text: string) => text.replaceAll('U0GRACE', 'U0LINUS') },
+    { name: 'stripped of its signature', key: KEY, damage: (text: string) => text.replace(/\n.*/, '') },
+    { name: 'truncated', key: undefined, damage: (text: string) => text.slice(0, 100) },
+    { name: 'invalid', key: undefined, damage: (text: string) => text.replace('backups-off', 'other') },
+  ])('does not touch a record that is $name, and reads it once it is restored', async ({ key, damage }) => {
+    const { raw, backend } = await createOldStorage(key);
+    const text = String(await raw.read(STALLED_PATH));
+    await raw.write(STALLED_PATH, damage(text));
+
+    const store = await openRequestStore(backend);
+    expect(String(await raw.read(STALLED_PATH))).toBe(damage(text));
+    expect(await verifyRequests(backend)).toEqual({
+      requests: REQUEST_COUNT - 1,
+      problems: [expect.stringContaining(STALLED_PATH)],
+    });
+
+    await raw.write(STALLED_PATH, text);
+    expect(await store.read(BACKUP_REQUESTS.stalled)).toBeDefined();
+  });
+}
