@@ -26,4 +26,14 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'click', button: 'roll-back' },
     ],
   },
+  'shows a waived third OCP that comes back with the cluster before the migration has ended': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'tasks', seconds: 280 },
+      { on: 'move-out-accepted', after: 30, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'move-out-accepted', after: 250, do: 'ocp', ocp: 'bj', mode: 'refused', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+      { on: 'takeover-sent', do: 'storage', mode: 'full', seconds: 1_100 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -244,13 +244,21 @@ function locateClusters(context: PlannerContext): ObservationResult {
   };
 }
 
-/** Lists the clusters to look for in third OCPs: those that may be in neither the source nor the target. */
-function listSoughtClusters({ migration, isForAction }: PlannerContext, reports: readonly PresenceReport[]) {
+/** Lists the clusters to look for in third OCPs: normally those that may be in neither the source nor the target. */
+function listSoughtClusters(
+  { request, migration, isForAction }: PlannerContext,
+  reports: readonly PresenceReport[],
+) {
+  // A third OCP that an operator went on without may come back with a cluster, wherever else that is by now.
+  const { source, target } = request.spec;
+  const isThirdOcpDoubted = migration.history.doubtedOcps?.some((ocp) => ocp !== source && ocp !== target);
+  if (isForAction || isThirdOcpDoubted) return migration.clusterSpecs;
+
   function needsThirdOcps(clusterSpec: ClusterSpec) {
     const location = resolveReports(migration, reports, getClusterKey(clusterSpec));
     return location === 'none' || (location === 'unknown' && mayHaveLeftSource(migration));
   }
-  return isForAction ? migration.clusterSpecs : migration.clusterSpecs.filter(needsThirdOcps);
+  return migration.clusterSpecs.filter(needsThirdOcps);
 }
 
 /** Returns each cluster's location. One that no OCP lists is unknown while a sighting of it is unresolved. */
