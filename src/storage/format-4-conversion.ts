@@ -2,8 +2,7 @@
  * Converts the requests that Moveout 4.0.0 has stored. No other file knows what its records look like.
  *
  * Each event becomes exactly one event, so the sequence numbers in cursors and buttons stay valid. One `upgraded`
- * event ends the log, which keeps the new rules from changing the past. Every request gets it, so that of two copies
- * of a request, the newer one is still the longer one.
+ * event ends the log, which keeps the new rules from changing the past.
  *
  * To convert another field, add it to the schemas below, and to `convertSpec` or `convertEvent`.
  */

@@ -139,24 +139,24 @@ export function listBackupSteps(
   { ocpLink, retryButton, skipButton }: StallControls,
 ): TextParts {
   const page = `${ocpLink}, under Backup & Recovery`;
-  const setUp = `up the backups in ${page}, with the settings in the thread.`;
+  const remedies = listBackupRemedies(missing);
+  const where = `in ${page}, with the settings in the thread`;
+  const manualStep = `Set up the backups ${where}.`;
+  const fallback = remedies.includes('create-strategy') ? '' : ` If that fails, set up the backups ${where}.`;
   const steps: Readonly<Record<BackupRemedy, string>> = {
-    'retry-backups': retryButton
-      ? `Fix the cause, and click ${retryButton}. If that fails, set ${setUp}`
-      : `Set ${setUp}`,
+    'retry-backups': retryButton ? `Fix the cause, and click ${retryButton}.${fallback}` : manualStep,
     'retry-task': `Open the failed task in ${ocpLink}, fix the cause, and retry the task there.`,
     'await-task': `Open the running task in ${ocpLink}, and let it finish.`,
-    'create-strategy': `Set ${setUp}`,
+    'create-strategy': manualStep,
     'resume-schedule': `Turn the paused schedule on in ${page}.`,
     'check-strategy': `Check in ${page}, that the strategy exists and that Moveout's user may read it.`,
     'check-ocp': `Check that ${ocpLink} works.`,
   };
 
-  const remedies = listBackupRemedies(missing);
   // In these cases, Moveout cannot see that someone has set the backups up in the console.
   const mayMissRepair = remedies.includes('retry-task') || remedies.includes('check-strategy');
   return [
-    ...remedies.map((remedy) => steps[remedy]),
+    ...new Set(remedies.map((remedy) => steps[remedy])),
     'Moveout then continues.',
     mayMissRepair &&
       skipButton &&
