@@ -63,7 +63,7 @@ export async function assertReadableFormat(backend: StorageBackend): Promise<voi
  * first write.
  *
  * @param rewriteRecords Writes every intact record in the current format. It must be safe to repeat.
- * @throws {SetupError} If the data is in a format that this version cannot read.
+ * @throws {SetupError} If this version cannot read the data, or lacks the key to convert it.
  */
 export async function ensureCurrentFormat(
   backend: StorageBackend,
@@ -73,11 +73,24 @@ export async function ensureCurrentFormat(
   if (version === String(FORMAT_VERSION)) return;
 
   if (version !== undefined) {
+    await assertConvertible(backend);
+
     // This comes first, because the previous release would otherwise start, and skip the converted requests.
     await backend.write(VERSION_FILE, PARTLY_CONVERTED);
     await rewriteRecords();
   }
   await backend.write(VERSION_FILE, String(FORMAT_VERSION));
+}
+
+/** Refuses a conversion that would remove the signatures, after which no one could tell a forged record. */
+async function assertConvertible(backend: StorageBackend): Promise<void> {
+  if (await backend.isKeyMissing?.()) {
+    throw new SetupError(
+      `The data in ${backend.location} is signed, and Moveout cannot convert it for this version without the key. ` +
+        'Set MOVEOUT_KEY_FILE as it was before the upgrade. ' +
+        'If that key is lost, set a new one, and run `moveout verify --sign`.',
+    );
+  }
 }
 
 const formatHeader = z.looseObject({

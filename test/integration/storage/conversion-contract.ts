@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { SetupError } from '../../../src/ports/errors.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
-import { withSignatures } from '../../../src/storage/backends/signing.ts';
+import { signAllRecords, withSignatures } from '../../../src/storage/backends/signing.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
 import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../../fixtures/format-4-data.ts';
 import { RELEASE_DATA } from '../../fixtures/release-data.ts';
@@ -92,6 +93,36 @@ export function describeConversionContract(createLocation: () => Promise<string>
       await expect(openRequestStore(backend)).rejects.toThrow();
       expect(await loadFiles(raw)).toEqual(original);
     });
+  });
+
+  it.each([{ version: '4' }, { version: '4 to 5' }])(
+    'refuses to convert signed data without a key, and changes nothing (version $version)',
+    async ({ version }) => {
+      const { raw, original } = await createOldStorage(KEY);
+      await raw.write('version', version);
+
+      await expect(openRequestStore(withSignatures(raw))).rejects.toThrow(SetupError);
+      expect(await loadFiles(raw)).toEqual({ ...original, version });
+    },
+  );
+
+  it('converts unsigned data although one file cannot be read', async () => {
+    const { raw } = await createOldStorage(undefined);
+    const read: StorageBackend['read'] = (path) =>
+      path === STALLED_PATH ? Promise.reject(new Error('permission denied')) : raw.read(path);
+
+    await openRequestStore(withSignatures({ ...raw, read }));
+    expect(String(await raw.read('version'))).toBe('5');
+  });
+
+  it('converts data whose key is lost once it is signed with a new one', async () => {
+    const { raw } = await createOldStorage(KEY);
+    const backend = withSignatures(raw, 'new key');
+    await signAllRecords(raw, 'new key');
+
+    await openRequestStore(backend);
+    expect(JSON.parse(String(await backend.read(STALLED_PATH)))).toMatchObject({ format: 5 });
+    expect(await verifyRequests(backend)).toEqual(INTACT);
   });
 
   it.each([
