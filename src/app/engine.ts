@@ -69,6 +69,7 @@ export function createEngineContext(options: EngineOptions): {
 
     memories: new Map(),
     checkMemories: new Map(),
+    proxyMemories: new Map(),
   };
   return { context, scheduler };
 }

@@ -28,12 +28,23 @@ export interface CheckMemory {
   readonly isListEmpty?: boolean;
 }
 
+/** What is remembered about the last check of a request's OBProxies. Times are on the monotonic clock. */
+export interface ProxyMemory {
+  /** Where the request stood. `waiting` means that Moveout was asking for a move-out. */
+  readonly stage: 'open' | 'waiting' | 'ended';
+  readonly readAt: number;
+  /** Since when no OCP has listed each OBProxy whose loss awaits a second read, by name. */
+  readonly missingSince: ReadonlyMap<string, number>;
+}
+
 /** The engine's in-memory state, which is rebuilt after a restart. */
 interface EngineCaches {
   /** The planner's memory, by the ID of each approved request that has not ended. */
   readonly memories: Map<string, Memory>;
   /** By the ID of each request that is not archived, and then by cluster key. */
   readonly checkMemories: Map<string, Map<string, CheckMemory>>;
+  /** By the ID of each request that has an OBProxy and is not archived. */
+  readonly proxyMemories: Map<string, ProxyMemory>;
 }
 
 /** The services that the engine calls, other than OCPs and storage. */

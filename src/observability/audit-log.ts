@@ -42,7 +42,7 @@ function listCoveredClusters(decision: Decision, { migrations }: MigrationReques
  * A typed reason is left out, because it may contain a secret that was pasted by mistake.
  */
 function describeDecision(decision: Decision): LogFields {
-  const followUps = decision.followUps?.map(({ kind, cluster = '', scope = '' }) =>
+  const followUps = decision.followUps?.map(({ kind, proxy = '', cluster = proxy, scope = '' }) =>
     `${kind} ${cluster} ${scope}`.trim(),
   );
   const skipped = decision.skipped?.map(({ name, host }) =>

@@ -103,6 +103,12 @@ export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.str
 export const apiProxyClusterSchema = z.object({
   id: tolerate(idSchema),
   name: displayNameSchema,
+  workMode: tolerate(nonEmptyStringSchema),
+  obproxies: tolerate(
+    z.array(
+      z.object({ ip: nonEmptyStringSchema, sqlPort: z.coerce.number(), status: z.string().catch('UNKNOWN') }),
+    ),
+  ),
   obLinks: tolerate(z.array(z.object({ clusterName: nonEmptyStringSchema, obClusterId: z.coerce.number() }))),
 });
 

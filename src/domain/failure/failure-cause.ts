@@ -55,6 +55,11 @@ const knownCauseSchema = z.discriminatedUnion('code', [
   defineCode('proxies-unreported', { ocp, cluster }),
   defineCode('backups-unreported', { ocp, cluster }),
   defineCode('proxy-linked', { cluster }),
+  /** The OBProxy would have to move out first, but it serves `cluster`, which may store the data of `ocp`. */
+  defineCode('proxy-serves-metadata', { ocp, cluster, proxy: z.string() }),
+  /** Moveout does not ask for the move-out of these OBProxies while the migration of `cluster` cannot start. */
+  defineCode('proxy-group-blocked', { cluster, proxies: namesSchema }),
+  defineCode('proxy-not-moved', { ocp, proxies: namesSchema }),
   defineCode('encryption-key-lost', {}),
   defineCode('start-missed', {}),
 

@@ -9,10 +9,10 @@ export interface FollowUpRule {
   /** `routine` is ordinary work. It has no icon, and its reminder mentions only the requester. */
   readonly urgency: 'routine' | 'warning' | 'critical';
   /**
-   * The outcomes of its migration after which it is worse than what was approved. It then pages, and pauses the
-   * request, unless it concerns a backup strategy that was waived.
+   * The outcomes of its migration after which it is worse than what was approved. It then pages, unless it concerns
+   * a backup strategy that was waived. One about a cluster also pauses the request.
    */
-  readonly pagesAfter: readonly MigrationOutcome[];
+  readonly pagesAfter: readonly MigrationOutcome[] | 'any';
   /** Whether it keeps its cluster out of other requests. */
   readonly locksCluster: boolean;
   /** Whether closing it overrides what Moveout observes, as opposed to confirming what only a user can know. */
@@ -62,6 +62,52 @@ const FOLLOW_UP_RULES: Readonly<Record<FollowUpKind, FollowUpRule>> = {
     needsReason: false,
     isUnknown: false,
     needsChecklist: true,
+  },
+  'obproxy-unmanaged': {
+    topic: 'obproxy',
+    urgency: 'critical',
+    pagesAfter: 'any',
+    locksCluster: false,
+    needsReason: true,
+    isUnknown: false,
+    needsChecklist: true,
+  },
+  'obproxy-out': {
+    topic: 'obproxy',
+    urgency: 'warning',
+    pagesAfter: [],
+    locksCluster: false,
+    needsReason: true,
+    isUnknown: false,
+    needsChecklist: true,
+    withoutTarget: { needsReason: false },
+  },
+  'obproxy-mismatch': {
+    topic: 'obproxy',
+    urgency: 'warning',
+    pagesAfter: [],
+    locksCluster: false,
+    needsReason: true,
+    isUnknown: false,
+    needsChecklist: true,
+  },
+  'obproxy-left-behind': {
+    topic: 'obproxy',
+    urgency: 'warning',
+    pagesAfter: [],
+    locksCluster: false,
+    needsReason: true,
+    isUnknown: false,
+    needsChecklist: true,
+  },
+  'obproxy-requested': {
+    topic: 'obproxy',
+    urgency: 'warning',
+    pagesAfter: [],
+    locksCluster: false,
+    needsReason: false,
+    isUnknown: false,
+    needsChecklist: false,
   },
   'backups-off': {
     topic: 'backups',

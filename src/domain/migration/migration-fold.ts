@@ -144,6 +144,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'scheduled':
     case 'credentials-delivered':
     case 'hosts-retained':
+    case 'proxy-move-out-requested':
+    case 'proxies-left':
     case 'hosts-reappeared':
     case 'host-deletion-requested':
     case 'host-deletion-answered':

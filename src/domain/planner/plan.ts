@@ -20,7 +20,12 @@ export type Command =
   /** Begins a new snapshot. */
   | { readonly kind: 'refresh'; readonly keepsPrechecks?: true }
   /** If a concurrent change keeps the events from being stored, the commands that follow are dropped. */
-  | { readonly kind: 'store'; readonly events: readonly MigrationEvent[] }
+  | {
+      readonly kind: 'store';
+      readonly events: readonly MigrationEvent[];
+      /** The index of the events' migration, if it is not the one that is being planned. */
+      readonly migration?: number;
+    }
   | SendCommand
   /** Saves the backup strategies that a move-out is about to delete. */
   | {

@@ -17,6 +17,7 @@ import { deriveIfKnown, read, UnknownFactError } from '../observation/snapshot.t
 import { isUnreadBackupApproved, listAddedHosts, listLinkedProxies } from '../preflight/cluster-plan.ts';
 import type { ClusterFacts } from '../preflight/preflight.ts';
 import { runPreflight } from '../preflight/preflight.ts';
+import { assumeProxiesGone } from '../preflight/proxy-plan.ts';
 import { getOcpName } from '../request/request.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { planNewAttempt, REFRESH, store } from './plan.ts';
@@ -100,7 +101,7 @@ interface CheckedCluster {
  *
  * @throws {UnknownFactError} If the checks need something that cannot be read.
  */
-function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
+export function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
   const { request, migration, snapshot } = context;
   const sources = context.ocps.map((ocp) => ({ ocp }));
   const { source: ocp } = request.spec;
@@ -119,7 +120,10 @@ function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[
 
 function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedCluster): Failure | undefined {
   const { source: ocp, target } = context.request.spec;
-  const findings = runPreflight(facts, { together: context.migration.clusters, target });
+  const findings = runPreflight(assumeProxiesGone(facts, context.request.spec.proxies), {
+    together: context.migration.clusters,
+    target,
+  });
   const blocker = findings.find((finding) => finding.level === 'blocker');
   if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
   if (blocker !== undefined) return blocker.failure;
@@ -148,7 +152,10 @@ function findTakeoverBlocker(
   // approvers were warned, and waiting for it might never end.
   if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies)
     throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
-  if (proxies?.length && !hasKnownProxies) return { cause: { code: 'proxy-linked', cluster } };
+  // Moveout would not watch an OBProxy that the request has not recorded.
+  const isApproved = (name: string) => clusterSpec.proxyClusters?.includes(name) ?? hasKnownProxies;
+  if (proxies !== undefined && !proxies.every(isApproved))
+    return { cause: { code: 'proxy-linked', cluster } };
   // Primary and standby may have changed roles since the approval.
   const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;
   const precheck = readPrecheck(context, 'target', { ...clusterSpec, type }, stage);

@@ -15,6 +15,7 @@ import type { Failure } from '../failure/failure.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import { createBackupSpec } from './backup-forecast.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
+import { listProxiesMovingFirst } from './proxy-plan.ts';
 
 /** Builds the spec for one cluster. Of the checked hosts, only those classified as `delete` are deleted. */
 export function createClusterSpec(
@@ -91,12 +92,13 @@ export function listLinkedProxies(clusters: readonly Pick<Cluster, 'type' | 'pro
   return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
 }
 
-/**
- * Whether the source should keep the cluster's address for its OBProxies. The request must ask for it, an
- * OBProxy must possibly be linked, and the cluster must not currently be a standby.
- */
-export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, current: Cluster) {
-  return current.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
+/** Whether the source should retain a cluster's address, for an OBProxy that may still ask for it. A standby's never is. */
+export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, current: Cluster): boolean {
+  if (!spec.keepClusterInfo || current.type === 'STANDBY') return false;
+  if (approved.proxyClusters === undefined) return true;
+
+  const gone = listProxiesMovingFirst(spec.proxies).map(({ name }) => name);
+  return approved.proxyClusters.some((name) => !gone.includes(name));
 }
 
 /** Finds the cluster of a request that user input names; see {@link matchesClusterName}. */

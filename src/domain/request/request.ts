@@ -32,8 +32,18 @@ import {
 import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
 import { type Decision, toDecision } from './decision-log.ts';
-import { shouldPauseRequest } from './sequencing.ts';
+import { selectNextMigration, shouldPauseRequest } from './sequencing.ts';
 import { getResultKey, listUnapprovedResults } from './unapproved-results.ts';
+
+/** Moveout's wait for a user to move OBProxies out. Times are ISO 8601. */
+export interface ProxyWait {
+  /** The index of the migration that starts once they have left. */
+  readonly migration: number;
+  readonly proxies: readonly string[];
+  readonly since: string;
+  /** The deadline, or the last moment of the current off-peak hours at which the migration can start. */
+  readonly until: string;
+}
 
 /** The current state of a request. Times are ISO 8601. */
 export interface MigrationRequest extends FollowUpState {
@@ -53,6 +63,9 @@ export interface MigrationRequest extends FollowUpState {
    * The earliest start of the next migration, such as the last approval or the end of the previous migration.
    */
   readonly since: string;
+  readonly proxyWait?: ProxyWait | undefined;
+  /** The indexes of the migrations of the latest such wait, even after it has ended. */
+  readonly currentGroup?: readonly number[];
 }
 
 /** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */
@@ -88,6 +101,8 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     approvals: [],
     decisions: [],
     checks: {},
+    proxyChecks: {},
+    requestedProxies: [],
     closedFollowUps: [],
   });
 }
@@ -104,7 +119,8 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
   try {
     const after =
       'migration' in event ? applyMigrationEvent(request, event) : applyLifecycleEvent(request, event);
-    return endIfComplete(pauseIfWorse(before, after, event), event.at);
+    const settled = endIfComplete(pauseIfWorse(before, after, event), event.at);
+    return updateProxyWait(settled, event);
   } catch (error) {
     const reason = formatError(error);
     throw new InvalidHistoryError(
@@ -124,8 +140,41 @@ function pauseIfWorse(
   const mayPause = (type === 'ended' || type === 'cluster-checked') && after.migrations.some(isPending);
   if (!mayPause || after.paused?.some(({ isUnapproved }) => isUnapproved)) return after;
   const known = listUnapprovedResults(before).map(getResultKey);
-  const isWorse = listUnapprovedResults(after).some((result) => !known.includes(getResultKey(result)));
+  // A pause would only keep an OBProxy out for longer.
+  const isWorse = listUnapprovedResults(after).some(
+    (result) => result.proxy === undefined && !known.includes(getResultKey(result)),
+  );
   return isWorse ? addPause(after, { by: 'moveout', at, isUnapproved: true }) : after;
+}
+
+/** Begins the wait for OBProxies, or ends it once they have left or its migration is no longer due. */
+function updateProxyWait(request: MigrationRequest, event: RequestEvent): MigrationRequest {
+  if (event.type === 'proxy-move-out-requested') return beginProxyWait(request, event);
+  if (request.proxyWait === undefined) return request;
+
+  const isDue = event.type !== 'scheduled' && selectNextMigration(request) === request.proxyWait.migration;
+  if (isDue && event.type !== 'proxies-left') return request;
+  // The wait was planned, so it does not count as a late start of the migrations that follow.
+  return { ...request, proxyWait: undefined, since: event.at };
+}
+
+function beginProxyWait(
+  request: MigrationRequest,
+  { migration, migrations, proxies, at, until }: Extract<RequestEvent, { type: 'proxy-move-out-requested' }>,
+): MigrationRequest {
+  // Earlier checks and confirmations say nothing about the move-out that is now asked for.
+  const otherChecks = Object.entries(request.proxyChecks).filter(([name]) => !proxies.includes(name));
+  return {
+    ...request,
+    since: at,
+    proxyWait: { migration, proxies, since: at, until },
+    currentGroup: migrations,
+    requestedProxies: [...new Set([...request.requestedProxies, ...proxies])],
+    proxyChecks: Object.fromEntries(otherChecks),
+    closedFollowUps: request.closedFollowUps.filter(
+      ({ proxy }) => proxy === undefined || !proxies.includes(proxy),
+    ),
+  };
 }
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
@@ -157,6 +206,11 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return addPause(request, { by: actor, at, downSince: event.downSince });
     case 'cluster-checked':
       return applyCheck(request, event);
+    case 'proxy-checked':
+      return forgetFixedFollowUps({
+        ...request,
+        proxyChecks: { ...request.proxyChecks, [event.proxy]: event.check },
+      });
     case 'follow-ups-closed':
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'upgraded':
@@ -182,8 +236,14 @@ function applyCheck(
 ): MigrationRequest {
   const last = before.checks[cluster];
   const since = last !== undefined && last.ocps?.join() === check.ocps?.join() ? last.since : at;
-  const request = { ...before, checks: { ...before.checks, [cluster]: { ...check, at, since } } };
-  // A user closes what they see. If that is fixed and later recurs, it is news.
+  return forgetFixedFollowUps({
+    ...before,
+    checks: { ...before.checks, [cluster]: { ...check, at, since } },
+  });
+}
+
+/** A user closes what they see. If that is fixed and later recurs, it is news. */
+function forgetFixedFollowUps(request: MigrationRequest): MigrationRequest {
   const remaining = deriveFollowUps(request);
   return {
     ...request,

@@ -13,12 +13,19 @@ interface MigrationSequence {
   readonly isApproved: boolean;
   /** Set while the request is paused. */
   readonly paused?: object | undefined;
+  /** The indexes of the migrations for which Moveout last asked that OBProxies move out. */
+  readonly currentGroup?: readonly number[];
 }
 
 type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 
 /** Returns the index of the migration to work on now, or the reason why there is none. */
-export function selectNextMigration({ migrations, isApproved, paused }: MigrationSequence): NextInSequence {
+export function selectNextMigration({
+  migrations,
+  isApproved,
+  paused,
+  currentGroup,
+}: MigrationSequence): NextInSequence {
   const activeIndex = migrations.findIndex(isInProgress);
   // A migration in progress comes first. If any of them is stalled, the others wait for it.
   if (activeIndex >= 0)
@@ -26,6 +33,13 @@ export function selectNextMigration({ migrations, isApproved, paused }: Migratio
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';
+
+  // An OBProxy should be out only briefly, so an earlier migration that is no longer blocked does not interrupt its group.
+  const memberIndex = migrations.findIndex(
+    (migration, index) => currentGroup?.includes(index) && isReadyToStart(migration),
+  );
+  if (memberIndex >= 0) return memberIndex;
+
   // A blocked migration does not delay the others.
   const readyIndex = migrations.findIndex(isReadyToStart);
   return readyIndex >= 0 ? readyIndex : 'operator';

@@ -26,6 +26,27 @@ export function mayMissOffPeak(
   return offPeak.length > 0 && kind !== 'off-peak';
 }
 
+function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
+  return start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, new Date(start.at)));
+}
+
+/** Returns until when a migration that is due now can still start: for two hours, unless its permitted hours end sooner. */
+export function getLatestStartTime(
+  { spec }: Pick<MigrationRequest, 'spec'>,
+  now: Date,
+  settings: Calendar,
+): Date {
+  const calendar = { ...settings, ...spec.hours };
+  const isNightly = keepsToOffPeak(spec.start, calendar);
+  const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
+
+  const within = { from: now, to: new Date(now.getTime() + MAX_START_DELAY_MS + minRemainingMs) };
+  const [window = within] = isNightly
+    ? listOffPeakRanges(calendar, within)
+    : excludeFreezes(within, calendar.freeze);
+  return new Date(Math.min(window.to.getTime(), within.to.getTime()) - minRemainingMs);
+}
+
 interface StartConstraints {
   readonly start: StartPolicy;
   readonly calendar: Calendar;
@@ -45,7 +66,7 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
   const expiresAt = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
   const within = { from: maxDate(requestedStart, approvedAt), to: expiresAt };
   // A migration that misses one off-peak window waits for the next.
-  const isNightly = start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, requestedStart));
+  const isNightly = keepsToOffPeak(start, calendar);
   const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
   const windows = isNightly ? listOffPeakRanges(calendar, within) : excludeFreezes(within, calendar.freeze);
   for (const { from, to } of windows) {

@@ -55,6 +55,7 @@ export interface StatusReport {
   readonly followUps: readonly {
     readonly kind: FollowUpKind;
     readonly cluster: string | undefined;
+    readonly proxy: string | undefined;
     readonly request: string;
     /** Whether someone should be paged, because no one has approved or accepted this result. */
     readonly isAlerting: boolean;
@@ -75,6 +76,7 @@ export function createStatusReport(
       followUps.map((followUp) => ({
         kind: followUp.kind,
         cluster: followUp.cluster,
+        proxy: followUp.proxy,
         request: id,
         isAlerting: includesFollowUp(unapprovedResults, followUp),
       })),

@@ -6,6 +6,7 @@ import type { ActionKind, PauseCause } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
 import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { listClustersInSource } from '../follow-up/proxy-follow-ups.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import {
@@ -95,6 +96,12 @@ export function deriveRequestStatus(
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
     requestableClusters: listRequestableClusters(spec, clusters),
+    proxies: (spec.proxies ?? []).map((proxy) => ({
+      ...proxy,
+      check: request.proxyChecks[proxy.name],
+      clustersInSource: listClustersInSource(request, proxy),
+    })),
+    proxyWait: request.proxyWait,
     steps: migrations.map((migration, index) =>
       listProgressSteps(spec, migration, observations.migrations?.[index] ?? {}),
     ),
@@ -325,7 +332,11 @@ function deriveEstimate(
   return {
     ...schedule,
     isLowerBound:
-      request.paused !== undefined || isCanaryPending(request) || isRollingBack || problems.length > 0,
+      request.paused !== undefined ||
+      request.proxyWait !== undefined ||
+      isCanaryPending(request) ||
+      isRollingBack ||
+      problems.length > 0,
   };
 }
 

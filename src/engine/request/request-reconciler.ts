@@ -4,6 +4,7 @@ import { hasEnded, isSettled, type MigrationRequest } from '../../domain/request
 import { findNextDeadline } from '../../domain/schedule/deadlines.ts';
 import type { EngineContext } from '../context.ts';
 import { checkFollowUps, getRecheckDelayMs } from '../follow-up/follow-up-checker.ts';
+import { checkProxies, getProxyCheckDelayMs } from '../follow-up/proxy-checker.ts';
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';
 import { getTimeAfter } from '../time.ts';
 import { appendEvents } from './event-writer.ts';
@@ -18,9 +19,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
   if (stored === undefined) return undefined;
   const { request } = stored;
   await deleteUnneededSecrets(engine.secretStore, request);
-  const recheckMs = getRecheckDelayMs(engine, request);
-  if (recheckMs === 0) await checkFollowUps(engine, [request]);
-  const recheckAt = recheckMs === undefined ? undefined : getTimeAfter(engine, recheckMs);
+  const recheckAt = await runRechecks(engine, request);
   if (hasEnded(request)) {
     engine.memories.delete(requestId);
     return recheckAt ?? archiveWhenDone(engine, request);
@@ -33,7 +32,22 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
       return { events: deadline !== undefined && deadline.at <= now ? [deadline.event] : [] };
     },
   });
-  return recheckAt ?? findNextDeadline(request, now, approvalTtlMs)?.at;
+  const deadline = findNextDeadline(request, now, approvalTtlMs)?.at;
+  return deadline !== undefined && (recheckAt === undefined || deadline < recheckAt) ? deadline : recheckAt;
+}
+
+/** Runs the checks that cannot wait for the hourly one, and returns when to look again; `undefined` if there are none. */
+async function runRechecks(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
+  const clusterDelayMs = getRecheckDelayMs(engine, request);
+  const proxyDelayMs = getProxyCheckDelayMs(engine, request);
+  if (clusterDelayMs === 0) {
+    await checkFollowUps(engine, [request]);
+  } else if (proxyDelayMs === 0) {
+    await checkProxies(engine, [request]);
+  }
+
+  const delays = [clusterDelayMs, proxyDelayMs].filter((delayMs) => delayMs !== undefined);
+  return delays.length === 0 ? undefined : getTimeAfter(engine, Math.min(...delays));
 }
 
 /** Archives an ended request once it has no follow-ups, and its card and thread are up to date. */
@@ -45,5 +59,6 @@ async function archiveWhenDone(engine: EngineContext, request: MigrationRequest)
     return getTimeAfter(engine, engine.timeouts.stalledPollMs);
   await engine.requestStore.archive(id);
   engine.checkMemories.delete(id);
+  engine.proxyMemories.delete(id);
   return undefined;
 }

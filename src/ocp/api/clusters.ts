@@ -1,4 +1,5 @@
 /** Reads the clusters of an OCP, together with their hosts and OBProxy clusters. */
+
 import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
 import {
   getClusterKey,
@@ -9,6 +10,7 @@ import {
   UNREPORTED_ADDRESS,
   UNREPORTED_CLUSTER_ID,
 } from '../../domain/cluster/cluster.ts';
+import type { ListedProxy } from '../../domain/cluster/proxy.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, UnexpectedResponseError } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
@@ -42,7 +44,7 @@ export function createListFetchers(api: OcpHttpClient) {
 export function createClusterApi(
   api: OcpHttpClient,
   getLists: (scope?: object) => OcpListFetchers,
-): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'> {
+): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts' | 'listProxies'> {
   const { name: ocp } = api.connection;
   return {
     async listClusters(scope) {
@@ -52,6 +54,7 @@ export function createClusterApi(
     async listHosts(scope) {
       return (await getLists(scope).hosts()).map(toInventoryHost);
     },
+    listProxies: (scope) => getLists(scope).proxies(),
     async fetchCluster(id, scope) {
       const lists = getLists(scope);
       // OCP documents the list endpoint, but not the one for a single cluster.
@@ -94,10 +97,12 @@ function findMissingField({ obClusterId, type, standbyClusters = [] }: ApiCluste
   return standbyIds.includes(undefined) ? 'standbyClusters' : undefined;
 }
 
-async function fetchProxies(api: OcpHttpClient) {
+async function fetchProxies(api: OcpHttpClient): Promise<ListedProxy[]> {
   const entries = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
-  return entries.map(({ name, obLinks }) => ({
+  return entries.map(({ name, workMode, obproxies, obLinks }) => ({
     name,
+    workMode,
+    servers: obproxies,
     serves: (obLinks ?? []).map((link) => getClusterKey({ ...link, name: link.clusterName })),
     ...(obLinks === undefined && { areLinksUnknown: true }),
   }));

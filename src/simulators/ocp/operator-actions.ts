@@ -1,7 +1,9 @@
 /** Changes that an operator makes to an OCP or its hosts, outside of Moveout. */
+
 import { isOffline } from '../../domain/cluster/cluster.ts';
 import { listTenantsWithoutBackup, withConsoleStrategies } from './operations/backups.ts';
 import { withoutClusterRecord } from './operations/move-out-subtasks.ts';
+import { type SimulatedProxy, withoutProxies, withTakenOverProxy } from './operations/proxies.ts';
 import { type OcpSimulatorState, type SimulatorBehavior, withCluster, withHost } from './state/state.ts';
 import type { OcpStateStore } from './state/store.ts';
 
@@ -28,6 +30,8 @@ export function createOperatorActions({ update }: OcpStateStore) {
       updateState((state) => withHost(state, hostId, { idcName })),
     /** Moves the OBProxy clusters with these names out of the OCP. */
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
+    /** Takes over one of the `releasedProxies` of any OCP. */
+    takeOverProxy: (proxy: SimulatedProxy) => updateState((state) => withTakenOverProxy(state, proxy)),
     /** Makes all backup storage reachable. */
     mountStorage: () => setBehavior({ isStorageMounted: true }),
     /** Creates a backup strategy for the given tenants, by default for all that lack one. */
@@ -38,21 +42,5 @@ export function createOperatorActions({ update }: OcpStateStore) {
       updateState((state) => withoutClusterRecord(state, clusterId)),
     /** Turns simulated faults and quirks on or off. */
     setBehavior,
-  };
-}
-
-function withoutProxies(state: OcpSimulatorState, names: readonly string[]): OcpSimulatorState {
-  const isKept = ({ name }: { readonly name: string }) => !names.includes(name);
-  return {
-    ...state,
-    proxyClusters: state.proxyClusters.filter(isKept),
-    clusters: state.clusters.map((cluster) => ({
-      ...cluster,
-      obproxyClusters: cluster.obproxyClusters?.filter(isKept),
-    })),
-    hosts: state.hosts.map((host) => ({
-      ...host,
-      services: host.services.filter((service) => service.type !== 'OB_PROXY' || isKept(service)),
-    })),
   };
 }

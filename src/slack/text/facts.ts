@@ -1,10 +1,9 @@
 import type { RequestSpec } from '../../domain/events/events.ts';
-import { listKnownProxies } from '../../domain/follow-up/open-follow-ups.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
-import { compact, escapeText, formatMention, truncate } from './mrkdwn.ts';
+import { compact, escapeText, formatCode, truncate } from './mrkdwn.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
@@ -108,10 +107,12 @@ export function formatExpectedDuration(view: RequestView): string | undefined {
   ]).join(' ');
 }
 
-/** Formats the requester's answer on how applications connect; `undefined` if the form did not ask. */
-export function formatConnectionMode(spec: RequestSpec): string | undefined {
-  const { connectionMode, requester } = spec;
-  if (connectionMode === undefined) return undefined;
-  const direct = listKnownProxies(spec).length > 0 ? 'Directly to some clusters' : 'Directly';
-  return `*Applications connect:* ${connectionMode === 'direct' ? direct : 'Through an OBProxy'}, according to ${formatMention(requester)}.`;
+/** Names each of a request's OBProxies with its order, one per line. Empty if there is none. */
+export function formatProxyPlan({ proxies = [] }: RequestSpec): string {
+  return proxies
+    .map(
+      ({ name, order }) =>
+        `*OBProxy ${formatCode(name)}* moves out ${order === 'proxy-first' ? 'before' : 'after'} its clusters.`,
+    )
+    .join('\n');
 }

@@ -122,6 +122,12 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
       return `${ocp} did not report which OBProxies are linked to ${cluster}.`;
     case 'backups-unreported':
       return `${ocp} did not report a backup strategy of ${cluster}, which the move-out would delete.`;
+    case 'proxy-serves-metadata':
+      return `OBProxy ${name(cause.proxy)} must move out first, but it also serves ${cluster}, which may store ${ocp}'s own data. Follow the runbook's procedure for the metadata cluster's OBProxy.`;
+    case 'proxy-group-blocked':
+      return `Moveout asks for the move-out of OBProxy ${list(cause.proxies)} only once the migration of ${cluster} can start.`;
+    case 'proxy-not-moved':
+      return `${ocp} still had OBProxy ${list(cause.proxies)} two hours after Moveout asked for its move-out.`;
     case 'proxy-linked':
       return `An OBProxy was linked to ${cluster} after this request was submitted. Submit a new request.`;
     case 'encryption-key-lost':

@@ -27,11 +27,11 @@ import { formatClosure, formatClusterNotes } from '../../text/cluster-notes.ts';
 import { formatFullTime, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
 import {
-  formatConnectionMode,
   formatDatabase,
   formatImpact,
   formatManagement,
   formatPerCluster,
+  formatProxyPlan,
 } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../text/follow-ups.ts';
@@ -165,7 +165,7 @@ function describeApproval(view: RequestView): CardBody {
       `*Hosts to delete from OCP ${status.source}'s inventory:* ${deletion}`,
       retained.length > 0 &&
         `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
-      formatConnectionMode(spec),
+      formatProxyPlan(spec),
       ...formatBackupForecast(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),

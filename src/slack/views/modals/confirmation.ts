@@ -18,7 +18,7 @@ import { formatButtonReference, formatRetriedStep } from '../../text/actions.ts'
 import { formatBackupForecast } from '../../text/backups.ts';
 import { buildCheckbox, buildSections, buildTextInput } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { formatConnectionMode, formatExpectedDuration, formatImpact } from '../../text/facts.ts';
+import { formatExpectedDuration, formatImpact, formatProxyPlan } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
 import { formatChecklistLines, formatFollowUpGroup } from '../../text/follow-ups.ts';
@@ -151,7 +151,7 @@ function describeApproval(view: RequestView): TextParts {
     `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
     formatExpectedDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
-    formatConnectionMode(spec),
+    formatProxyPlan(spec),
     ...formatBackupForecast(spec),
     hostCount > 0 &&
       `*Hosts:* Moveout deletes ${formatCount(hostCount, 'host')} from OCP ${source}'s inventory. The servers keep running.`,

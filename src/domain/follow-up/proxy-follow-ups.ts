@@ -1,0 +1,88 @@
+/** Derives what each of a request's OBProxies still needs, from its latest check. */
+
+import { isInNoOcp, isSameServer, type ProxyCheck, type ProxySpec } from '../cluster/proxy.ts';
+import type { RequestSpec } from '../events/events.ts';
+import type { FollowUpKind } from '../events/follow-up-ref.ts';
+import { isInProgress, isReadyToStart, type Migration } from '../migration/migration.ts';
+import type { FollowUp } from './follow-up.ts';
+
+/** The part of a request from which the follow-ups of its OBProxies are derived. */
+export interface ProxyState {
+  readonly spec: RequestSpec;
+  readonly migrations: readonly Migration[];
+  /** The latest check of each OBProxy, by name. Until its first, it is in the source, where the form saw it. */
+  readonly proxyChecks: Readonly<Record<string, ProxyCheck>>;
+  /** The names of the OBProxies whose move-out Moveout has ever asked for. */
+  readonly requestedProxies: readonly string[];
+}
+
+/** Lists at most one follow-up for each OBProxy, including those that a user has closed. */
+export function deriveProxyFollowUps(request: ProxyState): FollowUp[] {
+  return (request.spec.proxies ?? []).flatMap((proxy) => {
+    const kind = classifyProxy(request, proxy);
+    return kind === undefined ? [] : { kind, proxy: proxy.name, ocps: [] };
+  });
+}
+
+function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | undefined {
+  const check = request.proxyChecks[proxy.name];
+
+  if (check === undefined || check.isInSource) {
+    const hasSecondOcp = check?.servers.some(({ ocp }) => ocp !== request.spec.source);
+    if (hasSecondOcp) return 'obproxy-mismatch';
+    if (proxy.requestedClusters.some((key) => hasLeftSource(request, key))) return 'obproxy-left-behind';
+    if (!request.requestedProxies.includes(proxy.name)) return undefined;
+    if (!check?.hasLeft) return 'obproxy-requested';
+  }
+
+  if (isInNoOcp(check)) {
+    // Without a target, an OCP that Moveout cannot see may have taken it over.
+    const isAlarming = request.spec.target !== undefined && hasStalledOrEnded(request);
+    return isAlarming ? 'obproxy-unmanaged' : 'obproxy-out';
+  }
+  return isTakenOver(proxy, check) ? undefined : 'obproxy-mismatch';
+}
+
+/** Whether the request has seen this cluster leave the source, and not return. */
+function hasLeftSource({ migrations }: ProxyState, key: string): boolean {
+  return migrations.some(
+    ({ history, outcome }) => history.departed.includes(key) && outcome !== 'rolled-back',
+  );
+}
+
+function hasStalledOrEnded({ migrations }: ProxyState): boolean {
+  const started = migrations.filter(isInProgress);
+  if (started.length > 0) return started.some(({ stallReason }) => stallReason !== undefined);
+  return !migrations.some(isReadyToStart);
+}
+
+/** Whether one OCP runs every recorded server, and has the OBProxy's clusters. */
+function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boolean {
+  const [ocp, ...otherOcps] = new Set(servers.map((server) => server.ocp));
+  if (ocp === undefined || otherOcps.length > 0) return false;
+
+  const running = servers.filter(({ status }) => status === 'RUNNING');
+  const runsAllServers = proxy.servers.every((recorded) =>
+    running.some((server) => isSameServer(server, recorded)),
+  );
+
+  // A metadata cluster never moves, and a cluster outside the request that no OCP lists may have been deleted.
+  const expected = proxy.serves
+    .filter((key) => !proxy.metadataClusters.includes(key))
+    .filter(
+      (key) => proxy.requestedClusters.includes(key) || clusters.some((cluster) => cluster.key === key),
+    );
+  const hasAllClusters = expected.every((key) =>
+    clusters.some((cluster) => cluster.key === key && cluster.ocp === ocp),
+  );
+
+  return runsAllServers && hasAllClusters;
+}
+
+/** Lists the keys of an OBProxy's clusters that are still in the source. Its takeover must wait for them. */
+export function listClustersInSource(request: ProxyState, proxy: ProxySpec): string[] {
+  const listed = request.proxyChecks[proxy.name]?.clusters.filter(({ ocp }) => ocp === request.spec.source);
+  const lastSeen = listed?.map(({ key }) => key) ?? proxy.serves;
+  // The request's own events can be newer than the check.
+  return lastSeen.filter((key) => !hasLeftSource(request, key));
+}

@@ -1,0 +1,106 @@
+/** Has a user move OBProxies out before their clusters. OCP has no API for that, so Moveout asks and waits. */
+
+import type { Failure } from '../failure/failure.ts';
+import { isPending, type Migration } from '../migration/migration.ts';
+import { isProxyInSource } from '../observation/proxy-check.ts';
+import { findProxyGroup, type ProxyGroup } from '../preflight/proxy-plan.ts';
+import { getMigration } from '../request/request.ts';
+import { getLatestStartTime } from '../schedule/start-time.ts';
+import { type Plan, type PlannerContext, planNewAttempt, store } from './plan.ts';
+import { runPreparationChecks } from './preparation.ts';
+
+/**
+ * Plans the move-out of the OBProxies that must leave before a migration that is due.
+ *
+ * @returns `undefined` once the source has none of them.
+ * @throws {UnknownFactError} If the source's lists, or something that a check needs, cannot be read.
+ */
+export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
+  const { request, index, snapshot, timeouts, wallClock, calendar } = context;
+  const group = getGroup(context);
+  const proxies = group.proxies
+    .filter((proxy) => isProxyInSource(snapshot, request.spec.source, proxy))
+    .map(({ name }) => name);
+
+  // Waiting reads only lists. `turns.ts` ends the migration at the deadline.
+  if (request.proxyWait?.migration === index) {
+    if (proxies.length === 0) return store({ type: 'proxies-left' });
+    return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
+  }
+  if (proxies.length === 0) return undefined;
+
+  // An OBProxy can be taken over only after all of its clusters, so Moveout asks only if every one of them can follow.
+  const obstacle = findObstacle(context, group);
+  if (obstacle !== undefined) return planAfterObstacle(context, obstacle, proxies);
+  const blocking = planGroupChecks(context, group);
+  if (blocking !== undefined) return blocking;
+
+  const until = getLatestStartTime(request, wallClock, calendar).toISOString();
+  return store({ type: 'proxy-move-out-requested', proxies, migrations: group.migrations, until });
+}
+
+/**
+ * Releases a migration that is blocked only because of another one, as soon as that one can start.
+ *
+ * @returns `undefined` if the migration is stalled for another reason.
+ */
+export function planGroupRecheck(context: PlannerContext): Plan | undefined {
+  if (!isBlockedByGroup(context.migration)) return undefined;
+  const obstacle = findObstacle(context, getGroup(context));
+  return obstacle === undefined ? planNewAttempt() : { waitMs: context.timeouts.stalledPollMs };
+}
+
+function getGroup({ request: { migrations, spec }, index }: PlannerContext): ProxyGroup {
+  return findProxyGroup(
+    migrations.map(({ clusters }) => clusters),
+    spec.proxies,
+    index,
+  );
+}
+
+/** Finds a migration of this group that cannot start, or a blocked one of the group whose OBProxies may be out. */
+function findObstacle({ request, index }: PlannerContext, group: ProxyGroup): Migration | undefined {
+  return request.migrations.find((other, otherIndex) => {
+    if (otherIndex === index) return false;
+
+    const isBlocked = isPending(other) && other.stallReason !== undefined && !isBlockedByGroup(other);
+    if (group.migrations.includes(otherIndex)) return isBlocked || other.outcome === 'not-migrated';
+    return isBlocked && request.currentGroup?.includes(otherIndex);
+  });
+}
+
+function isBlockedByGroup({ stallReason, history }: Migration): boolean {
+  return stallReason === 'blocked' && history.stall?.failure?.cause?.code === 'proxy-group-blocked';
+}
+
+function planAfterObstacle(
+  { migration }: PlannerContext,
+  obstacle: Migration,
+  proxies: readonly string[],
+): Plan {
+  // If no one has moved the OBProxies out in time, the whole group ends, instead of asking once for each migration.
+  const { reason } = obstacle.history;
+  if (reason?.cause?.code === 'proxy-not-moved' && isPending(migration)) {
+    return store({ type: 'ended', outcome: 'not-migrated', reason });
+  }
+
+  const primary = obstacle.clusters.at(-1) ?? '';
+  const failure: Failure = { cause: { code: 'proxy-group-blocked', cluster: primary, proxies } };
+  return store({ type: 'stalled', reason: 'blocked', failure });
+}
+
+/** Blocks the first migration of a group that fails its checks; `undefined` if all of them pass. */
+function planGroupChecks(context: PlannerContext, group: ProxyGroup): Plan | undefined {
+  for (const index of group.migrations) {
+    const migration = getMigration(context.request, index);
+    if (index !== context.index && !isPending(migration)) continue;
+
+    const checked = runPreparationChecks({ ...context, index, migration });
+    if (!('failure' in checked)) continue;
+
+    // The failure is stored with the migration that has it, so that its turn does not repeat a failed login.
+    const event = { type: 'stalled', reason: 'blocked', failure: checked.failure } as const;
+    return { commands: [{ kind: 'store', events: [event], migration: index }] };
+  }
+  return undefined;
+}

@@ -1,0 +1,120 @@
+/** Checks the OBProxies of requests, and stores each result that has changed. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { isInNoOcp, type ProxySpec } from '../../domain/cluster/proxy.ts';
+import type { EventBody } from '../../domain/events/events.ts';
+import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
+import { checkProxy } from '../../domain/observation/proxy-check.ts';
+import { readEach } from '../../domain/observation/snapshot.ts';
+import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
+import type { EngineContext, ProxyMemory } from '../context.ts';
+import { evaluate } from '../observation/snapshot-reader.ts';
+import { appendEvents } from '../request/event-writer.ts';
+
+/** A result that differs from the stored one. */
+type ProxyChange = Extract<EventBody, { type: 'proxy-checked' }>;
+
+/** Checks the OBProxies that these requests watch, with one read of each OCP's lists. */
+export async function checkProxies(
+  engine: EngineContext,
+  requests: readonly MigrationRequest[],
+): Promise<void> {
+  const ocps = engine.ocps.map(({ name }) => name);
+  const subjects = requests.flatMap((request) =>
+    listWatchedProxies(engine, request).map((proxy) => ({
+      request,
+      proxy,
+      source: request.spec.source,
+      lastCheck: request.proxyChecks[proxy.name],
+    })),
+  );
+  const readings = await evaluate(engine, (snapshot) =>
+    readEach(subjects, (subject) => ({ ...subject, check: checkProxy(snapshot, ocps, subject) })),
+  );
+
+  for (const request of new Set(subjects.map((subject) => subject.request))) {
+    const changes: ProxyChange[] = [];
+    for (const { proxy, check, lastCheck } of readings.filter((reading) => reading.request === request)) {
+      if (check === undefined || isDeepStrictEqual(check, lastCheck)) continue;
+      changes.push({ type: 'proxy-checked', proxy: proxy.name, check });
+    }
+    await storeChanges(engine, request, changes);
+  }
+}
+
+/** Returns how long until a request's OBProxies must be read again; `undefined` if the hourly check is enough. */
+export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRequest): number | undefined {
+  const watched = listWatchedProxies(engine, request);
+  if (watched.length === 0) return undefined;
+
+  const memory = engine.proxyMemories.get(request.id);
+  if (memory?.stage !== getStage(request)) return 0;
+
+  // One that has left is read often, so that the paging ends soon after its takeover.
+  const hasLeft = ({ name }: ProxySpec) => request.proxyChecks[name]?.isInSource === false;
+  const isUrgent =
+    memory.missingSince.size > 0 || (request.spec.target !== undefined && watched.some(hasLeft));
+  if (hasEnded(request) && !isUrgent) return undefined;
+
+  const dueAt = memory.readAt + engine.timeouts.waitingPollMs;
+  return Math.max(0, dueAt - engine.monotonicClock.now().getTime());
+}
+
+/** A check is due whenever this changes. */
+function getStage(request: MigrationRequest): ProxyMemory['stage'] {
+  if (hasEnded(request)) return 'ended';
+  return request.proxyWait === undefined ? 'open' : 'waiting';
+}
+
+/** Lists all OBProxies until they were checked after the request's end, and then those that have a follow-up or may get one. */
+function listWatchedProxies(
+  { proxyMemories }: EngineContext,
+  request: MigrationRequest,
+): readonly ProxySpec[] {
+  const { proxies = [] } = request.spec;
+  const memory = proxyMemories.get(request.id);
+  if (memory?.stage !== 'ended') return proxies;
+
+  const open = listFollowUps(request).map(({ proxy }) => proxy);
+  return proxies.filter(({ name }) => open.includes(name) || memory.missingSince.has(name));
+}
+
+/** Stores the changes that can be believed. OCP's lists can be stale, so an unexpected disappearance must last a minute. */
+async function storeChanges(
+  engine: EngineContext,
+  request: MigrationRequest,
+  changes: readonly ProxyChange[],
+): Promise<void> {
+  const readAt = engine.monotonicClock.now().getTime();
+  const missingSince = new Map<string, number>();
+  const confirmed: ProxyChange[] = [];
+  for (const change of changes) {
+    const since = engine.proxyMemories.get(request.id)?.missingSince.get(change.proxy) ?? readAt;
+    if (isUnexpectedLoss(request, change) && readAt - since < engine.timeouts.debounceMs) {
+      missingSince.set(change.proxy, since);
+    } else {
+      confirmed.push(change);
+    }
+  }
+
+  // Another check may have stored a newer result meanwhile, which this one would overwrite.
+  await appendEvents(engine, request, {
+    decide: (current) => ({
+      events: confirmed.filter(({ proxy }) =>
+        isDeepStrictEqual(current.proxyChecks[proxy], request.proxyChecks[proxy]),
+      ),
+    }),
+  });
+  engine.proxyMemories.set(request.id, { stage: getStage(request), readAt, missingSince });
+}
+
+/** Whether an OBProxy has just vanished from every OCP, other than by the move-out that Moveout asked for. */
+function isUnexpectedLoss(
+  { proxyChecks, requestedProxies }: MigrationRequest,
+  { proxy, check }: ProxyChange,
+): boolean {
+  const lastCheck = proxyChecks[proxy];
+  const wasInNoOcp = lastCheck !== undefined && isInNoOcp(lastCheck);
+  const isExpected = requestedProxies.includes(proxy) && !lastCheck?.hasLeft;
+  return isInNoOcp(check) && !wasInNoOcp && !isExpected;
+}
