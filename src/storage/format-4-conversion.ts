@@ -25,6 +25,7 @@ import { isAboutLocation } from '../domain/follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
 import { listPreviousStrategies } from '../domain/migration/history.ts';
 import { isPending, type Migration } from '../domain/migration/migration.ts';
+import { listLinkedProxies } from '../domain/preflight/cluster-plan.ts';
 import {
   applyEvent,
   foldRequest,
@@ -40,11 +41,14 @@ import { type Cursor, cursorSchema } from '../ports/storage.ts';
 
 const oldSpecSchema = z.looseObject({
   startsFirstBackups: flagSchema,
+  connectionMode: z.enum(['direct', 'proxy']).optional(),
   migrations: z.array(
     z.array(
       z.looseObject({
         name: z.string(),
         obClusterId: z.number(),
+        type: z.string(),
+        proxyClusters: namesSchema.optional(),
         backups: z.looseObject({ firstBackups: namesSchema }),
       }),
     ),
@@ -168,6 +172,11 @@ function convertSpec(spec: OldSpec): unknown {
       return { ...cluster, backups: { ...cluster.backups, needsFirstBackup: true } };
     }),
   );
+
+  // 4.0.0 recorded no OBProxy's servers, so its takeover remains for a user to confirm.
+  const hasLinkedProxy = spec.migrations.flat().some((cluster) => listLinkedProxies([cluster])?.length);
+  if (hasLinkedProxy || spec.connectionMode === 'proxy')
+    return { ...spec, migrations, hasUnwatchedProxy: true };
   return { ...spec, migrations };
 }
 

@@ -66,7 +66,10 @@ it.each(Object.entries(OBPROXY_REQUESTS))(
     const { record, request } = await convert(id);
     const text = JSON.stringify(record.events[0]?.spec);
 
-    expect(request.spec).toEqual(JSON.parse(text.replace(',"manual":[],"firstBackups":[]', '')));
+    const { connectionMode: _dropped, ...unchanged } = JSON.parse(
+      text.replace(',"manual":[],"firstBackups":[]', ''),
+    );
+    expect(request.spec).toEqual({ ...unchanged, hasUnwatchedProxy: true });
   },
 );
 
@@ -213,3 +216,23 @@ describe('stalls and alerts', () => {
     expect(cursor).toEqual({ ...record.cursor, alerts: {} });
   });
 });
+
+it.each([
+  {
+    title: 'a linked OBProxy and a retained address',
+    id: OBPROXY_REQUESTS.retainedOpen,
+    keepClusterInfo: true,
+  },
+  { title: 'a linked OBProxy and no retained address', id: OBPROXY_REQUESTS.unretainedOpen },
+  { title: 'an OBProxy that had already moved out', id: OBPROXY_REQUESTS.unlinkedOpen },
+])(
+  'keeps the retention choice and the manual confirmation of a request with $title',
+  async ({ id, keepClusterInfo }) => {
+    const canceled = { at: LATER, actor: 'U0ADA', action: 'cancel', type: 'closed', outcome: 'canceled' };
+    const { request } = await convert(id, { laterEvents: [APPROVED, canceled] });
+
+    expect(request.spec.keepClusterInfo).toBe(keepClusterInfo);
+    expect(request.spec.proxies).toBeUndefined();
+    expect(listKinds(request)).toEqual(['obproxy-takeover']);
+  },
+);
