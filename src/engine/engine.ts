@@ -41,7 +41,7 @@ export function createEngine(context: EngineContext): Engine {
     ocps,
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
-    fetchPreselection: (ocp) => fetchPreselection(display, getOcpByName(display, ocp)),
+    fetchPreselection: (ocp, keys) => fetchPreselection(display, getOcpByName(display, ocp), keys),
     fetchSelectedFacts: (...args) => fetchSelectedFacts(context, ...args),
     hasSshCredential: (ocp) => hasSshCredential(getOcpByName(context, ocp), COMMAND_TIMEOUT_MS),
     fetchTargetRequirements: (ocp, clusters) =>

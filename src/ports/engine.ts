@@ -84,8 +84,8 @@ interface DisplayQueries {
   fetchListings(): Promise<readonly OcpListing[]>;
   /** Counts the clusters that a new request could include, by OCP name. */
   countEligibleClusters(listings: readonly OcpListing[]): Promise<ReadonlyMap<string, number>>;
-  /** Proposes the clusters for an OCP's next request. */
-  fetchPreselection(ocp: string): Promise<Preselection>;
+  /** Proposes the clusters for an OCP's next request. With `keys`, it considers only those and their standbys. */
+  fetchPreselection(ocp: string, keys?: readonly string[]): Promise<Preselection>;
   /** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
   fetchSelectedFacts(
     ocp: string,

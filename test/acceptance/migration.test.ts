@@ -12,6 +12,7 @@ import {
   captureEphemeralReply,
   ENCRYPTION_KEY,
   fillRequestForm,
+  openForm,
   openMoveOutForm,
   selectClusters,
   startAppHarness,
@@ -98,6 +99,32 @@ it('A host that runs another service has no box and stays', async () => {
   await form.submit();
   await waitForCardAction(ada, 'close-follow-ups', await approveRequest('archive_2024'));
   expect(app.listHostNames('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
+
+  // With a target, the OBProxy on c1 moves out first. This needs a source that still has the cluster, running.
+  const fresh = await startAppHarness();
+  onTestFinished(() => fresh.stop());
+  await fresh.getSourceOcp().updateState((state) => ({
+    ...state,
+    clusters: state.clusters.map((cluster) => ({ ...cluster, status: 'RUNNING' })),
+  }));
+
+  const targetForm = await openForm(fresh.ada, 'archive_2024');
+  expect(targetForm.listOptionValues(FIELDS.hosts)).toHaveLength(2);
+  expect(targetForm.listChecked(FIELDS.hosts)).toEqual([
+    expect.stringMatching(/^archive-2024-b1 /),
+    expect.stringMatching(/^archive-2024-c1 /),
+  ]);
+  expect(targetForm.text()).toMatch(/obproxy_history.*archive-2024-c1/);
+
+  await submitMigrationForm(fresh.ada);
+  const card = await waitForCardAction(fresh.ada, 'approve', 'archive_2024');
+  await clickCardAction(fresh.grace, card, 'approve');
+  await fresh.waitForStatus(card, ({ proxyWait }) => proxyWait !== undefined);
+  expect(fresh.listHostNames('archive-2024')).toHaveLength(3);
+
+  await fresh.getSourceOcp().moveProxiesOut(['obproxy_history']);
+  await fresh.waitForStatus(card, ({ endedAt }) => endedAt !== undefined);
+  expect(fresh.listHostNames('archive-2024')).toEqual(['archive-2024-a1']);
 });
 
 it('The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that', async () => {

@@ -5,15 +5,15 @@ import { fillRequestForm, openForm, selectNoTarget, waitForForm } from '../suppo
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { startApp } from '../support/test-app.ts';
 
-it('requires the user to confirm the manual credential export and the impact on OBProxies', async () => {
+it('requires the user to confirm the manual credential export, and names the OBProxy', async () => {
   const { ada } = await startApp({
     wrapOcp: (ocp) => ({ ...ocp, needsManualExport: true, hasMoveOutOptions: async () => false }),
   });
   await (await openForm(ada, 'orders:1002')).click(BUTTONS.withStandbys);
   const form = await selectNoTarget(await waitForForm(ada));
   expect(form.hasField(FIELDS.key)).toBe(false);
-  expect(form.getFieldText(FIELDS.proxies)).toContain('obproxy_orders');
+  expect(form.text()).toContain('obproxy_orders');
   await fillRequestForm(form);
   await form.submit();
-  expect(Object.keys(form.errors).sort()).toEqual([FIELDS.exported, FIELDS.proxies]);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.exported]);
 });

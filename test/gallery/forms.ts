@@ -86,6 +86,26 @@ const backupForm = buildForm(backedUp, 'sh', {
   backupSupport: { hasTenantStrategyApi: true, needsFirstBackups: true },
 });
 
+const sharedProxy = { name: 'odp-pay', serves: ['orders:1002', 'crm:1', 'ledger:1'] };
+const proxyFirstForm = buildForm(
+  [[buildClusterFacts({ hosts: [buildExampleHost(1), proxyHost] }, { proxies: [sharedProxy] })]],
+  'sh',
+  { proxyNeighbors: { eligible: [['crm:1'], ['ledger:1']], suspectedKeys: [] } },
+);
+
+/** Builds an off-peak form for a source before V4.3.5, in which each cluster has an OBProxy of its own. */
+function buildNightlyProxyForm(migrations: FormModel['migrations']): FormModel {
+  const linked = migrations
+    .flat()
+    .map(({ cluster }) => [
+      buildClusterFacts({ ...cluster, proxyClusters: [`odp-${cluster.name}`] }, { hasMoveOutOptions: false }),
+    ]);
+  return buildForm(linked, 'sh', {
+    schedulePolicy: { ...offPeak, calendar: createTestCalendar('Mon-Sun 22:00-22:40') },
+    values: { start: { kind: 'off-peak' }, target: 'sh' },
+  });
+}
+
 const locking = { ...buildFixture('rolled-back').view, cardLink: 'https://slack.test/card' };
 
 const MODALS = {
@@ -102,6 +122,8 @@ const MODALS = {
   ),
   'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
   'first backups': renderForm(backupForm),
+  'an OBProxy that moves first and has other clusters': renderForm(proxyFirstForm),
+  'OBProxies that move first, over several nights': renderForm(buildNightlyProxyForm(batch)),
   'two clusters that share a host': renderForm(buildForm(neighbors, 'sh')),
   'a cluster was skipped on submission': renderRejectedForm(
     buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),
@@ -195,13 +217,6 @@ const FIELD_VARIANTS = {
     ]),
   ),
   'linked OBProxies': OBPROXY_FIELD.render(proxied),
-  'linked OBProxies, unchecked': OBPROXY_FIELD.render({
-    ...proxied,
-    values: { ...proxied.values, keepClusterInfo: false },
-  }),
-  'unknown OBProxies before V4.3.5': OBPROXY_FIELD.render(
-    buildForm([[buildClusterFacts({ proxyClusters: undefined }, { hasMoveOutOptions: false })]]),
-  ),
   'recovery inputs with earlier choices': renderTakeoverFields(
     offer && { ...offer, chosenHostSettings: { credentialId: 1, hostTypeId: 2 } },
     true,
@@ -225,6 +240,7 @@ export const FORM_SAMPLES: readonly Sample[] = [
     content: renderForm(buildFormOffering({ credentials: buildHosts(101), types: buildHosts(101) })).view,
     isLimitsOnly: true,
   },
+  { name: '50 OBProxies', content: renderForm(buildNightlyProxyForm(large)).view, isLimitsOnly: true },
   { name: '300 hosts', content: { blocks: renderHosts(299) }, isLimitsOnly: true },
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {

@@ -219,16 +219,6 @@ it('discards a load that a later click has overtaken', () =>
     expect(outline(await settle(modal))).toBe('phrase orders:1003');
   }));
 
-it('updates the form when a box with consequences is unchecked', () =>
-  runTrial(
-    { requests: [{ migrations: ['payments', 'billing'], isProxied: true }] },
-    async ({ openForm, settle }) => {
-      const form = await openForm('payments billing');
-      await form.uncheck(FIELDS.proxies);
-      expect((await settle(form)).getFieldText(FIELDS.proxies)).toContain('[ ]');
-    },
-  ));
-
 it('offers ineligible clusters after Select All even if no other is left, until the picker expires', () =>
   runTrial({ requests }, async ({ openForm, settle, request, complete, waitMinutes }) => {
     const picker = await openForm('');
@@ -246,6 +236,9 @@ it('gives the reason of the target if it can take no cluster, and shows the fiel
       'hz .*hosts': patchRows(({ services }) => ({
         services: [...services, { type: 'OB_PROXY', name: 'odp' }],
       })),
+      'hz .*obproxy/clusters': replaceRows(() => [
+        { id: 1, name: 'odp', obLinks: [{ clusterName: 'ocp_meta', obClusterId: 1 }] },
+      ]),
     });
     await waitMinutes(1);
     const form = await openForm('payments billing');

@@ -106,8 +106,10 @@ export function orderMigrations(
   return shared.reduce(mergeNeighborGroups, sorted).flat();
 }
 
-const containsAnyCluster = (migration: ClusterGroups[number], keys: readonly string[]) =>
-  migration.some((cluster) => keys.includes(getClusterKey(cluster)));
+/** Whether one of a migration's clusters has one of these keys. */
+export function containsAnyCluster(migration: readonly ClusterSummary[], keys: readonly string[]): boolean {
+  return migration.some((cluster) => keys.includes(getClusterKey(cluster)));
+}
 
 /** Merges all groups that contain one of these clusters, at the position of the first such group. */
 function mergeNeighborGroups(groups: ClusterGroups[], keys: readonly string[]): ClusterGroups[] {

@@ -12,12 +12,20 @@ import { listHostedProxies, type ProxySpec } from '../cluster/proxy.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { ClusterFacts } from './preflight.ts';
 
-/** Records each OBProxy that the source links to one of the requested clusters, or that runs on one of their hosts. */
-export function planProxies(requested: readonly ClusterFacts[], target: string | undefined): ProxySpec[] {
+/**
+ * Records each OBProxy that the source links to one of the requested clusters, or that runs on one of their hosts.
+ *
+ * @param suspectedKeys Suspected metadata clusters that the facts of the requested clusters may not reveal.
+ */
+export function planProxies(
+  requested: readonly ClusterFacts[],
+  target: string | undefined,
+  suspectedKeys: readonly string[] = [],
+): ProxySpec[] {
   const names = new Set(requested.flatMap(listProxyNames));
   return [...names].map((name) => {
     const members = requested.filter((facts) => listProxyNames(facts).includes(name));
-    return createProxySpec(name, members, target);
+    return createProxySpec(name, members, target, suspectedKeys);
   });
 }
 
@@ -34,12 +42,13 @@ function createProxySpec(
   name: string,
   members: readonly ClusterFacts[],
   target: string | undefined,
+  suspectedKeys: readonly string[],
 ): ProxySpec {
   const clusters = members.map(({ cluster }) => cluster);
   const listed = members.flatMap(({ proxies = [] }) => proxies).find((proxy) => proxy.name === name);
   const linked = clusters.filter(({ proxyClusters }) => proxyClusters?.includes(name));
   const serves = [...new Set([...(listed?.serves ?? []), ...linked.map(getClusterKey)])];
-  const suspected = members.flatMap(listMetadataClusters);
+  const suspected = [...suspectedKeys, ...members.flatMap(listMetadataClusters)];
 
   // Without a target, a shared host stays in the source, so it does not affect the order.
   const sharedHosts = clusters
@@ -99,6 +108,21 @@ export function assumeProxiesGone(
     services: host.services.filter(({ type, name }) => type !== 'OB_PROXY' || !leaving.includes(name)),
   }));
   return { ...facts, cluster: { ...facts.cluster, hosts } };
+}
+
+/** Makes the migrations of each {@link ProxyGroup} consecutive, at the position of the first one. */
+export function orderByProxyGroup(
+  migrations: readonly (readonly ClusterFacts[])[],
+  proxies: readonly ProxySpec[],
+): (readonly ClusterFacts[])[] {
+  const keys = migrations.map((migration) => migration.map(({ cluster }) => getClusterKey(cluster)));
+  const indexes = new Set<number>();
+  for (const index of keys.keys()) {
+    if (indexes.has(index)) continue;
+    for (const member of findProxyGroup(keys, proxies, index).migrations) indexes.add(member);
+  }
+
+  return [...indexes].map((index) => migrations[index]).filter((migration) => migration !== undefined);
 }
 
 /** OBProxies that move out together, and the indexes of the migrations that run while they are out. */

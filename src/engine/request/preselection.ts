@@ -4,6 +4,7 @@ import type { ClusterSummary, OcpListing } from '../../domain/cluster/cluster.ts
 import { listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { assessMetadataSuspicion } from '../../domain/cluster/metadata.ts';
 import {
+  containsAnyCluster,
   type OmissionReason,
   orderMigrations,
   type Preselection,
@@ -14,14 +15,24 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 
-/** Preselects an OCP's next clusters. Only those whose tenants rule out a metadata cluster qualify. */
+/**
+ * Preselects an OCP's next clusters. Only those whose tenants rule out a metadata cluster qualify.
+ *
+ * @param keys If given, only the migrations that contain one of these clusters are considered.
+ */
 export async function fetchPreselection(
   engine: Pick<EngineContext, 'requestStore'>,
   ocp: OcpClient,
+  keys?: readonly string[],
 ): Promise<Preselection> {
   const requests = await engine.requestStore.listActive();
   const [listed, resources] = await Promise.all([ocp.listClusters(), ocp.fetchResources()]);
-  const { eligible, ineligible } = partitionByEligibility(listed, requests);
+  const isConsidered = (migration: readonly ClusterSummary[]) =>
+    keys === undefined || containsAnyCluster(migration, keys);
+  const partition = partitionByEligibility(listed, requests);
+  const eligible = partition.eligible.filter(isConsidered);
+  const ineligible = partition.ineligible.filter(({ migration }) => isConsidered(migration));
+
   const queue = new PQueue({ concurrency: 4 });
   const checked = new Set<ClusterSummary>();
   const reasons = new Map<ClusterSummary, OmissionReason>();

@@ -60,7 +60,7 @@ export function renderClusterPicker(
         formatClusterDescription(cluster),
       ),
     );
-  const hint = `Select up to ${MAX_CLUSTERS_PER_REQUEST} clusters from the same OCP. They are migrated one at a time, in the order you select them. Standbys move with their primary.`;
+  const hint = `Select up to ${MAX_CLUSTERS_PER_REQUEST} clusters from the same OCP. They are migrated one at a time, in the order you select them, unless an OBProxy keeps some together. Standbys move with their primary.`;
   const field = { id: PICKER_ID, label: 'Clusters', hint };
 
   const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>

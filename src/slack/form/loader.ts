@@ -41,6 +41,7 @@ import {
 } from './model.ts';
 import { formatBlockedCluster, formatExistingRequest, formatLockedClusters } from './notices.ts';
 import { formatSelectionLimit } from './preselection.ts';
+import { loadProxyNeighbors } from './proxy-loader.ts';
 import { loadTargetRequirements } from './target-loader.ts';
 import {
   renderForm,
@@ -247,11 +248,14 @@ async function loadClusters(
   const excluded = toExcludedClusters(missing, { cause: { code: 'not-listed', ocp } });
   const findConflict = (migration: readonly ClusterFacts[]) =>
     findConflictingRequest(requests, migration, ocp);
-  const loaded = excludeMigrations({ migrations, excluded }, (migration) => {
+  const proxyNeighbors = await loadProxyNeighbors(slack, ocp, migrations.flat());
+  const listSourceBlockers = (migration: readonly ClusterFacts[]) =>
+    listBlockers(migration, undefined, proxyNeighbors);
+  const loaded = excludeMigrations({ migrations, excluded, proxyNeighbors }, (migration) => {
     const openRequest = findConflict(migration);
     return openRequest
       ? { cause: { code: 'already-requested', requestId: openRequest.id } }
-      : listBlockers(migration)[0]?.failure;
+      : listSourceBlockers(migration)[0]?.failure;
   });
   if (loaded.migrations.length > 0)
     return { ...loaded, hasSourceSshCredential: await slack.engine.hasSshCredential(ocp) };
@@ -263,12 +267,12 @@ async function loadClusters(
     const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
     const openRequest = findConflict(migration);
     if (openRequest) return explainExistingRequest(slack, openRequest, primary && getClusterKey(primary));
-    const blockers = listBlockers(migration).map(({ failure }) => formatFailure(failure));
+    const blockers = listSourceBlockers(migration).map(({ failure }) => formatFailure(failure));
     return primary === undefined ? '' : formatBlockedCluster(primary, blockers);
   });
   const text = [...(await Promise.all(texts)), ...formatSkippedClusters({ excluded })].join('\n');
   const standbys = migrations.flatMap((migration) =>
-    listBlockers(migration).flatMap(({ standby }) => standby ?? []),
+    listSourceBlockers(migration).flatMap(({ standby }) => standby ?? []),
   );
   return renderNoticeModal(
     text || `OCP ${ocp} no longer lists the selected clusters.`,

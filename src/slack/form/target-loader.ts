@@ -26,7 +26,7 @@ export async function loadTargetRequirements(
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
     return conflict === undefined
-      ? listBlockers(migration, target)[0]?.failure
+      ? listBlockers(migration, target, form.proxyNeighbors)[0]?.failure
       : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
   });
   const clusters = listFormClusters(remaining);

@@ -3,6 +3,8 @@ import type { BlockAction, ButtonAction, SlackActionMiddlewareArgs } from '@slac
 import type { ListenerContext } from '../context.ts';
 import { parseFilledPicker, parsePickedClusters } from '../form/cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from '../form/fields/fields.ts';
+import { HOSTS_BLOCK_ID } from '../form/fields/hosts.ts';
+import { listAddableClusters } from '../form/fields/obproxy.ts';
 import { SUBMIT_LABEL } from '../form/intro.ts';
 import { openForm, populateForm } from '../form/loader.ts';
 import { type FormModel, MANUAL_TAKEOVER, parseSelection } from '../form/model.ts';
@@ -78,6 +80,26 @@ export async function handleFieldChange(
   if (form.values.target !== session.values.target)
     return populateForm(slack, view.id, form, form.loadedClusters);
   await updateModal(slack, view.id, renderForm(form));
+}
+
+/** Adds the clusters that the form has offered. It shows no loading view, because Slack would drop what was typed. */
+export async function handleAddClustersClick(
+  slack: ListenerContext,
+  { body: { view } }: SlackActionMiddlewareArgs<BlockAction>,
+): Promise<void> {
+  if (view === undefined) return;
+  const session = getFormSession(slack, view.id);
+  if (session === undefined) {
+    await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE));
+    return;
+  }
+  if (session.kind === 'draft' || session.isSubmitting) return;
+
+  // The host field is replaced by one with more hosts, so Slack does not keep its choices.
+  const form = applyViewState(session, view.state.values, [...DYNAMIC_FIELD_IDS, HOSTS_BLOCK_ID]);
+  const { ocp, clusters = [] } = session.selection;
+  const selection = { ocp, clusters: [...clusters, ...listAddableClusters(session)], withStandbys: true };
+  await populateForm(slack, view.id, { ...form, selection });
 }
 
 export async function handleFormSubmission(

@@ -6,6 +6,7 @@ import { sendPrivateMessage } from '../client/web-client.ts';
 import type { ListenerContext } from '../context.ts';
 import { PICKER_ID } from '../form/cluster-picker.ts';
 import { DYNAMIC_FIELD_IDS } from '../form/fields/fields.ts';
+import { ADD_CLUSTERS_ACTION_ID } from '../form/fields/obproxy.ts';
 import { FORM_CALLBACK_ID, OPEN_FORM_ACTION_ID } from '../form/view.ts';
 import { CARD_ACTION_PATTERN } from '../ids.ts';
 import { SHOW_STATUS_ACTION_ID } from '../views/commands/commands.ts';
@@ -13,6 +14,7 @@ import { createHomeRefresher, publishHome } from './app-home.ts';
 import { handleCardClick, handleConfirmationSubmission } from './card.ts';
 import { handleCommand, handleSuggestionClick } from './commands.ts';
 import {
+  handleAddClustersClick,
   handleFieldChange,
   handleFormSubmission,
   handleOpenFormClick,
@@ -34,6 +36,7 @@ export function registerListeners(app: App, slack: ListenerContext): void {
   app.action(CARD_ACTION_PATTERN, afterAck(handleCardClick));
   app.action(new RegExp(`^${OPEN_FORM_ACTION_ID}`), afterAck(handleOpenFormClick));
   app.action(new RegExp(`^${SHOW_STATUS_ACTION_ID}`), afterAck(handleSuggestionClick));
+  app.action(ADD_CLUSTERS_ACTION_ID, afterAck(handleAddClustersClick));
   for (const actionId of DYNAMIC_FIELD_IDS) app.action(actionId, afterAck(handleFieldChange));
 
   app.view<ViewSubmitAction>(PICKER_ID, (args) => handlePickerSubmission(slack, args));

@@ -111,7 +111,7 @@ export function buildCheckboxes(
 export interface InputOptions {
   /** The block ID, which field errors refer to. It is usually the element's action ID, too. */
   readonly id: string;
-  /** The action ID of a text input or select, if it differs from the block ID. */
+  /** The action ID of a text input, select or checkbox, if it differs from the block ID. */
   readonly actionId?: string;
   readonly label: string;
   readonly hint?: string | undefined;
@@ -246,6 +246,6 @@ export function buildSelect(
 export function buildCheckbox(field: InputOptions, text: string, isChecked = false) {
   return buildInput(
     field,
-    buildCheckboxes(field.id, [buildOption(text, 'yes')], () => isChecked),
+    buildCheckboxes(field.actionId ?? field.id, [buildOption(text, 'yes')], () => isChecked),
   );
 }

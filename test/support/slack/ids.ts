@@ -15,7 +15,6 @@ export const FIELDS = {
   connectionMode: 'connection-mode',
   credential: 'credential',
   hosts: 'hosts',
-  proxies: 'proxies',
   exported: 'exported',
   key: 'key',
   reason: 'reason',
@@ -33,6 +32,7 @@ export const BUTTONS = {
   withStandbys: 'form.open.both',
   firstStandby: 'form.open.0',
   selectAll: 'form.open.all',
+  addClusters: 'form.add-clusters',
   newRequest: 'form.open.home',
   /** A card has this button too. */
   closeFollowUps: 'card.close-follow-ups',

@@ -20,12 +20,19 @@ import {
 } from '../../text/blocks.ts';
 import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
 import { escapeText, formatCode, SLACK_LIMITS } from '../../text/mrkdwn.ts';
-import { type FormModel, type FormValues, isHostRetained, listFormHosts } from '../model.ts';
+import {
+  type FormModel,
+  type FormValues,
+  isHostRetained,
+  listFormHosts,
+  listFormProxies,
+  listPlannedMigrations,
+} from '../model.ts';
 
 export const HOSTS_BLOCK_ID = 'hosts';
 
-function classifyHosts({ migrations }: FormModel) {
-  return migrations
+function classifyHosts(form: FormModel) {
+  return listPlannedMigrations(form)
     .flat()
     .flatMap((facts) =>
       sortHosts(facts.cluster).map((host) => ({ host, disposition: classifyHost(host, facts) })),
@@ -51,8 +58,25 @@ export function renderHostsField(form: FormModel): KnownBlock[] {
   const retainedText = `Staying in OCP ${form.ocp.name}: ${joinItems(names)}`;
   return [
     ...renderDeletableHosts(form),
+    ...renderVacatedHosts(form),
     ...(names.length === 0 ? [] : buildSections([retainedText], { maxBlocks: 3 })),
   ];
+}
+
+/** Names the hosts that are deleted only once an OBProxy has left them. */
+function renderVacatedHosts(form: FormModel): KnownBlock[] {
+  const deleted = listDeletableHosts(form).filter((host) => !isHostRetained(form, host));
+  const lines: string[] = [];
+  for (const { name, sharedHostIds } of listFormProxies(form)) {
+    const vacated = deleted.filter(({ id }) => sharedHostIds.includes(id));
+    if (vacated.length === 0) continue;
+
+    const hostNames = vacated.map((host) => formatHostName(host, deleted));
+    lines.push(
+      `Deleted from OCP ${form.ocp.name}'s inventory once OBProxy ${formatCode(name)} has moved out: ${formatNames(hostNames, MAX_NAMED_HOSTS)}`,
+    );
+  }
+  return buildSections(lines, { maxBlocks: 3 });
 }
 
 const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
@@ -101,8 +125,9 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
     return [buildSection(countText)];
   if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
+    // Slack keeps the selection while the action ID is unchanged, which would leave an added host unchecked.
     const checkboxes = buildCheckboxes(
-      HOSTS_BLOCK_ID,
+      `${HOSTS_BLOCK_ID} ${hosts.length}`,
       hosts.map(toHostOption),
       (address) => !retained.includes(address),
     );

@@ -1,50 +1,96 @@
-import { listLinkedProxies } from '../../../domain/preflight/cluster-plan.ts';
-import { getSelectedValues } from '../../modals/view-state.ts';
-import { buildCheckbox } from '../../text/blocks.ts';
-import { joinItems } from '../../text/lists.ts';
-import type { FormField, FormModel } from '../model.ts';
-import { canRetainClusterInfo, listFormClusters } from '../model.ts';
+/** What the request form says about OBProxies. Their order follows from the facts, so there is nothing to enter. */
 
-const PROXIES_BLOCK_ID = 'proxies';
+import type { KnownBlock } from '@slack/types';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/inventory/selection.ts';
+import { findProxyGroup, listProxiesMovingFirst } from '../../../domain/preflight/proxy-plan.ts';
+import { buildButton, buildContextBlock, buildSection, buildSections } from '../../text/blocks.ts';
+import { formatProxyPlan } from '../../text/facts.ts';
+import { SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatCount, formatNames, selectPlural } from '../../text/lists.ts';
+import type { RequestView } from '../../text/view-context.ts';
+import {
+  type FormField,
+  type FormModel,
+  listFormClusters,
+  listFormProxies,
+  toRequestPreview,
+} from '../model.ts';
 
-/**
- * Lists the OBProxies linked to the form's clusters, or returns `undefined` if the OCP does not report them.
- */
-const listFormProxies = (form: FormModel) => listLinkedProxies(listFormClusters(form));
+/** The action ID of the button that adds the other clusters of the OBProxies that move first. */
+export const ADD_CLUSTERS_ACTION_ID = 'form.add-clusters';
 
-/**
- * The checkbox for clusters behind an OBProxy. If the source OCP can keep serving their addresses, it turns
- * that on. Otherwise the requester must acknowledge that applications may lose their connection.
- */
+/** Names each OBProxy with its order, and offers to add its other clusters. */
 export const OBPROXY_FIELD: FormField = {
-  id: PROXIES_BLOCK_ID,
-  isVisible: (form) => listFormProxies(form)?.length !== 0,
+  id: 'proxies',
+  isVisible: (form) => listFormProxies(form).length > 0,
   render: (form) => {
-    const proxies = listFormProxies(form);
-    const names = proxies === undefined ? 'an OBProxy' : `OBProxy ${joinItems([...new Set(proxies)].sort())}`;
-    const confirmation = 'I have moved the OBProxies out first, or no application depends on them';
-    if (!canRetainClusterInfo(form))
-      return [
-        buildCheckbox(
-          {
-            id: PROXIES_BLOCK_ID,
-            label: `Applications that connect through ${names} may lose their connection`,
-          },
-          confirmation,
-        ),
-      ];
-    const field = {
-      id: PROXIES_BLOCK_ID,
-      label: `Applications that connect through ${names}`,
-      optional: true,
-    };
-    const box = buildCheckbox(
-      field,
-      'Keep these applications connected',
-      form.values.keepClusterInfo ?? true,
-    );
-    // Unchecking the box adds a warning to the form.
-    return [{ ...box, dispatch_action: true }];
+    const lines = formatProxyPlan(toRequestPreview(form).spec).split('\n');
+    return [...buildSections(lines, { maxBlocks: 4 }), ...renderClusterOffer(form)];
   },
-  parse: (state) => ({ keepClusterInfo: getSelectedValues(state, PROXIES_BLOCK_ID).length > 0 }),
 };
+
+/** Warns about what the chosen start means for the OBProxies that move first. */
+export const OBPROXY_SCHEDULE_FIELD: FormField = {
+  id: 'proxy-schedule',
+  isVisible: (form) => listProxiesMovingFirst(listFormProxies(form)).length > 0,
+  render: renderScheduleWarnings,
+};
+
+/** Lists the keys of the clusters that the form offers to add, as far as they fit into the request. */
+export function listAddableClusters(form: FormModel): string[] {
+  const servedKeys = listProxiesMovingFirst(listFormProxies(form)).flatMap(({ serves }) => serves);
+  // Skipped clusters stay in the selection, so they count toward its limit.
+  const selectedKeys = [...listFormClusters(form), ...form.excluded].map(getClusterKey);
+  const room = MAX_CLUSTERS_PER_REQUEST - selectedKeys.length;
+
+  const addable: string[] = [];
+  for (const migration of form.proxyNeighbors?.eligible ?? []) {
+    const newKeys = migration.filter((key) => !selectedKeys.includes(key));
+    const isServed = newKeys.some((key) => servedKeys.includes(key));
+    if (isServed && addable.length + newKeys.length <= room) addable.push(...newKeys);
+  }
+  return addable;
+}
+
+function renderClusterOffer(form: FormModel): KnownBlock[] {
+  const keys = listAddableClusters(form);
+  if (keys.length === 0) return [];
+
+  const text = `Add ${formatNames(keys)} to this request, so that the OBProxy can be taken over sooner.`;
+  const button = buildButton(`Add ${formatCount(keys.length, 'Cluster')}`, ADD_CLUSTERS_ACTION_ID, 'add');
+  return [{ ...buildSection(text), accessory: button }];
+}
+
+function renderScheduleWarnings(form: FormModel): KnownBlock[] {
+  const preview = toRequestPreview(form);
+  const names = listProxiesMovingFirst(preview.spec.proxies).map(({ name }) => name);
+  const proxies = `${selectPlural(names.length, 'OBProxy', 'OBProxies')} ${formatNames(names)}`;
+  const nightCount = preview.status.estimate?.nights.length ?? 0;
+  const blocks: KnownBlock[] = [];
+
+  if (form.values.start.kind !== 'on-approval' || isMoveOutRequestedLater(preview)) {
+    const text = `Someone must be present to move ${proxies} out in the console. Moveout asks for that when the clusters are due, which can be long after the approval.`;
+    blocks.push(buildWarning('proxy-presence', text));
+  }
+
+  if (nightCount > 1) {
+    const text = `This request may take ${nightCount} nights, so ${proxies} may be in no OCP during the day. An OBProxy must not restart until it is taken over.`;
+    blocks.push(buildWarning('proxy-nights', text));
+  }
+  return blocks;
+}
+
+/** Whether a change freeze or another migration comes before the move-out of an OBProxy. */
+function isMoveOutRequestedLater({ spec, status, now }: RequestView): boolean {
+  const startsAt = status.estimate?.nights[0]?.startsAt;
+  if (startsAt !== undefined && new Date(startsAt) > now) return true;
+
+  const keys = spec.migrations.map((migration) => migration.map(getClusterKey));
+  const firstGroup = findProxyGroup(keys, spec.proxies, 0);
+  return firstGroup.proxies.length < listProxiesMovingFirst(spec.proxies).length;
+}
+
+function buildWarning(blockId: string, text: string): KnownBlock {
+  return { ...buildContextBlock(`${SEVERITY_ICONS.warning} ${text}`), block_id: blockId };
+}

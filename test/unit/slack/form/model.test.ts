@@ -19,7 +19,6 @@ const values = {
   start: { kind: 'at', at: '2026-11-03T01:00:00Z' } as const,
   target: '-',
   pauseAfterFirst: true,
-  keepClusterInfo: false,
   retainedHosts: ['10.0.0.2'],
 };
 const form = buildForm(migrations, undefined, { values });
@@ -39,7 +38,6 @@ it.each([true, false])(
       ...values,
       target: 'sh',
       pauseAfterFirst: isChecked,
-      keepClusterInfo: isChecked,
     };
     const spec = toRequestSpec(buildForm(migrations, 'sh', { values: chosen }));
     expect(toFormValues(spec, form.now)).toEqual({ ...chosen, retainedHosts: [] });
@@ -47,18 +45,17 @@ it.each([true, false])(
 );
 
 it.each([
-  [true, undefined, true, true],
-  [false, ['odp'], undefined, false],
-  [true, [], undefined, undefined],
+  { hasMoveOutOptions: true, proxyClusters: ['odp'], keepClusterInfo: true },
+  { hasMoveOutOptions: true, proxyClusters: undefined, keepClusterInfo: true },
+  { hasMoveOutOptions: true, proxyClusters: [], keepClusterInfo: undefined },
+  { hasMoveOutOptions: false, proxyClusters: ['odp'], keepClusterInfo: undefined },
+  { hasMoveOutOptions: false, proxyClusters: undefined, keepClusterInfo: undefined },
 ])(
-  'if the source can keep addresses (%s) for the OBProxies %j, requests %s and prefills %s',
-  (hasMoveOutOptions, proxyClusters, requested, prefilled) => {
-    const spec = toRequestSpec(
-      buildForm([[buildClusterFacts({ proxyClusters }, { hasMoveOutOptions })]], 'sh'),
-    );
-    expect(spec.keepClusterInfo).toBe(requested);
-    const { keepClusterInfo, start } = toFormValues(spec, form.now);
-    expect({ keepClusterInfo, start }).toEqual({ keepClusterInfo: prefilled });
+  'retains addresses ($keepClusterInfo) for the OBProxies $proxyClusters if the source can ($hasMoveOutOptions)',
+  ({ hasMoveOutOptions, proxyClusters, keepClusterInfo }) => {
+    const facts = buildClusterFacts({ proxyClusters }, { hasMoveOutOptions });
+
+    expect(toRequestSpec(buildForm([[facts]], 'sh')).keepClusterInfo).toBe(keepClusterInfo);
   },
 );
 

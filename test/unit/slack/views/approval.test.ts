@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
-import { applyViewState, DYNAMIC_FIELD_IDS } from '../../../../src/slack/form/fields/fields.ts';
+
 import { type FormModel, toRequestPreview } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
@@ -11,7 +11,6 @@ import { renderConfirmation } from '../../../../src/slack/views/modals/confirmat
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
-import { FIELDS } from '../../../support/slack/ids.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
 
@@ -32,15 +31,12 @@ function buildClusters(count: number, prefix: string) {
 
 const plain = buildForm([[buildClusterFacts()]], 'sh');
 const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp'] })]], 'sh');
-const uncheckedState = { [FIELDS.proxies]: { box: { type: 'checkboxes', selected_options: [] } } };
-const unchecked = applyViewState(proxied, uncheckedState, DYNAMIC_FIELD_IDS);
 const emptyTarget = plain.takeoverRequirements && { ...plain.takeoverRequirements, isOcpEmpty: true };
 
 // Each of these forms also warns about its new hosts.
 it.each<[string, FormModel, number]>([
   ['a new target', { ...plain, takeoverRequirements: emptyTarget }, 2],
-  ['an OBProxy that stays connected by default', proxied, 1],
-  ['an OBProxy whose box was unchecked', unchecked, 2],
+  ['an OBProxy that moves after its cluster', proxied, 1],
 ])('shows the requester and the approvers the same warnings about %s', (_, form, count) => {
   const view = toRequestPreview(form);
   const warnings = listWarnings(renderForm(form).view);

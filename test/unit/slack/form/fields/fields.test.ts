@@ -33,7 +33,7 @@ function submit(changes = {}, shown = form) {
 }
 
 it('parses a valid form, and trims the reason but no secret', () => {
-  expect(submit({ canary: 'yes', proxies: '' })).toEqual({
+  expect(submit({ canary: 'yes' })).toEqual({
     rejected: '',
     values: {
       target: 'bj',
@@ -43,7 +43,6 @@ it('parses a valid form, and trims the reason but no secret', () => {
       reason: 'Abcdefghijk root-secre',
       start: { kind: 'off-peak' },
       pauseAfterFirst: true,
-      keepClusterInfo: false,
     },
     secrets: {
       key: 'Abcdefghijk1',

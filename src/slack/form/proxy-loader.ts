@@ -1,0 +1,33 @@
+/** Finds the other clusters of an OBProxy that moves out first. It can be taken over only once they have moved too. */
+
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ClusterFacts } from '../../domain/preflight/preflight.ts';
+import { listProxiesMovingFirst, planProxies } from '../../domain/preflight/proxy-plan.ts';
+import type { ListenerContext } from '../context.ts';
+import type { ProxyNeighbors } from './model.ts';
+
+/**
+ * Judges the other clusters of each OBProxy that may have to move first, by the rules of "Select all".
+ *
+ * @throws {OcpError} If there are such clusters, and the source cannot be read.
+ */
+export async function loadProxyNeighbors(
+  { engine }: ListenerContext,
+  source: string,
+  selected: readonly ClusterFacts[],
+): Promise<ProxyNeighbors> {
+  // The user can still change the target. Having one can only make more OBProxies move first.
+  const anyTarget = engine.ocps.find(({ name }) => name !== source)?.name;
+  const proxies = listProxiesMovingFirst(planProxies(selected, anyTarget));
+  const suspectedKeys = proxies.flatMap(({ metadataClusters }) => metadataClusters);
+
+  const selectedKeys = selected.map(({ cluster }) => getClusterKey(cluster));
+  const otherKeys = proxies.flatMap(({ serves }) => serves).filter((key) => !selectedKeys.includes(key));
+  if (otherKeys.length === 0) return { eligible: [], suspectedKeys };
+
+  const { batch, omitted } = await engine.fetchPreselection(source, otherKeys);
+  for (const { migration, reason } of omitted) {
+    if (reason === 'suspected-metadata') suspectedKeys.push(...migration.map(getClusterKey));
+  }
+  return { eligible: batch.map((migration) => migration.map(getClusterKey)), suspectedKeys };
+}

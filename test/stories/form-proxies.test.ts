@@ -1,0 +1,182 @@
+/** How the request form plans around an OBProxy. */
+import { expect, it } from 'vitest';
+import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
+import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
+import { replaceRows } from './ocp-variation.ts';
+import { refuse } from './story.ts';
+import { runTrial, type Trial } from './trial.ts';
+
+/** Builds clusters `c0`, `c1` and so on. OBProxy `odp` runs on a host of `c0`, and by default serves all of them. */
+function buildProxiedInventory(count: number, served?: readonly string[]): Inventory {
+  const names = Array.from({ length: count }, (_, index) => `c${index}`);
+  const inventory = buildInventory(names);
+  const hosts = inventory.hosts.map((host) => {
+    if (host.name !== 'c0-a1') return host;
+    return { ...host, services: [...host.services, { type: 'OB_PROXY', name: 'odp' }] };
+  });
+
+  const obLinks = (served ?? names).map((clusterName) => ({ clusterName, obClusterId: 1 }));
+  const obproxies = [{ ip: '10.30.0.1', sqlPort: 2883, status: 'RUNNING' }];
+  return { ...inventory, hosts, proxyClusters: [{ id: 1, name: 'odp', obLinks, obproxies }] };
+}
+
+function listRequestedNames({ getRequest }: Trial): string[] {
+  return getRequest()
+    .spec.migrations.flat()
+    .map(({ name }) => name);
+}
+
+function hasPresenceWarning({ view }: ModalDriver): boolean {
+  return view.blocks.some(({ block_id }) => block_id === 'proxy-presence');
+}
+
+const inventory = buildProxiedInventory(4, ['c0', 'c2', 'c3']);
+const TENANTS_OF_C3 = 'hz .*1000003/tenants$';
+const withMetadataTenant = {
+  [TENANTS_OF_C3]: replaceRows(() => [{ id: 103, name: 'ocp_meta', status: 'NORMAL' }]),
+};
+
+it('records an OBProxy that can move last, and retains the addresses without asking', () =>
+  runTrial({ inventory }, async (trial) => {
+    const form = await trial.openForm('c2 c1 c3');
+    expect(form.text()).toContain('odp');
+    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+
+    await trial.complete(form);
+    expect(listRequestedNames(trial)).toEqual(['c2', 'c1', 'c3']);
+    expect(trial.getRequest().spec).toMatchObject({
+      keepClusterInfo: true,
+      proxies: [
+        {
+          name: 'odp',
+          order: 'clusters-first',
+          serves: ['c0:1', 'c2:1', 'c3:1'],
+          servers: [{ ip: '10.30.0.1', sqlPort: 2883 }],
+        },
+      ],
+    });
+  }));
+
+it('makes the clusters of an OBProxy that moves first consecutive', () =>
+  runTrial({ inventory, sourceVersion: '4.3.3' }, async (trial) => {
+    await trial.complete(await trial.openForm('c3 c1 c2'));
+
+    expect(listRequestedNames(trial)).toEqual(['c3', 'c2', 'c1']);
+    expect(trial.getRequest().spec.proxies).toMatchObject([{ order: 'proxy-first' }]);
+    expect(trial.getRequest().spec.keepClusterInfo).toBeUndefined();
+  }));
+
+it("offers the OBProxy's host and other clusters only while there is a target", () =>
+  runTrial({ inventory }, async ({ openForm, settle, complete, getRequest }) => {
+    const form = await openForm('c0');
+    await form.select(FIELDS.target, NO_TARGET);
+    expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(2);
+    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+
+    await form.select(FIELDS.target, 'sh');
+    expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(3);
+    expect(form.hasButton(BUTTONS.addClusters)).toBe(true);
+
+    await complete(form);
+    expect(getRequest().spec.migrations).toMatchObject([[{ retainedHosts: [] }]]);
+  }));
+
+it('selects all clusters of an OBProxy, and checks the canary only if they move first', () =>
+  runTrial({ inventory: buildProxiedInventory(12) }, async (trial) => {
+    const form = await trial.openForm('');
+    await form.click(BUTTONS.selectAll);
+    await (await trial.settle(form)).submit();
+    expect((await trial.settle(form)).listChecked(FIELDS.canary)).toEqual([]);
+
+    await form.select(FIELDS.target, NO_TARGET);
+    await trial.complete(await trial.settle(form));
+    expect(listRequestedNames(trial)).toHaveLength(12);
+    expect(trial.getRequest().spec).toMatchObject({
+      pauseAfterFirst: true,
+      proxies: [{ order: 'clusters-first' }],
+    });
+  }));
+
+it("adds the OBProxy's other clusters, and keeps what was typed", () =>
+  runTrial({ inventory, isExportedInConsole: false }, async (trial) => {
+    const form = await trial.openForm('c0');
+    await trial.fill(form);
+    await form.click(BUTTONS.addClusters);
+    expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
+
+    expect(await trial.submit(form)).toBeUndefined();
+    expect(listRequestedNames(trial)).toEqual(['c0', 'c2', 'c3']);
+  }));
+
+it('asks again for the export in the console once clusters were added', () =>
+  runTrial({ inventory }, async ({ openForm, fill, settle }) => {
+    const form = await openForm('c0');
+    await fill(form);
+    await form.click(BUTTONS.addClusters);
+
+    expect((await settle(form)).listMissingFields()).toMatchObject([{ blockId: FIELDS.exported }]);
+  }));
+
+it("without a target, retains an unchecked host and the OBProxy's host when clusters are added", () =>
+  runTrial({ inventory, sourceVersion: '4.3.3' }, async ({ openForm, settle, complete, getRequest }) => {
+    const form = await openForm('c0');
+    await form.select(FIELDS.target, NO_TARGET);
+    await (await settle(form)).uncheck(FIELDS.hosts, /^c0-a2 /);
+    await form.click(BUTTONS.addClusters);
+    await complete(await settle(form));
+
+    expect(getRequest().spec.migrations.flat()).toMatchObject([
+      { retainedHosts: [{ name: 'c0-a1' }, { name: 'c0-a2' }] },
+      { retainedHosts: [] },
+      { retainedHosts: [] },
+    ]);
+  }));
+
+it('adds no more clusters than a request holds', () =>
+  runTrial({ inventory: buildProxiedInventory(52) }, async (trial) => {
+    const form = await trial.openForm('c0');
+    await form.click(BUTTONS.addClusters);
+    expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
+
+    await trial.complete(form);
+    expect(listRequestedNames(trial)).toHaveLength(50);
+  }));
+
+it('offers neither a locked cluster nor one whose tenants are unknown', () =>
+  runTrial({ inventory, ocp: { [TENANTS_OF_C3]: refuse } }, async ({ openForm, complete }) => {
+    await complete(await openForm('c2'));
+    const form = await openForm('c0');
+
+    expect(form.hasField(FIELDS.phrase)).toBe(true);
+    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+  }));
+
+it("skips only the cluster for which the metadata cluster's OBProxy would have to move first", () =>
+  runTrial({ inventory, ocp: withMetadataTenant }, async (trial) => {
+    await trial.complete(await trial.openForm('c0 c2'));
+
+    expect(trial.getRequest().spec).toMatchObject({
+      excluded: [{ name: 'c0', reason: { cause: { code: 'proxy-serves-metadata', cluster: 'c3:1' } } }],
+      proxies: [{ order: 'clusters-first', requestedClusters: ['c2:1'], metadataClusters: ['c3:1'] }],
+    });
+  }));
+
+it("opens no form if the metadata cluster's OBProxy would have to move first for any target", () =>
+  runTrial({ inventory, ocp: withMetadataTenant, sourceVersion: '4.3.3' }, async ({ openForm }) => {
+    const notice = await openForm('c2');
+
+    expect(notice.listFieldIds()).toEqual([]);
+    expect(notice.text()).toMatch(/odp.*c3/);
+  }));
+
+it('warns that someone must be present if the start or the turn of the OBProxy comes later', () =>
+  runTrial({ inventory }, async ({ openForm, settle }) => {
+    const form = await openForm('c0 c1');
+    expect(hasPresenceWarning(form)).toBe(false);
+
+    await form.select(FIELDS.start, 'at');
+    expect(hasPresenceWarning(await settle(form))).toBe(true);
+    expect(hasPresenceWarning(await openForm('c1 c0'))).toBe(true);
+  }));
