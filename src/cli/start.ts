@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts';
+import { refreshFollowUps } from '../app/engine.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
 import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
@@ -81,9 +82,10 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   }
 
   const { channel, ocpPanelUrl } = slack;
-  const { engine, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
+  const { engine, context, createPanel } = await startMoveout({ ...options, channel, slack, ocpPanelUrl });
   const loadFollowUps = async () => (await engine.loadActiveRequests()).flatMap(listFollowUps);
-  if (createPanel !== undefined) slack.showOcpPanel(createPanel(loadFollowUps));
+  const checkFollowUps = () => refreshFollowUps(context);
+  if (createPanel !== undefined) slack.showOcpPanel(createPanel({ loadFollowUps, checkFollowUps }));
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );

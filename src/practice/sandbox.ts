@@ -155,7 +155,7 @@ async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inve
       },
     ),
   ]);
-  const ids = [...clusters, ...hosts].map(({ id }) => id);
+  const ids = [...clusters, ...hosts, ...proxyClusters].map(({ id }) => id);
   return {
     clusters: clusters.map((cluster) => ({ ...cluster, tenants: undefined })),
     hosts: [...hosts],

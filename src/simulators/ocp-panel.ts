@@ -5,6 +5,7 @@ export type ConsoleActionKind =
   | 'start-cluster'
   | 'finish-task'
   | 'move-proxy-out'
+  | 'take-over-proxy'
   | 'correct-idc'
   | 'bring-hosts-online'
   | 'mount-storage'
@@ -13,10 +14,10 @@ export type ConsoleActionKind =
 
 /** A fix that currently applies. */
 export interface ConsoleAction {
-  /** `<kind>/<OCP>/<cluster key>`, without the OCP or the cluster if there is none. */
+  /** `<kind>/<OCP>/<cluster key or OBProxy name>`, without the OCP if there is none. */
   readonly id: string;
   readonly kind: ConsoleActionKind;
-  /** The names of the hosts, OBProxies or tenants that it affects. */
+  /** The names of the hosts, tenants or OCPs that it affects. */
   readonly subjects: readonly string[];
 }
 
@@ -48,14 +49,29 @@ export interface PanelCluster {
   readonly actions: readonly ConsoleAction[];
 }
 
+/** Why an OCP cannot take an OBProxy over yet. */
+export interface BlockedTakeover {
+  readonly ocpName: string;
+  /** The keys of the OBProxy's clusters that this OCP must take over first. */
+  readonly missingClusters: readonly string[];
+}
+
+/** An OBProxy in one OCP's list, or an unmanaged OBProxy. */
+export interface PanelProxy {
+  readonly name: string;
+  /** The keys of the clusters that it serves. */
+  readonly clusters: readonly string[];
+  readonly actions: readonly ConsoleAction[];
+  readonly blockedTakeovers: readonly BlockedTakeover[];
+}
+
 export interface PanelOcp {
   readonly name: string;
   /** A few words on what it is. */
   readonly description: string;
   /** The clusters that it has taken over, newest first, and then the others. */
   readonly clusters: readonly PanelCluster[];
-  /** The fixes that belong to none of its clusters. */
-  readonly actions: readonly ConsoleAction[];
+  readonly proxies: readonly PanelProxy[];
   readonly failures: readonly PanelFailure[];
 }
 
@@ -65,6 +81,7 @@ export interface OcpPanelSnapshot {
   readonly mode: 'example' | 'inventory' | 'practice';
   readonly ocps: readonly PanelOcp[];
   readonly unmanaged: readonly PanelCluster[];
+  readonly unmanagedProxies: readonly PanelProxy[];
 }
 
 /** The panel's access to the simulated OCPs. */

@@ -33,7 +33,7 @@ export function locatePanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Simulated OCPs' });
 }
 
-/** Locates the row of a cluster in a group of the panel, such as `OCP hz` or `Unmanaged`. */
+/** Locates the row of a cluster or OBProxy in a group of the panel, such as `OCP hz` or `Unmanaged`. */
 export function locateCluster(page: Page, group: string, key: string): Locator {
   return locatePanel(page).getByRole('region', { name: group, exact: true }).locator(`li[data-id="${key}"]`);
 }

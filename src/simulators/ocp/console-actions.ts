@@ -3,12 +3,11 @@
 import { isClusterScope } from '../../domain/backup/backup-scope.ts';
 import { getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
-import type { ConsoleActionKind } from '../ocp-panel.ts';
+import type { ConsoleAction, ConsoleActionKind } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';
 import { findBackup, isStorageUnreachable } from './operations/backups.ts';
-import { belongsToCluster, isAbortedTakeover, listClusterTenants } from './operations/clusters.ts';
+import { isAbortedTakeover, listClusterTenants } from './operations/clusters.ts';
 import type { SimulatedCluster } from './state/schemas.ts';
-import type { OcpSimulatorState } from './state/state.ts';
 
 /** A console action, with the function that performs it. */
 export interface ConsoleFix {
@@ -16,6 +15,9 @@ export interface ConsoleFix {
   readonly subjects: readonly string[];
   run(): Promise<unknown>;
 }
+
+/** Registers fixes with the panel, and returns their actions. `owner` completes their IDs. */
+export type FixRegistrar = (fixes: readonly ConsoleFix[], ...owner: readonly string[]) => ConsoleAction[];
 
 /** What determines the fixes for a cluster, besides the cluster itself. */
 export interface ConsoleContext {
@@ -31,47 +33,20 @@ export function listClusterFixes(
   cluster: SimulatedCluster,
 ): readonly ConsoleFix[] {
   const state = ocp.state();
-  const proxyFixes = listProxyFixes(
-    ocp,
-    state.proxyClusters.filter((proxy) => servesCluster(proxy, cluster)),
-  );
   if (isMovedOut(cluster) || isAbortedTakeover(state, cluster)) {
     // Without the task that left the record behind, the simulator cannot tell what becomes of the cluster.
     const hasTask = state.tasks.some(({ record }) => record.clusterId === cluster.id);
     const run = () => ocp.deleteClusterRecord(cluster.id);
-    return [...proxyFixes, ...(hasTask ? [{ kind: 'delete-record', subjects: [], run } as const] : [])];
+    return hasTask ? [{ kind: 'delete-record', subjects: [], run }] : [];
   }
   const markRunning = { subjects: [], run: () => ocp.markClusterRunning(cluster.id) };
   return [
     ...(cluster.status === 'STOPPED' ? [{ kind: 'start-cluster', ...markRunning } as const] : []),
     ...(cluster.status === 'OPERATING' ? [{ kind: 'finish-task', ...markRunning } as const] : []),
-    ...proxyFixes,
     ...listHostFixes(ocps, cluster, ocp),
     ...listStorageFixes(ocp, cluster),
     ...listBackupFixes(ocp, cluster, followUps),
   ];
-}
-
-/** Lists the fixes for the OBProxies of `ocp` that serve none of the clusters in its list. */
-export function listOcpFixes(ocp: OcpBackend): readonly ConsoleFix[] {
-  const { proxyClusters, clusters } = ocp.state();
-  return listProxyFixes(
-    ocp,
-    proxyClusters.filter((proxy) => !clusters.some((cluster) => servesCluster(proxy, cluster))),
-  );
-}
-
-type SimulatedProxyCluster = OcpSimulatorState['proxyClusters'][number];
-
-function servesCluster({ name, obLinks = [] }: SimulatedProxyCluster, cluster: SimulatedCluster): boolean {
-  const isNamedByCluster = cluster.obproxyClusters?.some((proxy) => proxy.name === name) ?? false;
-  return isNamedByCluster || obLinks.some((link) => belongsToCluster(cluster, link));
-}
-
-function listProxyFixes(ocp: OcpBackend, proxies: readonly SimulatedProxyCluster[]): readonly ConsoleFix[] {
-  const subjects = proxies.map(({ name }) => name);
-  if (subjects.length === 0) return [];
-  return [{ kind: 'move-proxy-out', subjects, run: () => ocp.moveProxiesOut(subjects) }];
 }
 
 /**

@@ -30,7 +30,7 @@ export function createOperatorActions({ update }: OcpStateStore) {
       updateState((state) => withHost(state, hostId, { idcName })),
     /** Moves the OBProxy clusters with these names out of the OCP. */
     moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
-    /** Takes over one of the `releasedProxies` of any OCP. */
+    /** Takes over one of the `releasedProxies` of any OCP. Unlike the panel, it does not check where its clusters are. */
     takeOverProxy: (proxy: SimulatedProxy) => updateState((state) => withTakenOverProxy(state, proxy)),
     /** Makes all backup storage reachable. */
     mountStorage: () => setBehavior({ isStorageMounted: true }),

@@ -11,13 +11,21 @@ import type {
   PanelTask,
 } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';
-import { type ConsoleFix, listClusterFixes, listHostFixes, listOcpFixes } from './console-actions.ts';
+import { type FixRegistrar, listClusterFixes, listHostFixes } from './console-actions.ts';
 import { isAbortedTakeover, isSameDatabase } from './operations/clusters.ts';
+import { describeManagedProxies, describeUnmanagedProxies } from './panel-proxies.ts';
 import type { SimulatedCluster } from './state/schemas.ts';
 import type { OcpSimulatorState, SimulatorBehavior } from './state/state.ts';
 
-/** Creates the panel's source, given a function that loads Moveout's open follow-ups. */
-export type OcpPanelFactory = (loadFollowUps: () => Promise<readonly FollowUp[]>) => OcpPanelSource;
+/** What the panel needs from Moveout. */
+interface FollowUpTracker {
+  loadFollowUps(): Promise<readonly FollowUp[]>;
+  /** Runs the hourly check now, so that users of the demo see the effect of a fix without waiting. */
+  checkFollowUps(): Promise<void>;
+}
+
+/** Creates the panel's source for a running Moveout. */
+export type OcpPanelFactory = (tracker: FollowUpTracker) => OcpPanelSource;
 
 interface DescribedOcp {
   readonly backend: OcpBackend;
@@ -34,10 +42,10 @@ export function createPanelFactory(
   mode: OcpPanelSnapshot['mode'],
   ocps: readonly DescribedOcp[],
 ): OcpPanelFactory {
-  return (loadFollowUps) => ({
-    loadSnapshot: async () => ({ mode, ...inspectOcps(ocps, await loadFollowUps()).lists }),
+  return (tracker) => ({
+    loadSnapshot: async () => ({ mode, ...(await inspectOcps(ocps, tracker)).lists }),
     async runAction(id) {
-      const run = inspectOcps(ocps, await loadFollowUps()).handlers.get(id);
+      const run = (await inspectOcps(ocps, tracker)).handlers.get(id);
       await run?.();
       return run !== undefined;
     },
@@ -48,13 +56,18 @@ export function createPanelFactory(
 }
 
 /** Builds the panel's lists, and collects the handler of each action in them by its ID. */
-function inspectOcps(described: readonly DescribedOcp[], followUps: readonly FollowUp[]) {
+async function inspectOcps(described: readonly DescribedOcp[], tracker: FollowUpTracker) {
+  const followUps = await tracker.loadFollowUps();
   const ocps = described.map(({ backend }) => backend);
   const handlers = new Map<string, () => Promise<unknown>>();
-  const offerFixes = (fixes: readonly ConsoleFix[], ...owner: readonly string[]): ConsoleAction[] =>
+
+  const offerFixes: FixRegistrar = (fixes, ...owner) =>
     fixes.map(({ kind, subjects, run }) => {
       const id = [kind, ...owner].join('/');
-      handlers.set(id, run);
+      handlers.set(id, async () => {
+        await run();
+        await tracker.checkFollowUps();
+      });
       return { id, kind, subjects };
     });
   const offerFailures = (ocp: OcpBackend): PanelFailure[] =>
@@ -64,6 +77,7 @@ function inspectOcps(described: readonly DescribedOcp[], followUps: readonly Fol
       handlers.set(id, () => ocp.setBehavior({ [flag]: !isActive }));
       return { id, kind, isActive };
     });
+
   const lists = {
     ocps: described.map(({ backend: ocp, description }) => ({
       name: ocp.name,
@@ -73,12 +87,13 @@ function inspectOcps(described: readonly DescribedOcp[], followUps: readonly Fol
         const actions = offerFixes(fixes, ocp.name, getClusterKey(cluster));
         return { ...toPanelCluster(cluster, actions), task: findOpenTask(ocp.state(), cluster) };
       }),
-      actions: offerFixes(listOcpFixes(ocp), ocp.name),
+      proxies: describeManagedProxies(ocp, offerFixes),
       failures: offerFailures(ocp),
     })),
     unmanaged: listUnmanagedClusters(ocps.map((ocp) => ocp.state())).map((cluster) =>
       toPanelCluster(cluster, offerFixes(listHostFixes(ocps, cluster), getClusterKey(cluster))),
     ),
+    unmanagedProxies: describeUnmanagedProxies(ocps, offerFixes),
   };
   return { lists, handlers };
 }

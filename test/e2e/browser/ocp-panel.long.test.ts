@@ -22,9 +22,9 @@ afterAll(() => app.stop());
 test('runs a console action by keyboard, and keeps the focus', async ({ browser }) => {
   const page = await openDemoPage(browser, app.slack.url, 'desktop');
   const archive = locateCluster(page, 'OCP hz', 'archive_2024:1004');
-  const proxyButton = archive.getByRole('button', { name: 'Move OBProxy Out' });
+  const proxyButton = page.getByRole('button', { name: 'Move OBProxy Out: obproxy_history' });
   await tabTo(proxyButton);
-  // Someone else changes the focused cluster.
+  // Someone else changes the focused group.
   await app.controls.runConsoleActions('start-cluster/hz/archive_2024:1004');
   await archive.getByText('Running').waitFor();
   expect(await hasFocus(proxyButton)).toBe(true);
@@ -34,7 +34,8 @@ test('runs a console action by keyboard, and keeps the focus', async ({ browser 
 
   await page.keyboard.press('Enter');
   await proxyButton.waitFor({ state: 'detached' });
-  expect(await hasFocus(archive)).toBe(true);
+  expect(await hasFocus(page.getByRole('region', { name: 'OCP hz', exact: true }))).toBe(true);
+  await locateCluster(page, 'Unmanaged', 'obproxy_history').getByText('archive_2024:1004').waitFor();
   expect(app.getOcpState().proxyClusters.map(({ name }) => name)).toEqual(['obproxy_orders']);
 });
 

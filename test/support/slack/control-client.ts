@@ -74,8 +74,12 @@ export class SlackSimulatorControls {
 
   /** Lists the IDs of the console actions that the OCP panel offers, without the failures. */
   async listConsoleActions(): Promise<readonly string[]> {
-    const { ocps, unmanaged } = await this.fetchOcpPanel();
-    const owners = [...ocps, ...ocps.flatMap(({ clusters }) => clusters), ...unmanaged];
+    const { ocps, unmanaged, unmanagedProxies } = await this.fetchOcpPanel();
+    const owners = [
+      ...ocps.flatMap(({ clusters, proxies }) => [...clusters, ...proxies]),
+      ...unmanaged,
+      ...unmanagedProxies,
+    ];
     return owners.flatMap(({ actions }) => actions.map(({ id }) => id));
   }
 

@@ -67,8 +67,20 @@ const CLUSTER_TEMPLATES: readonly ClusterTemplate[] = [
 
 /** The first has a dedicated host, and the second runs on a host of the cluster that it serves. */
 const PROXY_CLUSTERS = [
-  { id: 1, name: 'obproxy_orders', obLinks: [{ clusterName: 'orders', obClusterId: 1002 }] },
-  { id: 2, name: 'obproxy_history', obLinks: [{ clusterName: 'archive_2024', obClusterId: 1004 }] },
+  {
+    id: 1,
+    name: 'obproxy_orders',
+    workMode: 'CONFIG_URL',
+    obproxies: [{ ip: '10.20.99.11', sqlPort: 2883, status: 'RUNNING' }],
+    obLinks: [{ clusterName: 'orders', obClusterId: 1002 }],
+  },
+  {
+    id: 2,
+    name: 'obproxy_history',
+    workMode: 'CONFIG_URL',
+    obproxies: [{ ip: '10.20.4.13', sqlPort: 2883, status: 'RUNNING' }],
+    obLinks: [{ clusterName: 'archive_2024', obClusterId: 1004 }],
+  },
 ];
 const AGENT_SERVICE = { type: 'OCP_AGENT', name: 'ocp_agent' };
 const PROXY_HOST: SimulatedHost = {

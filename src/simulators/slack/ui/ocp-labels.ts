@@ -1,5 +1,5 @@
 /** The wording of the OCP panel. */
-import type { ConsoleAction, PanelCluster, PanelFailure } from '../../ocp-panel.ts';
+import type { BlockedTakeover, ConsoleAction, PanelCluster, PanelFailure } from '../../ocp-panel.ts';
 
 /** A cluster's state in words, and how much attention it needs. */
 interface ClusterStateLabel {
@@ -38,7 +38,9 @@ export function describeAction({ kind, subjects }: ConsoleAction): { label: stri
     case 'finish-task':
       return { label: 'Finish Task', hint: 'Finishes the OCP task that keeps the cluster busy.' };
     case 'move-proxy-out':
-      return { label: 'Move OBProxy Out', hint: `Moves ${names} out of this OCP.` };
+      return { label: 'Move OBProxy Out', hint: `Moves the OBProxy out of OCP ${names}. It keeps running.` };
+    case 'take-over-proxy':
+      return { label: `Take Over in OCP ${names}`, hint: `Adds the OBProxy and its hosts to OCP ${names}.` };
     case 'correct-idc':
       return {
         label: 'Correct Host IDC',
@@ -56,6 +58,13 @@ export function describeAction({ kind, subjects }: ConsoleAction): { label: stri
     case 'delete-record':
       return { label: 'Clear Record', hint: 'In a real OCP, ask OceanBase support to clear this record.' };
   }
+}
+
+/** Explains why an OCP has no button to take an OBProxy over. */
+export function describeBlockedTakeover({ ocpName, missingClusters }: BlockedTakeover): string {
+  const clusters =
+    missingClusters.length > 2 ? `${missingClusters.length} of its clusters` : missingClusters.join(' and ');
+  return `OCP ${ocpName} must take over ${clusters} first.`;
 }
 
 /** Returns the label of the button that injects a failure, and a sentence that describes it while it is active. */

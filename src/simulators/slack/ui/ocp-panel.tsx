@@ -1,16 +1,21 @@
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { ConsoleAction, OcpPanelSnapshot, PanelCluster, PanelOcp } from '../../ocp-panel.ts';
+import type { ConsoleAction, OcpPanelSnapshot, PanelCluster, PanelOcp, PanelProxy } from '../../ocp-panel.ts';
 import { Notice, useAction } from './notice.tsx';
-import { describeAction, describeClusterState, describeFailure } from './ocp-labels.ts';
+import {
+  describeAction,
+  describeBlockedTakeover,
+  describeClusterState,
+  describeFailure,
+} from './ocp-labels.ts';
 
-/** The clusters of one OCP, or the unmanaged ones. */
+/** The clusters and OBProxies of one OCP, or the unmanaged ones. */
 interface ClusterGroup {
   readonly title: string;
   readonly description: string;
   readonly isManaged: boolean;
   readonly clusters: readonly PanelCluster[];
-  readonly actions: readonly ConsoleAction[];
+  readonly proxies: readonly PanelProxy[];
 }
 
 const RunActionContext = createContext<(id: string) => void>(() => {});
@@ -82,10 +87,14 @@ export function OcpPanel({ snapshot }: { snapshot: OcpPanelSnapshot }) {
 }
 
 /** The unmanaged clusters follow the first OCP, so that a migration runs from top to bottom. */
-function listGroups({ ocps, unmanaged }: OcpPanelSnapshot): ClusterGroup[] {
+function listGroups({ ocps, unmanaged, unmanagedProxies }: OcpPanelSnapshot): ClusterGroup[] {
   const groups = ocps.map((ocp) => ({ ...ocp, title: `OCP ${ocp.name}`, isManaged: true }));
-  const between = { title: 'Unmanaged', description: 'not in any OCP', isManaged: false, actions: [] };
-  return [...groups.slice(0, 1), { ...between, clusters: unmanaged }, ...groups.slice(1)];
+  const between = { title: 'Unmanaged', description: 'not in any OCP', isManaged: false };
+  return [
+    ...groups.slice(0, 1),
+    { ...between, clusters: unmanaged, proxies: unmanagedProxies },
+    ...groups.slice(1),
+  ];
 }
 
 function countClusters(clusters: readonly PanelCluster[]): number {
@@ -101,13 +110,18 @@ function listFacts(snapshot: OcpPanelSnapshot): string[] {
         : `${cluster.key} is unmanaged.`,
     ),
   );
+  const proxyFacts = listGroups(snapshot).flatMap(({ title, isManaged, proxies }) =>
+    proxies.map(({ name }) =>
+      isManaged ? `OBProxy ${name} is in ${title}.` : `OBProxy ${name} is unmanaged.`,
+    ),
+  );
   const failureFacts = snapshot.ocps.flatMap(({ name, failures }) => {
     const effects = failures
       .filter(({ isActive }) => isActive)
       .map((failure) => describeFailure(failure, name).effect);
     return effects.length > 0 ? effects : [`OCP ${name} has no simulated failure.`];
   });
-  return [...clusterFacts, ...failureFacts];
+  return [...clusterFacts, ...proxyFacts, ...failureFacts];
 }
 
 function Announcer({ facts }: { facts: readonly string[] }) {
@@ -138,8 +152,8 @@ function useFocusFallback(): void {
   });
 }
 
-/** Moving clusters stay above the scrolling list, so they are visible however long it is. */
-function Group({ title, description, isManaged, clusters, actions }: ClusterGroup) {
+/** Moving clusters and OBProxies stay outside the scrolling list, so they are visible however long it is. */
+function Group({ title, description, isManaged, clusters, proxies }: ClusterGroup) {
   const isLong = clusters.length > 3;
   const toRow = (cluster: PanelCluster) => (
     <ClusterRow key={cluster.key} cluster={cluster} isManaged={isManaged} />
@@ -160,7 +174,13 @@ function Group({ title, description, isManaged, clusters, actions }: ClusterGrou
         {clusters.filter(({ task }) => !task).map(toRow)}
       </ul>
       {clusters.length === 0 && <p class="no-clusters">No clusters</p>}
-      <ConsoleActions actions={actions} owner={title} />
+      {proxies.length > 0 && (
+        <ul class="proxies" aria-label={`${title} OBProxies`}>
+          {proxies.map((proxy) => (
+            <ProxyRow key={proxy.name} {...proxy} />
+          ))}
+        </ul>
+      )}
     </section>
   );
 }
@@ -183,6 +203,20 @@ function ClusterRow({ cluster, isManaged }: { cluster: PanelCluster; isManaged: 
       {task && (
         <progress value={task.doneSubtasks} max={task.totalSubtasks} aria-label="Completed subtasks" />
       )}
+    </li>
+  );
+}
+
+function ProxyRow({ name, clusters, actions, blockedTakeovers }: PanelProxy) {
+  return (
+    <li class="proxy" data-id={name}>
+      <span class="cluster-name" title={`This OBProxy serves ${clusters.join(', ') || 'no cluster'}.`}>
+        {name}
+      </span>
+      <ConsoleActions actions={actions} owner={name} />
+      {blockedTakeovers.map((takeover) => (
+        <small key={takeover.ocpName}>{describeBlockedTakeover(takeover)}</small>
+      ))}
     </li>
   );
 }
