@@ -20,7 +20,7 @@ export interface OcpClientPool {
   /** Set if the OCPs are simulated. The Slack simulator shows them in a panel. */
   readonly createPanel?: OcpPanelFactory | undefined;
   /** Provides the passwords of simulated clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
-  readonly readPassword?: PasswordProvider;
+  readonly readPassword?: PasswordProvider | undefined;
 }
 
 /** Creates what carries the requests to a configured OCP, in place of the network. */

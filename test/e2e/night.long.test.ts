@@ -72,12 +72,14 @@ it('stops at the first rejected backup storage, and finishes after one repair', 
   expect(summary.text()).toContain('60 schedules recreated');
   await summary.close();
 
-  // Once the OBProxies have moved out, only their takeover is left.
+  // Only the OBProxies are left, and their follow-ups close by themselves.
   const fetchVerdict = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
-  await controls.runConsoleActions(...[2, 3, 4].map((index) => `move-proxy-out/hz/shop0${index}:1`));
-  expect((await night.getStatus(card)).followUps).toMatchObject([{ kind: 'obproxy-takeover' }]);
-  expect(await fetchVerdict()).toContain('cannot be shut down');
-  await confirmFollowUps(ada, card, 'obproxy-takeover');
+  for (const proxy of ['obproxy_1', 'obproxy_2', 'obproxy_3']) {
+    expect((await night.getStatus(card)).followUps[0]).toMatchObject({ kind: 'obproxy-left-behind', proxy });
+    await controls.runConsoleActions(`move-proxy-out/hz/${proxy}`);
+    expect(await fetchVerdict()).toContain('cannot be shut down');
+    await controls.runConsoleActions(`take-over-proxy/sh/${proxy}`);
+  }
   await expect.poll(fetchVerdict, { interval: 500 }).toContain('can be shut down');
   expect(await controls.listRejectedCalls()).toEqual([]);
 });

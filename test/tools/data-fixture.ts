@@ -3,7 +3,7 @@ import { cp, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import moveout from '../../package.json' with { type: 'json' };
 import { DAY_MS } from '../../src/domain/schedule/calendar.ts';
-import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
+import { buildShopInventory } from '../fixtures/large-inventory.ts';
 import { RELEASE_DATA } from '../fixtures/release-data.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
 import { rejectWith } from '../support/fault-injector.ts';
@@ -21,7 +21,7 @@ const directory = join(RELEASE_DATA.directory, version);
 // This fails if the version has a fixture, which must never change.
 await mkdir(directory);
 const inventory = join(directory, 'inventory.json');
-await writeFile(inventory, JSON.stringify({ ...buildRehearsalInventory(3), proxyClusters: [] }));
+await writeFile(inventory, JSON.stringify(buildShopInventory(3)));
 const env = { ...RELEASE_DATA.env, MOVEOUT_INVENTORY: inventory };
 const app = await startAppHarness({ env, startTime: new Date(RELEASE_DATA.writtenAt.getTime() - DAY_MS) });
 await rm(inventory);

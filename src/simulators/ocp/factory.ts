@@ -40,7 +40,7 @@ export async function startOcpSimulators(options: OcpSimulatorPairOptions) {
     ocps: simulators.map(({ ocp }) => ocp),
     stop: async () => void (await Promise.all(simulators.map((simulator) => simulator.stop()))),
     createPanel: createDemoPanelFactory(pair, options.inventory),
-    readPassword: createInventoryPasswordReader(simulators),
+    readPassword: pair.hz.state().asksForPasswords ? undefined : createInventoryPasswordReader(simulators),
   };
 }
 

@@ -41,13 +41,13 @@ function waitForResponse(command: string, predicate: (text: string) => boolean):
   );
 }
 
-/** Requests and approves a migration, and returns its card, which shows `name`, once it has ended. */
-async function migrate(clusters: string, name: string, connectionMode = 'direct') {
+/** Requests and approves a migration, and returns its card, which shows `name`. */
+async function startMigration(clusters: string, name: string) {
   await openForm(ada, clusters);
-  await submitMigrationForm(ada, { connectionMode });
+  await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', name, PATIENT);
   await clickCardAction(grace, card, 'approve');
-  return waitForCardAction(ada, 'summary', card, PATIENT);
+  return card;
 }
 
 it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_000 }, async () => {
@@ -61,16 +61,20 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   );
 
   // 2. Migrate the first cluster
-  const firstCard = await migrate('search', 'search');
+  const firstCard = await startMigration('search', 'search');
+  await waitForCardAction(ada, 'summary', firstCard, PATIENT);
 
-  // 4. Move each OBProxy with its clusters
-  const proxyCards = [];
-  for (const key of ['orders:1002', 'archive_2024:1004']) {
-    const [, clusters = ''] = /^\/moveout (.+)$/m.exec(await runCommand('/moveout status hz')) ?? [];
-    expect(clusters).toContain(key);
-    await controls.runConsoleActions(`move-proxy-out/hz/${key}`);
-    proxyCards.push(await migrate(clusters, key.replace(/:.*/, ''), 'proxy'));
-  }
+  // 4. Move each OBProxy with its clusters: clusters first
+  const ordersCard = await startMigration('orders:1003 orders:1002', 'orders');
+  await waitForCardAction(ada, 'summary', ordersCard, PATIENT);
+  await controls.runConsoleActions('move-proxy-out/hz/obproxy_orders', 'take-over-proxy/sh/obproxy_orders');
+
+  // 4. Move each OBProxy with its clusters: OBProxy first
+  const archiveCard = await startMigration('archive_2024', 'archive_2024');
+  await waitForResponse('/moveout status', (text) => text.includes('obproxy_history'));
+  await controls.runConsoleActions('move-proxy-out/hz/obproxy_history');
+  await waitForCardAction(ada, 'summary', archiveCard, PATIENT);
+  await controls.runConsoleActions('take-over-proxy/sh/obproxy_history');
 
   // 5. Migrate the other clusters
   const form = await selectAllClusters(ada);
@@ -89,18 +93,17 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 3. Resolve the follow-ups, here for all requests at once
-  const cardsWithBackups = [...proxyCards.slice(0, 1), card];
+  const cardsWithBackups = [ordersCard, card];
   for (const requestCard of cardsWithBackups) await confirmFollowUps(ada, requestCard, 'backup-check');
   await waitForResponse('/moveout status hz', (text) => text.includes('Backup & Recovery'));
   const backupActions = ['set-up-backups/sh/billing:1010'];
-  expect(await controls.listConsoleActions()).toEqual(backupActions);
+  const actionIds = await controls.listConsoleActions();
+  expect(actionIds.filter((id) => id.startsWith('set-up-backups/'))).toEqual(backupActions);
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
-  for (const requestCard of [firstCard, ...proxyCards, card]) await confirmCredentialImport(ada, requestCard);
-  for (const proxyCard of proxyCards) {
-    expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
-    await confirmFollowUps(ada, proxyCard, 'obproxy-takeover');
+  for (const requestCard of [firstCard, ordersCard, archiveCard, card]) {
+    await confirmCredentialImport(ada, requestCard);
   }
 
   // 6. Shut the old OCP down

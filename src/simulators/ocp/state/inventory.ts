@@ -19,6 +19,8 @@ const inventorySchema = z.looseObject({
     .string()
     .regex(/^\d+\.\d+\.\d+$/, 'Expected a version such as 4.3.5')
     .optional(),
+  /** If true, users type the passwords. Otherwise, the demo acts as if a password command printed them. */
+  asksForPasswords: z.boolean().optional(),
   clusters: z.array(
     simulatedClusterSchema.extend({ obClusterId: z.int(), type: z.string(), status: z.string() }),
   ),
