@@ -96,7 +96,6 @@ const EMPTY_OCP: DecommissionReport = {
   ocp: 'hz',
   verdict: 'yes',
   remaining: listRemainingResources([], { proxies: [], arbitration: [], hosts: [] }),
-  proxyGroups: [],
   isArbitrationUnknown: false,
   unsettledRequests: [],
   strayClusters: [],
@@ -113,7 +112,6 @@ const ORDERS_PROXY = { name: 'odp-orders', serves: ['orders:1002'] };
 const BUSY_OCP: DecommissionReport = {
   ...EMPTY_OCP,
   verdict: 'no',
-  proxyGroups: [{ proxies: [ORDERS_PROXY], migrations: [['orders:1003', 'orders:1002']], omitted: [] }],
   remaining: {
     clusters: [
       ORDERS_CLUSTER,
@@ -163,25 +161,18 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
   'unusual OBProxies': {
     ...EMPTY_OCP,
     verdict: 'no',
-    proxyGroups: [
-      {
-        proxies: [ORDERS_PROXY, { ...ORDERS_PROXY, name: 'odp-reports' }],
-        migrations: [['orders:1002']],
-        omitted: [],
-      },
-      { proxies: [{ name: 'odp-meta', serves: ['ocp_meta:1'] }], migrations: [], omitted: ['ocp_meta:1'] },
-      { proxies: [{ name: 'odp-old', serves: [], areLinksUnknown: true }], migrations: [], omitted: [] },
-    ],
+    remaining: {
+      ...EMPTY_OCP.remaining,
+      clusters: BUSY_OCP.remaining.clusters,
+      proxies: [
+        { name: 'odp-pay', serves: [PAYMENTS] },
+        { name: 'odp-meta', serves: ['ocp_meta:1'] },
+        { name: 'odp-old', serves: [], areLinksUnknown: true },
+      ],
+    },
   },
   large: {
     ...BUSY_OCP,
-    proxyGroups: [
-      {
-        proxies: [ORDERS_PROXY],
-        migrations: Array.from({ length: 120 }, (_, index) => [`${'x'.repeat(60)}:${index}`]),
-        omitted: [],
-      },
-    ],
     unsettledRequests: LARGE_REQUESTS,
   },
 }).map(([name, report]) => ({

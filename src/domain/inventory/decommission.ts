@@ -14,10 +14,9 @@ import { includesFollowUp } from '../follow-up/follow-up.ts';
 import { holdsAnyLock, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { OcpResources } from './ocp-resources.ts';
-import type { ProxyGroup } from './proxy-group.ts';
 
 /**
- * Lists what an OCP still manages, in the order in which it must be removed.
+ * Lists what an OCP still manages.
  *
  * @param listed The OCP's cluster list.
  * @param formerClusters Clusters that may have run on its hosts before. Those in another OCP have their `status`.
@@ -39,7 +38,6 @@ export function listRemainingResources(
   );
   const isIdle = (host: OcpResources['hosts'][number]) => listHostedClusters(host).length === 0;
   return {
-    /** OBProxy clusters must move first, or two OCPs would manage their hosts. */
     proxies,
     arbitration,
     clusters,
@@ -118,7 +116,6 @@ export interface DecommissionAssessment {
   /** `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster. */
   readonly verdict: 'yes' | 'one-cluster-left' | 'check-clusters' | 'no';
   readonly remaining: RemainingResources;
-  readonly proxyGroups: readonly ProxyGroup[];
   readonly isArbitrationUnknown: boolean;
   /** The requests with this OCP as their source or target that are open or have a follow-up. */
   readonly unsettledRequests: readonly MigrationRequest[];

@@ -6,7 +6,6 @@ import {
   findStrayClusters,
   listRemainingResources,
 } from '../../domain/inventory/decommission.ts';
-import { groupByProxy } from '../../domain/inventory/proxy-group.ts';
 import { partitionByEligibility } from '../../domain/inventory/selection.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import type { Snapshot } from '../../domain/observation/snapshot.ts';
@@ -42,7 +41,6 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   const facts = {
     ocp: ocp.name,
     remaining,
-    proxyGroups: groupByProxy(remaining.clusters, resources),
     isArbitrationUnknown: resources.arbitration === undefined,
     unsettledRequests: active.filter(
       (request) => !isSettled(request) && [request.spec.source, request.spec.target].includes(ocp.name),

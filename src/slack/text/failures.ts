@@ -107,7 +107,7 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'standbys-unknown':
       return `Moveout cannot check whether ${ocp} still manages the ${selectPlural(cause.standbys.length, 'standby', 'standbys')} ${list(cause.standbys)}.`;
     case 'proxy-on-hosts':
-      return `OBProxy ${name(cause.proxy)} runs on the hosts of ${cluster}. It must move out first. Before you move it, run ${name(`/moveout status ${cause.ocp}`)} for the steps that keep its clusters together.`;
+      return `OBProxy ${name(cause.proxy)} runs on the hosts of ${cluster}, and this request does not plan its move-out. Leave it in ${ocp}, and submit a new request.`;
     case 'name-conflict':
       return `${ocp} already manages a different cluster with the same name and ID as ${cluster}.`;
     case 'services-unreported':

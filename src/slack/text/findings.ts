@@ -31,7 +31,7 @@ export function formatWarnings({ spec }: RequestView, maxNames?: number): string
   });
   const emptyTarget = spec.isTargetEmpty && spec.target;
   return compact([
-    spec.keepClusterInfo !== true && formatProxyWarning(clusters),
+    spec.keepClusterInfo !== true && formatProxyWarning(spec),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
     emptyTarget &&
       `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
@@ -118,11 +118,12 @@ export function formatScopes(keys: readonly string[], max?: number): string {
   );
 }
 
-function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefined {
-  const proxies = listLinkedProxies(clusters);
+/** Warns about OBProxies that Moveout cannot watch. */
+function formatProxyWarning({ migrations, hasUnwatchedProxy }: RequestSpec): string | undefined {
+  const proxies = listLinkedProxies(migrations.flat());
   if (proxies === undefined)
     return 'OCP did not report the linked OBProxies. Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first.';
-  if (proxies.length === 0) return undefined;
+  if (!hasUnwatchedProxy || proxies.length === 0) return undefined;
   return `Applications that connect through OBProxy ${formatNames([...new Set(proxies)])} may lose their connection unless the OBProxy is moved out first.`;
 }
 

@@ -44,6 +44,12 @@ export function formatClusters(
   );
 }
 
+/** Joins the names of OBProxies after their noun, such as ``OBProxy `odp` ``. */
+export function formatProxies(proxies: readonly { readonly name: string }[], max = MAX_LIST_LENGTH): string {
+  const names = proxies.map(({ name }) => name);
+  return `${selectPlural(names.length, 'OBProxy', 'OBProxies')} ${formatNames(names, max)}`;
+}
+
 /** Joins the names of OCPs: `OCP hz and OCP sh`. */
 export function formatOcps(names: readonly string[]): string {
   return joinItems(names.map((name) => `OCP ${name}`));

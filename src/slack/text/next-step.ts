@@ -12,6 +12,9 @@ export const DELETE_WARNING = '*Never click Delete on the cluster: it destroys t
 /** Replaces {@link DELETE_WARNING} for a record that an unfinished takeover may have left. */
 export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
 
+/** Replaces any advice to move out an OBProxy through which the source may reach its own data. */
+export const METADATA_PROXY_ADVICE = "Follow the runbook's procedure for the metadata cluster's OBProxy.";
+
 /** Formats what to do, after the one label that agrees with the icon of `severity`. Each step is a sentence. */
 export function formatNextStep(severity: Severity, steps: TextParts): string {
   return compact([severity === 'critical' ? '*Act now:*' : '*Next step:*', ...steps]).join(' ');

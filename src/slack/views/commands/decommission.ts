@@ -9,11 +9,11 @@ import { buildSection, buildSections, type MessageContent } from '../../text/blo
 import { formatStaleRecordAdvice } from '../../text/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatOcpLink } from '../../text/links.ts';
-import { formatNames, formatOcps, joinItems, selectPlural } from '../../text/lists.ts';
+import { formatNames, formatOcps, formatProxies, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact, formatCode, formatPlainName } from '../../text/mrkdwn.ts';
+import { METADATA_PROXY_ADVICE } from '../../text/next-step.ts';
 import type { ViewContext } from '../../text/view-context.ts';
 import { renderFollowUps } from './follow-ups.ts';
-import { formatProxyStep } from './proxy-step.ts';
 import { formatListLine, type ListedRequest, sortByUrgency } from './request-list.ts';
 
 /** An assessment, with what is needed to render it. */
@@ -51,7 +51,7 @@ function describeVerdict({
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `OCP ${ocp} cannot be shut down yet${doubts && `, and ${doubts}`}`,
-      detail: `${doubts && `${STRAY_ADVICE} `}If an OBProxy has just moved out, first migrate its clusters and take it over. Then complete these steps in order.`,
+      detail: `${doubts && `${STRAY_ADVICE} `}Complete these steps in order.`,
     };
   if (verdict === 'check-clusters')
     return {
@@ -102,17 +102,14 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   const preparations = formatPreparations(report).map((text) => `${++stepNumber}. ${text}`);
   blocks.push(...buildSections(preparations, { maxBlocks: 15 }));
   const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
-  const proxied = report.proxyGroups.flatMap(({ migrations }) => migrations.flat());
-  const keys = clusters
-    .map(getClusterKey)
-    .filter((key) => !suspected.includes(key) && !proxied.includes(key));
-  const proxyAdvice =
-    proxied.length > 0 ? ' Finish the OBProxy steps first, or the button also selects their clusters.' : '';
+  const keys = clusters.map(getClusterKey).filter((key) => !suspected.includes(key));
   if (keys.length > 0)
     blocks.push({
-      ...buildSection(`${++stepNumber}. Migrate ${formatNames(keys)}.${proxyAdvice}`),
+      ...buildSection(`${++stepNumber}. Migrate ${formatNames(keys)}.`),
       ...(selectAllButton && { accessory: selectAllButton }),
     });
+  const proxySteps = formatProxySteps(report, suspected).map((text) => `${++stepNumber}. ${text}`);
+  blocks.push(...buildSections(proxySteps, { maxBlocks: 2 }));
   if (suspected.length > 0)
     blocks.push(
       buildSection(
@@ -122,12 +119,32 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   return blocks;
 }
 
-/** Formats the steps that come before the migration of the clusters without an OBProxy. */
+/** Formats the steps for the remaining OBProxies. `suspected` has the keys of the suspected metadata clusters. */
+function formatProxySteps({ ocp, remaining }: DecommissionReport, suspected: readonly string[]): string[] {
+  const keys = remaining.clusters.map(getClusterKey);
+  const ofMetadata = remaining.proxies.filter(({ serves }) => serves.some((key) => suspected.includes(key)));
+  const others = remaining.proxies.filter((proxy) => !ofMetadata.includes(proxy));
+  const unknown = others.filter(({ areLinksUnknown }) => areLinksUnknown);
+  const inUse = others.filter(({ serves }) => serves.some((key) => keys.includes(key)));
+  const ready = others.filter((proxy) => !unknown.includes(proxy) && !inUse.includes(proxy));
+
+  return compact([
+    inUse.length > 0 &&
+      `Move ${formatProxies(inUse)} only when Moveout asks for it. Request the migration of the linked clusters first.`,
+    unknown.length > 0 &&
+      `Look up the clusters of ${formatProxies(unknown)} under OBProxy, because OCP ${ocp} did not report them. Request their migration before you move an OBProxy.`,
+    ready.length > 0 &&
+      `Move ${formatProxies(ready)} to the new OCP in a quiet hour, because the takeover can interrupt connections. No linked cluster is left in OCP ${ocp}. *Do not restart an OBProxy between its move-out and its takeover.*`,
+    ofMetadata.length > 0 &&
+      `OCP ${ocp} may reach its own data through ${formatProxies(ofMetadata)}. ${METADATA_PROXY_ADVICE}`,
+  ]);
+}
+
+/** Formats the steps that come before the migration of the clusters. */
 function formatPreparations({
   consoles = {},
   ocp,
   remaining,
-  proxyGroups,
   hasSkippedRecords,
   isArbitrationUnknown,
   unsettledRequests,
@@ -148,7 +165,6 @@ function formatPreparations({
       (address) =>
         `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In ${link}, open Arbitration Service.`,
     ),
-    ...proxyGroups.map((group) => formatProxyStep(ocp, group, { consoles })),
   ]);
 }
 
@@ -168,7 +184,7 @@ function renderFinalChecks({ ocp, isArbitrationUnknown }: DecommissionReport): K
   const lines = compact([
     '*First check what Moveout cannot see*',
     isArbitrationUnknown && `• Move any service that OCP ${ocp} lists under Arbitration Service.`,
-    '• Take over any OBProxy that has moved out. In its new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
+    '• Take over any OBProxy that moved out before its clusters were requested. In its new OCP, open or create an OBProxy cluster and click Take over OBProxy.',
     `• Update any script or data pipeline that calls OCP ${ocp}.`,
     `• Make sure that no encrypted tenant reaches its key service through OCP ${ocp}.`,
     `Then stop OCP ${ocp} for at least a day before you uninstall it.`,

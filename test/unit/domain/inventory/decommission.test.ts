@@ -14,7 +14,6 @@ import { splitList, testRule } from '../../../fixtures/rule-table.ts';
 const NO_RESOURCES = parseResources('', '');
 const EMPTY = {
   ocp: 'hz',
-  proxyGroups: [],
   isArbitrationUnknown: false,
   unsettledRequests: [],
   strayClusters: [],

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
-import { groupByProxy } from '../../../../src/domain/inventory/proxy-group.ts';
 import {
   groupWithStandbys,
   orderMigrations,
@@ -70,20 +69,6 @@ testRule(
     'locked+a | locked+a locked',
     'ocp_meta+a | ocp_meta+a suspected-metadata',
     's+ocp_meta, monitor | s+ocp_meta suspected-metadata, monitor suspected-metadata',
-  ],
-);
-
-testRule(
-  'groups OBProxies with the clusters that they serve or run next to',
-  (hosts, served) =>
-    groupByProxy(parseClusters('c, s+b, a, t+ocp_meta'), parseResources(hosts, served)).map(
-      ({ proxies, migrations, omitted }) =>
-        `${proxies.map(({ name }) => name)} [${migrations.join(' ')}] omits [${omitted}]`,
-    ),
-  [
-    'c odp1 | a ocp_meta, b | odp0 [a:1] omits [ocp_meta:1], odp1 [s:1,b:1 c:1] omits []',
-    '| a ocp_meta, c ocp_meta | odp0 [a:1] omits [ocp_meta:1], odp1 [c:1] omits [ocp_meta:1]',
-    '| a, b, s a | odp0,odp1,odp2 [a:1 s:1,b:1] omits []',
   ],
 );
 

@@ -137,37 +137,3 @@ it.each([
   expect(report.verdict).toBe(verdict);
   expect(report.remaining.staleRecords).toHaveLength(staleCount);
 });
-
-const buildCluster = (name: string): ClusterSummary => ({ ...ORDERS_CLUSTER, name, obClusterId: 1 });
-/** Each string has the keys of the clusters that one OBProxy serves. */
-const buildProxies = (...links: string[]) =>
-  links.map((keys, index) => ({ name: `odp${index}`, serves: keys.split(' ') }));
-
-/** Lists the arguments of the commands that request a migration. */
-async function listCommands(scenario: OcpScenario): Promise<string[]> {
-  const { blocks } = renderDecommissionReport(await loadReport(scenario));
-  return JSON.stringify(blocks).match(/(?<=`\/moveout )[^`]+:\d+(?=`)/g) ?? [];
-}
-
-it.each<[string, OcpScenario, string[]]>([
-  ['gives each OBProxy its own request', { proxies: buildProxies('c:1 a:1', 'b:1') }, ['a:1 c:1', 'b:1']],
-  ['has no request for an OBProxy whose clusters have left', { proxies: buildProxies('gone:1') }, []],
-])('the checklist %s', async (_, scenario, commands) => {
-  const clusters = ['a', 'b', 'c'].map(buildCluster);
-  expect(await listCommands({ clusters, ...scenario })).toEqual(commands);
-});
-
-it.each([
-  [50, 3, 1],
-  [51, 3, 2],
-  [50, 60, 2],
-])(
-  'names all %i clusters of an OBProxy, with %i characters each, in %i commands',
-  async (count, length, commandCount) => {
-    const names = Array.from({ length: count }, (_, index) => `c${index}`.padEnd(length, 'x'));
-    const keys = names.map((name) => `${name}:1`).join(' ');
-    const commands = await listCommands({ clusters: names.map(buildCluster), proxies: buildProxies(keys) });
-    expect(commands).toHaveLength(commandCount);
-    expect(commands.join(' ')).toBe(keys);
-  },
-);
