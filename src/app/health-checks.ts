@@ -137,7 +137,7 @@ export async function assertNoStalledRequests(
     });
   const results = followUps
     .filter(({ isAlerting }) => isAlerting)
-    .map(({ request, kind, cluster }) => `${request}: ${kind} (${cluster})`);
+    .map(({ request, kind, cluster, proxy }) => `${request}: ${kind} (${cluster ?? proxy})`);
   const faults = [...damagedFiles, ...alerting, ...results];
   if (faults.length > 0) throw new CheckFailedError(faults.join('\n'));
 }

@@ -4,6 +4,7 @@ import { CLUSTER_SCOPE } from '../../src/domain/backup/backup-scope.ts';
 import type { StrategyState, StrategyStates } from '../../src/domain/backup/strategy-state.ts';
 import type { ClusterCheck } from '../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
+import type { ProxySpec } from '../../src/domain/cluster/proxy.ts';
 import type { RequestEvent, RequestSpec } from '../../src/domain/events/events.ts';
 import type { Failure } from '../../src/domain/failure/failure.ts';
 import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
@@ -14,6 +15,7 @@ import type { Pause, RequestPhase } from '../../src/domain/status/status.ts';
 import type { RequestView } from '../../src/slack/text/view-context.ts';
 import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, PAYMENTS } from '../fixtures/requests.ts';
 import { createSnapshotView } from '../support/memory-thread.ts';
+import { askForMoveOut, buildProxy, seeProxiesGone, seeProxyTakeover } from './proxies.ts';
 import { Story } from './story.ts';
 
 /** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names, half of them Chinese. */
@@ -64,6 +66,8 @@ interface CardScenario {
   readonly spec?: Partial<RequestSpec>;
   /** The state needs a queued migration, so a request with only one gets a second. */
   readonly needsQueue?: true;
+  /** How each of its OBProxies differs from one that serves all of its clusters and moves first. */
+  readonly proxies?: readonly Partial<ProxySpec>[];
   /** The target runs V4.3.5. */
   readonly needsFirstBackup?: true;
 }
@@ -309,17 +313,38 @@ export const PROBLEM_SCENARIOS = {
   'problem-internal-error': (story) => movingOut(story).observeRequest({ hasInternalError: true }),
 } as const satisfies Record<`problem-${ProblemCode}`, CardScenario | Tell>;
 
+const PROXY_FIRST = { order: 'proxy-first' } as const;
+const CLUSTERS_FIRST = { order: 'clusters-first' } as const;
+const THREE_PROXIES: Partial<ProxySpec>[] = [
+  CLUSTERS_FIRST,
+  { ...CLUSTERS_FIRST, name: 'obproxy_web', serves: ['search:1090'] },
+  { ...CLUSTERS_FIRST, name: 'obproxy_ocp', serves: ['ocp_meta:1'], metadataClusters: ['ocp_meta:1'] },
+];
+const proxyAwaited = (story: Story) => askForMoveOut(story.approve());
+const proxyOut = (story: Story) => seeProxiesGone(proxyAwaited(story));
+
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
   'follow-up-unmanaged': { tell: migrated, spec: NO_TARGET },
   'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
-  'follow-up-obproxy-takeover': { tell: migrated, spec: { connectionMode: 'proxy' } },
+  'follow-up-obproxy-takeover': { tell: migrated, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
     spec: NO_TARGET,
     tell: (story) => migrated(story).closeFollowUps('', 'unmanaged'),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
+  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], tell: proxyAwaited },
+  'follow-up-obproxy-out': {
+    proxies: [PROXY_FIRST],
+    tell: (story) => proxyOut(story).moveOut().run('takeover'),
+  },
+  'follow-up-obproxy-unmanaged': { proxies: [PROXY_FIRST], tell: (story) => proxyOut(story).migrateRest() },
+  'follow-up-obproxy-mismatch': {
+    proxies: [PROXY_FIRST],
+    tell: (story) => seeProxyTakeover(proxyOut(story).migrateRest(), 1),
+  },
+  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, tell: migrated },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
   'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },
@@ -357,6 +382,34 @@ const UNUSUAL_SPEC: Partial<RequestSpec> = {
 };
 
 const OTHER_SCENARIOS = {
+  'obproxy-approval': {
+    proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
+    tell: (story) => story,
+  },
+  'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
+  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], tell: rolledBack },
+  'obproxy-wait-paused': {
+    proxies: [PROXY_FIRST],
+    tell: (story) => proxyAwaited(story).add({ type: 'paused' }),
+  },
+  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], tell: (story) => cancel(proxyAwaited(story)) },
+  'obproxy-out-canceled': { proxies: [PROXY_FIRST], tell: (story) => cancel(proxyOut(story)) },
+  'obproxy-out-stalled': {
+    proxies: [PROXY_FIRST],
+    tell: (story) => failTask(proxyOut(story).start().run('move-out'), {}),
+  },
+  'obproxy-out-overnight': {
+    proxies: [{ serves: ['search:1090'] }],
+    tell: (story) =>
+      proxyOut(story)
+        .migrateRest()
+        .wait(12 * 60),
+  },
+  'obproxy-out-unwatched': {
+    proxies: [PROXY_FIRST],
+    spec: NO_TARGET,
+    tell: (story) => proxyOut(story).migrateRest().closeFollowUps('', 'unmanaged'),
+  },
   'backups-task-running': (story) => stallOnBackups(story, { pay: { kind: 'task-running', taskId: 77 } }),
   'backups-task-failed': (story) =>
     stallOnBackups(story, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
@@ -450,7 +503,7 @@ const OTHER_SCENARIOS = {
   },
   'obproxy-still-listed': {
     tell: (story) => story.approve().migrate(),
-    spec: { connectionMode: 'direct', migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
+    spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
   },
   'paused-before-canary': {
     needsQueue: true,
@@ -662,6 +715,7 @@ export function buildFixture(
     ...EXAMPLE_SPEC,
     reason: 'Change 4812: retire OCP hz',
     migrations,
+    proxies: scenario.proxies?.map((proxy) => buildProxy(migrations, proxy)),
     ...scenario.spec,
     ...overrides,
   };

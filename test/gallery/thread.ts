@@ -13,6 +13,12 @@ import {
   formatCredentialComment,
   formatCredentialThreadIntro,
 } from '../../src/slack/views/thread/direct-messages.ts';
+import {
+  formatFinishedMoveOut,
+  formatProxyAllClear,
+  formatWithdrawal,
+  formatWithdrawnMoveOut,
+} from '../../src/slack/views/thread/proxy-messages.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import {
   formatChecklist,
@@ -26,6 +32,9 @@ import { nameSamples, type Sample } from './sample.ts';
 /** The threads that the snapshot has in full. */
 const SHOWN = [
   'scheduled (single)',
+  'follow-up-obproxy-requested (single)',
+  'obproxy-out-stalled (single)',
+  'obproxy-out-overnight (single)',
   'running (batch)',
   'completed (single)',
   'incomplete (batch)',
@@ -91,6 +100,8 @@ const threads = await Promise.all(
     .map(renderThread),
 );
 const stalled = buildFixture('problem-task-failed').view;
+const withProxy = buildFixture('obproxy-wait-paused').view;
+const { proxies } = withProxy.status;
 const { spec } = buildFixture('running').request;
 
 /** The samples of the thread and of direct messages. */
@@ -101,6 +112,10 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     .flatMap(renderAlerts),
   ...nameSamples({
     'all-clear': formatAllClear(stalled, stalled.status.clusters).text,
+    'all-clear for an OBProxy': formatProxyAllClear(proxies, withProxy).text,
+    'a finished OBProxy move-out': formatFinishedMoveOut(proxies, withProxy).text,
+    'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
+    'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, withProxy).text,
     'a closed alert': formatClosedAlert(formatAlertSummary(stalled, stalled.status.problems[0]), 'resolved')
       .text,
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),

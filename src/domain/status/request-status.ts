@@ -26,6 +26,7 @@ import type { RequestObservations, StatusContext } from './observations.ts';
 import { findStall, listMigrationProblems, type Problem } from './problem.ts';
 import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
+import { isAboutProxy, listClusterResults } from './proxy-status.ts';
 import { deriveRecoveryStatus, isOverride } from './recovery-status.ts';
 import {
   type ClusterStatus,
@@ -225,10 +226,14 @@ export function findMainProblem({
   );
 }
 
-/** Returns the main problem, unless a follow-up is more severe. */
+/** Returns the main problem, unless a cluster's follow-up is more severe. */
 export function findHeadlineProblem(status: RequestStatus): Problem | undefined {
   const problem = findMainProblem(status);
-  return problem && getProblemSeverity(problem, status) === status.severity ? problem : undefined;
+  if (problem === undefined || getProblemSeverity(problem, status) === status.severity) return problem;
+
+  // An OBProxy's takeover waits for its clusters, so their problem remains the thing to fix.
+  const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
+  return getFollowUpSeverity({ ...status, followUps }) === 'critical' ? undefined : problem;
 }
 
 /** Returns the severity of the most urgent follow-up. */
@@ -305,7 +310,7 @@ function isPauseAlerting({
   pause,
   unapprovedResults,
 }: Pick<RequestStatus, 'pause' | 'unapprovedResults'>): boolean {
-  if (pause?.reason === 'unapproved-result') return unapprovedResults.length > 0;
+  if (pause?.reason === 'unapproved-result') return listClusterResults({ unapprovedResults }).length > 0;
   return pause?.reason === 'downtime' || pause?.reason === 'after-failure';
 }
 

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { needsReason } from '../../domain/follow-up/follow-up-rules.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
@@ -17,7 +18,7 @@ import {
 import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
 import { type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
-import { getSelectedValues, getTextValue } from '../modals/view-state.ts';
+import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
 import { buildModal } from '../text/blocks.ts';
 import { formatDenial } from '../text/errors.ts';
 import { formatChannel } from '../text/mrkdwn.ts';
@@ -34,6 +35,7 @@ import {
   KINDS_BLOCK_ID,
   NOTHING_SELECTED,
   OVERRIDE_REASON_REQUIRED,
+  PROXIES_BLOCK_ID,
   renderClosingInputs,
 } from '../views/modals/follow-up-confirmation.ts';
 import { recheckFollowUps } from './request-list.ts';
@@ -88,12 +90,7 @@ export async function prepareClosing(
 
   const blocks = [...renderConfirmation(kind, view), ...renderClosingInputs(view)];
   return renderConfirmationModal({ header, decision }, blocks, async (state) => {
-    const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
-    const clusters = state[CLUSTERS_BLOCK_ID] && getSelectedValues(state, CLUSTERS_BLOCK_ID);
-    const isSelected = (key?: string) => key === undefined || (clusters?.includes(key) ?? true);
-    const followUps = view.status.followUps.filter(
-      (followUp) => kinds.includes(followUp.kind) && isSelected(followUp.cluster),
-    );
+    const followUps = selectFollowUps(view.status.followUps, state);
     if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
     const reason = getTextValue(state, REASON_BLOCK_ID).trim();
     if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec)))
@@ -101,6 +98,21 @@ export async function prepareClosing(
     const denial = await recordDecision(slack, { ...decision, followUps, reason });
     return denial ?? { text: FOLLOW_UPS_CLOSED };
   });
+}
+
+/** Returns the follow-ups that a user has selected in the Close Follow-Ups modal. */
+export function selectFollowUps(followUps: readonly FollowUp[], state: ViewState): FollowUp[] {
+  const kinds = getSelectedValues(state, KINDS_BLOCK_ID);
+  // The modal has a select only where there is a choice.
+  const isSelected = (blockId: string, value: string | undefined) =>
+    value === undefined || state[blockId] === undefined || getSelectedValues(state, blockId).includes(value);
+
+  return followUps.filter(
+    (followUp) =>
+      kinds.includes(followUp.kind) &&
+      isSelected(CLUSTERS_BLOCK_ID, followUp.cluster) &&
+      isSelected(PROXIES_BLOCK_ID, followUp.proxy),
+  );
 }
 
 /**

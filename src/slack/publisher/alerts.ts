@@ -1,4 +1,4 @@
-/** Lists what a request has to alert about now. `alert-lifecycle.ts` treats all alerts alike. */
+/** Lists a request's open alerts. Those about its OBProxies are in `proxy-alerts.ts`. */
 
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isAboutLocation } from '../../domain/follow-up/follow-up-rules.ts';
@@ -8,6 +8,7 @@ import { getResultKey } from '../../domain/request/unapproved-results.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { isBriefOutage } from '../../domain/status/problem-rules.ts';
+import { listClusterResults } from '../../domain/status/proxy-status.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import {
   isManagedTwice,
@@ -54,7 +55,8 @@ export const PUBLISHER_KEY = 'publisher';
 
 /** Lists the open alerts of a request: its problems, the most severe first, its unapproved results and its pause. */
 export function listAlerts(request: MigrationRequest, view: RequestView, admins: readonly string[]): Alert[] {
-  const { phase, pause, problems, unapprovedResults } = view.status;
+  const { phase, pause, problems } = view.status;
+  const unapprovedResults = listClusterResults(view.status);
   // The alert about a result also announces the pause that it causes.
   const isPauseExplained =
     pause?.reason === 'operator' || (pause?.reason === 'unapproved-result' && unapprovedResults.length > 0);

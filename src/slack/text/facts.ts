@@ -1,9 +1,20 @@
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../domain/events/events.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';
-import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
-import { compact, escapeText, formatCode, truncate } from './mrkdwn.ts';
+import { SEVERITY_ICONS } from './icons.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatOcps,
+  formatProxies,
+  selectPlural,
+} from './lists.ts';
+import { compact, escapeText, truncate } from './mrkdwn.ts';
+import { METADATA_PROXY_ADVICE } from './next-step.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Turns one of OCP's constants, such as `TAKINGOVER`, into `Taking over`. `plain` is for an option's text. */
@@ -107,12 +118,37 @@ export function formatExpectedDuration(view: RequestView): string | undefined {
   ]).join(' ');
 }
 
-/** Names each of a request's OBProxies with its order, one per line. Empty if there is none. */
-export function formatProxyPlan({ proxies = [] }: RequestSpec): string {
-  return proxies
-    .map(
-      ({ name, order }) =>
-        `*OBProxy ${formatCode(name)}* moves out ${order === 'proxy-first' ? 'before' : 'after'} its clusters.`,
-    )
-    .join('\n');
+/** Names a request's OBProxies with their order, and warns about their other clusters, in lines of mrkdwn. Empty if it has none. */
+export function formatProxyPlan(spec: RequestSpec, maxNames?: number): string {
+  const { proxies = [], source, migrations } = spec;
+  const lines = groupBy(proxies, (proxy) => formatProxyOrder(proxy, source)).map(
+    (group) => `*${formatProxies(group, maxNames)}:* ${formatProxyOrder(group[0], source)}`,
+  );
+
+  const requested = migrations.flat().map(getClusterKey);
+  const listOthers = ({ serves, metadataClusters }: ProxySpec) =>
+    serves.filter((key) => !requested.includes(key) && !metadataClusters.includes(key));
+  const shared = proxies.filter((proxy) => listOthers(proxy).length > 0);
+  for (const group of groupBy(shared, ({ order }) => order)) {
+    const others = formatNames([...new Set(group.flatMap(listOthers))], maxNames);
+    const consequence = group[0].order === 'proxy-first' ? 'stays in no OCP' : `must stay in OCP ${source}`;
+    lines.push(
+      `${SEVERITY_ICONS.warning} ${formatProxies(group, maxNames)} also ${selectPlural(group.length, 'serves', 'serve')} ${others}, outside this request. ${selectPlural(group.length, 'It', 'Each')} ${consequence} until all of its clusters are migrated.`,
+    );
+  }
+  return lines.join('\n');
+}
+
+function formatProxyOrder({ order, metadataClusters }: ProxySpec, source: string): string {
+  const clustersFirst = `The clusters move first, and OCP ${source} keeps their addresses for the applications.`;
+  if (metadataClusters.length > 0) {
+    return compact([
+      order === 'clusters-first' && clustersFirst,
+      `The OBProxy also serves ${formatNames(metadataClusters)}, which may store OCP ${source}'s own data.`,
+      METADATA_PROXY_ADVICE,
+    ]).join(' ');
+  }
+  return order === 'clusters-first'
+    ? `${clustersFirst} Soon afterward, someone must move the OBProxy in the consoles.`
+    : `The OBProxy moves out first. When the migration is approved and due, Moveout asks the requester to do that in OCP ${source}. Someone must take it over right after its clusters.`;
 }

@@ -4,6 +4,7 @@ import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isRoutine } from '../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
+import { isAboutProxy, listAffectedProxies, listClusterResults } from '../../domain/status/proxy-status.ts';
 import {
   findHeadlineProblem,
   getProblemSeverity,
@@ -23,13 +24,24 @@ import {
 import { formatSetback } from './cluster-notes.ts';
 import { formatTime, formatTimeAgo } from './dates.ts';
 import { FOLLOW_UP_STATES } from './follow-up-names.ts';
-import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
+import { formatClusters, formatCount, formatOcps, formatProxies, selectPlural } from './lists.ts';
+import { formatMoveOutHeadline } from './proxies.ts';
 import type { RequestView } from './view-context.ts';
 
 const MAX_HEADLINE_NAMES = 2;
 
 /** Formats a request's headline in mrkdwn, without its icon. */
 export function formatHeadline(view: RequestView): string {
+  const { status } = view;
+  const headline = formatMainHeadline(view);
+
+  // This explains the icon of an open request. A final headline already names its worst follow-up.
+  const unmanagedProxy = status.unapprovedResults.find(isAboutProxy);
+  if (unmanagedProxy === undefined || status.endedAt !== undefined) return headline;
+  return `${headline} · ${formatFollowUpState(unmanagedProxy, status)}`;
+}
+
+function formatMainHeadline(view: RequestView): string {
   const { status } = view;
   const problem = findHeadlineProblem(status);
   // The facts below a headline concern the main problem, so the headline must not be about another cluster.
@@ -92,9 +104,9 @@ function formatOpenHeadline(view: RequestView): string {
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
   if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view);
-  // A critical problem and two managers have their own headlines, so a cluster is unmanaged after its migration.
-  if (status.severity === 'critical')
-    return formatAwaitedTakeover(listMisplacedClusters(status).filter(isUnmanaged));
+  const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
+  if (status.severity === 'critical' && unmanaged.length > 0) return formatAwaitedTakeover(unmanaged);
+  if (status.proxyWait !== undefined) return formatMoveOutHeadline(status.proxyWait.until, view);
   if (phase === 'scheduled' && startsAt !== undefined) {
     const queued = formatHeadlineNames(listClustersInPhase(status, 'queued'));
     return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;
@@ -116,7 +128,7 @@ function formatPauseHeadline({ status }: RequestView): string {
   const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
   if (unmanaged.length > 0) return `Paused: ${formatAwaitedTakeover(unmanaged)}`;
   if (pause?.reason === 'unapproved-result') {
-    const [worst] = status.unapprovedResults;
+    const [worst] = listClusterResults(status);
     return worst === undefined
       ? 'Paused after a problem with a migrated cluster'
       : `Paused: ${formatFollowUpState(worst, status)}`;
@@ -137,14 +149,19 @@ function formatFinalHeadline(view: RequestView): string {
   const worst = status.followUps.find(({ cluster }) => !awaitingTakeover.some(({ key }) => key === cluster));
   if (worst === undefined || isRoutine(worst)) return outcome;
   // The outcome already names a single cluster.
-  return `${outcome} · ${status.clusters.length === 1 ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
+  const isNamed = status.clusters.length === 1 && !isAboutProxy(worst);
+  return `${outcome} · ${isNamed ? FOLLOW_UP_STATES[worst.kind] : formatFollowUpState(worst, status)}`;
 }
 
 /** Says what is missing, and in which clusters, such as `backups are off for 10 clusters`. */
 export function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
-  // Moveout may not know which clusters an OBProxy serves.
-  if (worst.cluster === undefined) return FOLLOW_UP_STATES[worst.kind];
   const sameKind = status.followUps.filter(({ kind }) => kind === worst.kind);
+  if (isAboutProxy(worst)) {
+    const names = formatProxies(listAffectedProxies(status, sameKind), MAX_HEADLINE_NAMES);
+    return `${names} ${selectPlural(sameKind.length, 'is', 'are')} ${FOLLOW_UP_STATES[worst.kind]}`;
+  }
+
+  if (worst.cluster === undefined) return FOLLOW_UP_STATES[worst.kind];
   return `${FOLLOW_UP_STATES[worst.kind]} for ${formatHeadlineNames(listAffectedClusters(status, sameKind))}`;
 }
 

@@ -21,7 +21,15 @@ export const PHASE_ICONS = {
   expired: '⌛',
 } as const satisfies Record<RequestPhase, string>;
 
+/** Marks the planned wait for an OBProxy's move-out. */
+export const PROXY_WAIT_ICON = '👉';
+
 /** Returns the icon for a request's severity, or else for its phase. */
-export function getStatusIcon({ severity, phase }: Pick<RequestStatus, 'severity' | 'phase'>): string {
-  return severity === 'none' ? PHASE_ICONS[phase] : SEVERITY_ICONS[severity];
+export function getStatusIcon({
+  severity,
+  phase,
+  proxyWait,
+}: Pick<RequestStatus, 'severity' | 'phase' | 'proxyWait'>): string {
+  if (severity !== 'none') return SEVERITY_ICONS[severity];
+  return proxyWait === undefined ? PHASE_ICONS[phase] : PROXY_WAIT_ICON;
 }

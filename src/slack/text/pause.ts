@@ -1,6 +1,7 @@
 /** Why a request is paused or will pause, and what to do about it. */
 
 import { hasActiveSchedule } from '../../domain/backup/strategy-state.ts';
+import { listClusterResults } from '../../domain/status/proxy-status.ts';
 import {
   type ClusterStatus,
   listActiveClusters,
@@ -17,6 +18,7 @@ import { formatOcpLink } from './links.ts';
 import { formatClusters, selectPlural } from './lists.ts';
 import { compact, formatMention } from './mrkdwn.ts';
 import { formatNextStep } from './next-step.ts';
+import { formatConnectionTest } from './proxies.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Announces the pause after the canary. */
@@ -33,7 +35,7 @@ export function formatPauseText(view: RequestView): string {
   const urgent = listPlacementFollowUps(view.status);
   const placementSteps = formatFollowUpSteps(
     view,
-    urgent.length > 0 ? urgent : view.status.unapprovedResults,
+    urgent.length > 0 ? urgent : listClusterResults(view.status),
   );
   const nextStep =
     placementSteps.length > 0
@@ -95,7 +97,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   if (pause.reason === 'canary') {
     return {
       summary: 'The request also paused after the first cluster.',
-      check: formatCanaryCheck(clusters, view),
+      check: compact([formatCanaryCheck(clusters, view), formatConnectionTest(clusters, view)]).join(' '),
       decision: `Then click ${resume}.`,
     };
   }
@@ -103,7 +105,10 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   return {
     summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
     cause: lastProblem && `*Last problem:* ${lastProblem}`,
-    check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
+    check: compact([
+      formatConnectionTest(listClustersInPhase({ clusters }, 'rolled-back'), view),
+      `Make sure that the queued clusters will not have the same problem as ${names}.`,
+    ]).join(' '),
     decision: `Then click ${resume}, or choose ${cancel} from the ⋯ menu.`,
   };
 }

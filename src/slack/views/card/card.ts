@@ -6,6 +6,7 @@ import type { RequestSpec } from '../../../domain/events/events.ts';
 import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
+import { isAboutProxy, omitAwaitedMoveOuts } from '../../../domain/status/proxy-status.ts';
 import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
@@ -50,6 +51,7 @@ import { formatManualOwner } from '../../text/next-step.ts';
 import { formatPauseText, formatUpcomingPause } from '../../text/pause.ts';
 import { formatProblem } from '../../text/problems.ts';
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../../text/progress-line.ts';
+import { formatMoveOutRequest } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { renderCardButtons } from './buttons.ts';
 
@@ -110,9 +112,20 @@ function renderFields(fields: readonly Field[]): SectionBlock[] {
 
 function describeRequest(view: RequestView): CardBody {
   const { status } = view;
+  if (status.endedAt !== undefined && findHeadlineProblem(status) === undefined) return describeEnded(view);
+
+  // Applications depend on the OBProxies, so their follow-ups are above the buttons, whatever else the card says.
+  const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
+  return {
+    ...describeMigrations({ ...view, status: { ...status, followUps } }),
+    remarks: formatTasks(view, omitAwaitedMoveOuts(status).filter(isAboutProxy)),
+  };
+}
+
+function describeMigrations(view: RequestView): CardBody {
+  const { status } = view;
   const problem = findHeadlineProblem(status);
   if (problem !== undefined) return describeProblem(problem, view);
-  if (status.endedAt !== undefined) return describeEnded(view);
   if (status.phase === 'awaiting-approval') return describeApproval(view);
   if (status.severity === 'critical' && (status.phase !== 'paused' || status.clusters.some(isManagedTwice)))
     return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatOpenNotes(view)] };
@@ -191,6 +204,12 @@ function formatMigrationOrder({ spec, status }: RequestView): string {
 function describeProgress(view: RequestView): CardBody {
   const { status } = view;
   const notes = [...formatFollowUpSteps(view), ...formatOpenNotes(view)];
+  if (status.proxyWait !== undefined) {
+    return {
+      lines: formatMoveOutRequest(view),
+      notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...notes],
+    };
+  }
   if (hasSeveralMigrations(status))
     return { lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`], notes };
   const unmanagedText =
@@ -239,7 +258,9 @@ function formatTopFollowUps(view: RequestView, format: typeof formatTasks = form
   const { status } = view;
   const candidates =
     listPlacementFollowUps(status).length > 0 ? listPressingFollowUps(status) : status.followUps;
-  const shown = groupFollowUps(candidates).slice(0, MAX_CARD_FOLLOW_UPS).flat();
+  const shown = groupFollowUps(candidates)
+    .filter(([followUp], index) => index < MAX_CARD_FOLLOW_UPS || isAboutProxy(followUp))
+    .flat();
   return [
     ...format(view, shown),
     shown.length < status.followUps.length && 'The thread lists all follow-ups.',

@@ -34,6 +34,7 @@ import {
 import { compact, escapeText, formatMention, type TextParts } from '../../text/mrkdwn.ts';
 import { DELETE_WARNING, formatSteps, listReleaseSteps } from '../../text/next-step.ts';
 import { CANARY_NOTICE } from '../../text/pause.ts';
+import { formatConnectionTest, formatRestartWarning } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 
 /** The block ID of the input in which an approver explains a rejection. */
@@ -42,6 +43,9 @@ export const REASON_BLOCK_ID = 'reason';
 /** The block ID of the checkbox that extends Continue Without Backups to the rest of the request. */
 export const REST_BLOCK_ID = 'rest';
 export const CONFIRMATION_CLOSE_LABEL = 'Go Back';
+
+/** The actions that keep an OBProxy that has moved out waiting for longer. */
+const INTERRUPTIONS: readonly ActionKind[] = ['pause', 'cancel', 'roll-back', 'hand-off'];
 
 /**
  * Renders the body of an action's confirmation, apart from any takeover inputs.
@@ -60,6 +64,7 @@ export function renderConfirmation(
       findActiveStall(view.status)?.code === 'moved-externally' &&
       '⚠️ *Continue only if you know that no other OCP manages the cluster.* Moveout cannot see an OCP that is not in its settings.',
     ...DESCRIPTIONS[kind](view, unreachableOcps),
+    INTERRUPTIONS.includes(kind) && formatRestartWarning(view),
   ]);
   const blocks = buildSections(
     paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
@@ -258,6 +263,7 @@ function describeRollBack(view: RequestView, unreachableOcps: readonly string[])
     active.some(isUnmanaged) &&
       unsavedBackups.length > 0 &&
       `You must check the backups of ${joinItems(unsavedBackups)} manually, because Moveout could not read their settings.`,
+    formatConnectionTest(active, view, 'Afterward, open'),
     formatQueuePause(status),
   ];
 }

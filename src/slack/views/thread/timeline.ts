@@ -1,5 +1,8 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
 
+import { includesFollowUp } from '../../../domain/follow-up/follow-up.ts';
+import { isAboutProxy, listAffectedProxies } from '../../../domain/status/proxy-status.ts';
+import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
 import {
   findSetbackIndex,
   isWatchedCluster,
@@ -19,6 +22,7 @@ import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts'
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from '../../text/lists.ts';
 import { compact, formatMention, type TextParts, toNotificationText } from '../../text/mrkdwn.ts';
 import { formatPauseText } from '../../text/pause.ts';
+import { formatConnectionTest, formatRestartWarning } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
 
@@ -79,7 +83,8 @@ export function formatScheduledStart(view: RequestView, migrationIndex: number, 
   const { done, total } = status.progress;
   if (done === 0) return { text: `${PHASE_ICONS.scheduled} ${start}` };
   const summary = `${done} of ${total} clusters ${selectPlural(done, 'is', 'are')} done, and nothing more can start for now.`;
-  return { text: `${PHASE_ICONS.scheduled} ${formatOperatorMentions(view)} ${summary} ${start}` };
+  const report = `${PHASE_ICONS.scheduled} ${formatOperatorMentions(view)} ${summary} ${start}`;
+  return { text: compact([report, formatRestartWarning(view)]).join('\n') };
 }
 
 /**
@@ -109,6 +114,7 @@ export function formatPauseNotice(view: RequestView, mentions: string): Reply {
   const reply = formatHeadlineReply(view, mentions, [
     ...(clusters.some(isWatchedCluster) ? formatFactLines(clusters) : []),
     formatPauseText(view),
+    formatRestartWarning(view),
   ]);
   return { ...reply, alert: { view } };
 }
@@ -121,7 +127,13 @@ export function formatFinalMessage(view: RequestView): Reply {
   const notMigrated = listClustersInPhase(status, 'not-migrated');
   const isPartial = notMigrated.length > 0 && notMigrated.length < clusters.length;
   const misplaced = listMisplacedClusters(status);
-  return formatHeadlineReply(view, formatOperatorMentions(view, [], decision?.by), [
+
+  // The alert about an OBProxy in no OCP accompanies this message. It mentions everyone, and has the steps.
+  const alerted = status.unapprovedResults.filter(isAboutProxy);
+  const mentions = alerted.length > 0 ? '' : formatOperatorMentions(view, [], decision?.by);
+  const followUps = listPressingFollowUps(status).filter((followUp) => !includesFollowUp(alerted, followUp));
+
+  return formatHeadlineReply(view, mentions, [
     decision && formatDecision(decision, view),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     formatBackupResult(status),
@@ -134,7 +146,9 @@ export function formatFinalMessage(view: RequestView): Reply {
             `*${selectPlural(misplaced.length, 'Cluster', 'Clusters')}:* ${formatClusters(misplaced)}`,
           ...formatFactLines(misplaced),
         ]),
-    ...formatFollowUpSteps(view, listPressingFollowUps(status)),
+    formatConnectionTest(listClustersInPhase(status, 'rolled-back'), view, 'To check the rollback, open'),
+    formatRestartWarning(view, listAffectedProxies(status, alerted)),
+    ...formatFollowUpSteps(view, followUps, getFollowUpSeverity({ ...status, followUps })),
   ]);
 }
 

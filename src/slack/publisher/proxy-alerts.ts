@@ -1,0 +1,107 @@
+/** The alerts about OBProxies. They concern no migration, so they have their own rules for closing. */
+
+import type { RequestEvent } from '../../domain/events/events.ts';
+import { isAboutProxy, listAffectedProxies } from '../../domain/status/proxy-status.ts';
+import type { ProxyStatus } from '../../domain/status/status.ts';
+import type { AlertState } from '../../ports/storage.ts';
+import { compact } from '../text/mrkdwn.ts';
+import { formatMoveOutHeadline } from '../text/proxies.ts';
+import type { RequestView } from '../text/view-context.ts';
+import { formatClosedAlert, formatResultAlert, formatResultHeadline } from '../views/thread/alerts.ts';
+import {
+  formatFinishedMoveOut,
+  formatMoveOutMessage,
+  formatProxyAllClear,
+  formatWithdrawal,
+  formatWithdrawnMoveOut,
+} from '../views/thread/proxy-messages.ts';
+import { formatOperatorMentions } from '../views/thread/timeline.ts';
+import type { AlertUpdate } from './alert-lifecycle.ts';
+import type { Alert } from './alerts.ts';
+
+const UNMANAGED_KEY = 'obproxy';
+/** The start of the wait follows it, so that each wait has its own message. */
+const MOVE_OUT_KEY_PREFIX = 'obproxy-move-out ';
+
+type Closing = Omit<AlertUpdate, 'kind' | 'key'>;
+
+/** Lists the alert about OBProxies in no OCP, and the request for a move-out. Their causes include the OBProxies' names. */
+export function listProxyAlerts(view: RequestView, admins: readonly string[]): Alert[] {
+  return compact([findUnmanagedAlert(view, admins), findMoveOutAlert(view)]);
+}
+
+function findUnmanagedAlert(view: RequestView, admins: readonly string[]): Alert | undefined {
+  const [first, ...others] = view.status.unapprovedResults.filter(isAboutProxy);
+  if (first === undefined) return undefined;
+
+  const results = [first, ...others] as const;
+  return {
+    key: UNMANAGED_KEY,
+    // The end of the request is news even after an alert during a stall, because the takeover is then due.
+    causes: compact([...results.map(({ proxy }) => proxy), view.status.endedAt]),
+    isCritical: true,
+    migrations: [],
+    needsReminders: false,
+    summary: formatResultHeadline(results, view),
+    format: () => formatResultAlert(results, view, formatOperatorMentions(view, admins)),
+  };
+}
+
+function findMoveOutAlert(view: RequestView): Alert | undefined {
+  const { proxyWait } = view.status;
+  if (proxyWait === undefined) return undefined;
+
+  return {
+    key: `${MOVE_OUT_KEY_PREFIX}${proxyWait.since}`,
+    causes: proxyWait.proxies,
+    migrations: [],
+    needsReminders: false,
+    summary: formatMoveOutHeadline(proxyWait.until, { ...view, hasFullDates: true }),
+    format: () => formatMoveOutMessage(proxyWait.until, view),
+  };
+}
+
+/** Plans one of these alerts once its cause is gone; `undefined` if `key` belongs to another alert. */
+export function planClosingProxyAlert(
+  key: string,
+  state: AlertState,
+  { view, events }: { readonly view: RequestView; readonly events: readonly RequestEvent[] },
+): AlertUpdate | undefined {
+  const proxies = view.status.proxies.filter(({ name }) => state.causes.includes(name));
+  if (key === UNMANAGED_KEY) return { kind: 'alert', key, ...closeUnmanagedAlert(proxies, state, view) };
+  if (!key.startsWith(MOVE_OUT_KEY_PREFIX)) return undefined;
+  return { kind: 'alert', key, ...closeMoveOutAlert(proxies, events.slice(state.seenSeq), view) };
+}
+
+function closeMoveOutAlert(
+  proxies: readonly ProxyStatus[],
+  laterEvents: readonly RequestEvent[],
+  view: RequestView,
+): Closing {
+  const next = laterEvents.find(({ type }) => type === 'proxies-left' || type === 'proxy-move-out-requested');
+  const remaining = proxies.filter(({ check }) => !check?.hasLeft);
+  if (next?.type === 'proxies-left' || remaining.length === 0) {
+    return { content: formatFinishedMoveOut(proxies, view) };
+  }
+
+  // An edit notifies no one, so the withdrawal is also posted.
+  return { content: formatWithdrawnMoveOut(proxies), post: formatWithdrawal(remaining, view) };
+}
+
+function closeUnmanagedAlert(proxies: readonly ProxyStatus[], state: AlertState, view: RequestView): Closing {
+  const { status } = view;
+
+  // The paging also stops when the request continues or a takeover begins. Neither makes a restart safe.
+  const isOpen = listAffectedProxies(status, status.followUps).some((proxy) => proxies.includes(proxy));
+  if (isOpen) return { content: formatClosedAlert(state.summary, 'unconfirmed'), state };
+
+  const closedByUser = listAffectedProxies(status, status.closedFollowUps);
+  const takenOver = proxies.filter((proxy) => !closedByUser.includes(proxy));
+  const decision = status.decisions.findLast(
+    ({ seq, followUps }) => seq > state.seenSeq && followUps?.some(isAboutProxy),
+  );
+  return {
+    content: formatClosedAlert(state.summary, decision === undefined ? 'resolved' : { decision, status }),
+    post: takenOver.length > 0 ? formatProxyAllClear(takenOver, view) : undefined,
+  };
+}

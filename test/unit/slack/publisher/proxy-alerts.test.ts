@@ -1,0 +1,119 @@
+import { beforeEach, expect, it } from 'vitest';
+import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
+import { ADA, EXAMPLE_SPEC, GRACE } from '../../../fixtures/requests.ts';
+import { askForMoveOut, buildProxy, seeProxiesGone, seeProxyTakeover } from '../../../gallery/proxies.ts';
+import { Story } from '../../../gallery/story.ts';
+import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/memory-thread.ts';
+
+const MOVE_OUT = { topic: 'proxy-move-out', users: [ADA] };
+const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };
+const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, ADMIN] };
+const ALL_CLEAR = { topic: 'all-clear', users: [ADA, GRACE] };
+
+let story: Story;
+let thread: MemoryThread;
+
+beforeEach(async () => {
+  story = new Story({ ...EXAMPLE_SPEC, proxies: [buildProxy(EXAMPLE_SPEC.migrations)] }, 0).approve();
+  thread = new MemoryThread();
+  await thread.sync(story);
+  askForMoveOut(story);
+});
+
+/** Updates the thread, and lists the new replies whose first line mentions someone. */
+async function publish(): Promise<{ topic: string | undefined; users: string[] }[]> {
+  const previousCount = thread.posts.length;
+  await thread.sync(story);
+  return thread.posts
+    .slice(previousCount)
+    .map(({ topic, text }) => ({
+      topic: topic?.kind,
+      users: text.split('\n')[0]?.match(/(?<=<@)\w+/g) ?? [],
+    }))
+    .filter(({ users }) => users.length > 0);
+}
+
+function countMoveOutMessages(): number {
+  return thread.replies.filter(({ topic }) => topic?.kind === 'proxy-move-out').length;
+}
+
+it('asks only the requester for a move-out, and reminds no one, even in the morning', async () => {
+  expect(await publish()).toEqual([MOVE_OUT]);
+
+  story.wait(13 * 60);
+  expect(await publish()).toEqual([]);
+});
+
+it('edits the request for a move-out without a mention once the OBProxy is gone', async () => {
+  await publish();
+  story.record({ type: 'proxies-left' });
+
+  expect(await publish()).toEqual([]);
+  expect(countMoveOutMessages()).toBe(0);
+});
+
+it.each<{ cause: string; interrupt: () => Story }>([
+  { cause: 'a pause', interrupt: () => story.add({ type: 'paused' }) },
+  { cause: 'a cancellation', interrupt: () => story.add({ type: 'closed', outcome: 'canceled' }) },
+  { cause: 'expiry', interrupt: () => story.add({ type: 'closed', outcome: 'expired' }, 'moveout') },
+  { cause: 'a failed check', interrupt: () => story.stall({ reason: 'blocked' }) },
+  {
+    cause: 'the end of the window',
+    interrupt: () => story.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
+  },
+])('withdraws the request for a move-out after $cause', async ({ interrupt }) => {
+  await publish();
+  interrupt();
+
+  expect(await publish()).toContainEqual(WITHDRAWAL);
+  expect(countMoveOutMessages()).toBe(0);
+});
+
+it('asks anew after a pause, even if the thread has missed the pause', async () => {
+  await publish();
+  askForMoveOut(story.add({ type: 'paused' }).add({ type: 'resumed' }));
+
+  expect(await publish()).toEqual([WITHDRAWAL, MOVE_OUT]);
+  expect(countMoveOutMessages()).toBe(1);
+});
+
+it('mentions everyone once at the end, and gives the all-clear only when all servers are taken over', async () => {
+  seeProxiesGone(story).migrate();
+  expect(await publish()).toEqual([ALERT]);
+
+  seeProxyTakeover(story, 1);
+  expect(await publish()).toEqual([]);
+
+  seeProxyTakeover(story);
+  expect(await publish()).toEqual([ALL_CLEAR]);
+});
+
+it('gives no all-clear for an OBProxy when its stalled request continues, and alerts again at the end', async () => {
+  seeProxiesGone(story).moveOut().stall({ reason: 'unreachable' });
+  expect(await publish()).toContainEqual(ALERT);
+
+  story.choose('retry');
+  expect(await publish()).toEqual([]);
+  story.wait(2);
+  expect(await publish()).toEqual([]);
+
+  story.takeOver().check().record({ type: 'ended', outcome: 'migrated' });
+  expect(await publish()).toEqual([ALERT]);
+});
+
+it("gives no all-clear when a user closes an OBProxy's follow-up", async () => {
+  seeProxiesGone(story).migrate();
+  await publish();
+  story.closeFollowUps('It is retired.');
+
+  expect(await publish()).toEqual([]);
+  expect(thread.getCursor().alerts).toEqual({});
+});
+
+it('keeps the problem that holds an OBProxy up in the headline', () => {
+  seeProxiesGone(story).stall({ reason: 'blocked' });
+  const { status } = createSnapshotView(story.request, story);
+
+  expect(status.severity).toBe('critical');
+  expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
+});
