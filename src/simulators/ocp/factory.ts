@@ -5,7 +5,7 @@ import { JSONFile } from 'lowdb/node';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { PreconditionError } from '../../ports/errors.ts';
 import type { Clock, Logger, PasswordProvider } from '../../ports/runtime.ts';
-import { belongsToCluster } from './operations/clusters.ts';
+import { findSysPassword } from './operations/clusters.ts';
 import { createPanelFactory, type OcpPanelFactory } from './panel-source.ts';
 import { type OcpSimulator, openOcpSimulator } from './simulator.ts';
 import { createExampleInventory } from './state/example-inventory.ts';
@@ -58,10 +58,12 @@ export function createDemoPanelFactory(
 /** Creates a stand-in for MOVEOUT_PASSWORD_COMMAND that returns the passwords from the inventory. */
 function createInventoryPasswordReader(ocps: readonly OcpSimulator[]): PasswordProvider {
   return async (ocp, cluster, user) => {
-    const sysCredential = ocps
-      .flatMap(({ state }) => state().credentials)
-      .find((credential) => credential.tenantName === 'sys' && belongsToCluster(cluster, credential));
-    if (sysCredential !== undefined) return sysCredential.password;
+    const credentials = ocps.flatMap(({ state }) => state().credentials);
+    const rootPassword = findSysPassword(credentials, cluster, 'root');
+    const proxyroPassword = findSysPassword(credentials, cluster, 'proxyro') ?? rootPassword;
+    const password = user === 'root@sys' ? rootPassword : proxyroPassword;
+    if (password !== undefined) return password;
+
     throw new PreconditionError(
       `The inventory has no ${user} password for ${getClusterKey(cluster)} in OCP ${ocp}.`,
     );

@@ -27,6 +27,17 @@ export function listClusterCredentials(
   return credentials.filter((credential) => belongsToCluster(cluster, credential));
 }
 
+/** Finds the password of a user in a cluster's sys tenant. */
+export function findSysPassword(
+  credentials: readonly SimulatedCredential[],
+  cluster: Pick<SimulatedCluster, 'name' | 'obClusterId'>,
+  user: 'root' | 'proxyro',
+): string | undefined {
+  return credentials
+    .filter((credential) => belongsToCluster(cluster, credential))
+    .find(({ tenantName, username }) => tenantName === 'sys' && username === user)?.password;
+}
+
 /** Whether a credential or backup strategy belongs to the cluster. */
 export function belongsToCluster(
   cluster: Pick<SimulatedCluster, 'name' | 'obClusterId'>,
@@ -42,14 +53,14 @@ export function listClusterTenants({ tenants }: SimulatedCluster): NonNullable<S
 /** Describes a cluster as another OCP would find it when connecting to it. */
 export function toRunningCluster(state: OcpSimulatorState, cluster: SimulatedCluster): RunningCluster {
   const hostIds = new Set(toCluster('', cluster, state).hosts.map(({ id }) => id));
-  const sysCredential = listClusterCredentials(state, cluster).find(({ tenantName }) => tenantName === 'sys');
   const primary = state.clusters.find(({ standbyClusters }) =>
     standbyClusters?.some((standby) => matchesStandbyRecord(standby, cluster)),
   );
   return {
     cluster,
     hosts: state.hosts.filter(({ id }) => hostIds.has(id)),
-    rootSysPassword: sysCredential?.password ?? '',
+    rootSysPassword: findSysPassword(state.credentials, cluster, 'root') ?? '',
+    proxyroPassword: findSysPassword(state.credentials, cluster, 'proxyro'),
     primary: primary && { name: primary.name, obClusterId: primary.obClusterId },
   };
 }

@@ -81,9 +81,9 @@ function listOtherServices({ services }: SimulatedHost, name: string): Simulated
   return services.filter((service) => service.name !== name);
 }
 
-/** Marks the cluster as RUNNING, stores its root@sys password, and links a standby to its primary. */
+/** Marks the cluster as RUNNING, stores its sys tenant's passwords, and links a standby to its primary. */
 function completeTakeover({ state, task }: SubtaskContext): SubtaskResult {
-  const { cluster, primary, rootSysPassword: password } = task.subject;
+  const { cluster, primary, rootSysPassword: password, proxyroPassword } = task.subject;
   const { name, obClusterId } = cluster;
   const sysCredential = {
     targetType: 'OB',
@@ -93,13 +93,18 @@ function completeTakeover({ state, task }: SubtaskContext): SubtaskResult {
     username: 'root',
     password,
   };
+  const credentials = [...state.credentials, sysCredential];
+  if (proxyroPassword !== undefined) {
+    credentials.push({ ...sysCredential, username: 'proxyro', password: proxyroPassword });
+  }
+
   const clusters = state.clusters.map((record) =>
     primary !== undefined && getClusterKey(record) === getClusterKey(primary)
       ? { ...record, standbyClusters: [...(record.standbyClusters ?? []), { name, obClusterId }] }
       : record,
   );
   const unmanaged = state.unmanaged.filter((other) => !isSameDatabase(other.cluster, cluster));
-  const next = { ...state, clusters, unmanaged, credentials: [...state.credentials, sysCredential] };
+  const next = { ...state, clusters, unmanaged, credentials };
   return succeedSubtask(
     withCluster(next, task.record.clusterId ?? 0, { status: 'RUNNING' }),
     `${getClusterKey(cluster)} is RUNNING`,

@@ -127,19 +127,29 @@ function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverPar
   if (runningCluster === undefined)
     throw createOcpRejection('preCheckFailed', `No OceanBase cluster responds at ${address}:${port}.`);
   const key = getClusterKey(runningCluster.cluster);
-  const isWrong = (password: string | undefined) =>
-    !state.behavior.takesAnyLogin && password !== runningCluster.rootSysPassword;
-  if (isWrong(rootSysPassword))
+  const checksLogins = !state.behavior.takesAnyLogin;
+  if (checksLogins && rootSysPassword !== runningCluster.rootSysPassword) {
     throw createOcpRejection('wrongPassword', `The password of root@sys is wrong for ${key}.`);
-  // Without a password, OCP tries the default one, which only clusters before OceanBase 4.0 have ("Manage the
-  // proxyro account"). In the simulator, root@sys and proxyro@sys share a password.
-  const usesDefault =
-    proxyroPassword === undefined && /^[1-3]\./.test(runningCluster.cluster.obVersion ?? '');
-  if (!usesDefault && isWrong(proxyroPassword))
+  }
+  if (checksLogins && !acceptsProxyroPassword(runningCluster, proxyroPassword)) {
     throw createOcpRejection('wrongProxyro', `The password of proxyro@sys is wrong for ${key}.`);
+  }
   if (state.clusters.some((record) => !isMovedOut(record) && getClusterKey(record) === key))
     throw createOcpRejection('alreadyExists', `Cluster ${key} to be taken over already exists.`);
   return runningCluster;
+}
+
+function acceptsProxyroPassword(
+  { cluster, rootSysPassword, proxyroPassword }: RunningCluster,
+  sent: string | undefined,
+): boolean {
+  if (proxyroPassword !== undefined) return sent === proxyroPassword;
+
+  // Without a password, OCP tries the default one, which only clusters before OceanBase 4.0 have ("Manage the
+  // proxyro account").
+  if (sent === undefined) return /^[1-3]\./.test(cluster.obVersion ?? '');
+
+  return sent === rootSysPassword;
 }
 
 /**
