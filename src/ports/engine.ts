@@ -12,7 +12,6 @@ import type { MigrationRequest } from '../domain/request/request.ts';
 import type { RequestSecrets } from '../domain/request/secrets.ts';
 import type {
   ClusterRejection,
-  PasswordPrompt,
   PasswordRejection,
   TakeoverPrompts,
 } from '../domain/request/takeover-prompts.ts';
@@ -153,11 +152,9 @@ export interface SecretCheck extends Pick<RequestSpec, 'migrations'> {
 export interface SecretCheckResult extends Pick<RequestSpec, 'migrations'> {
   /** The secrets to submit: the entered ones, and those from MOVEOUT_PASSWORD_COMMAND. */
   readonly secrets: RequestSecrets;
-  /** The password inputs to show next. */
-  readonly passwords: readonly PasswordPrompt[];
   readonly wrongPasswords: readonly PasswordRejection[];
   /** The rejections that no password input can fix. */
   readonly rejections: readonly ClusterRejection[];
-  /** Whether a password was entered that is correct for none of the clusters. */
+  /** Whether the user has entered any of the wrong passwords. */
   readonly hasGuess: boolean;
 }

@@ -16,9 +16,8 @@ afterAll(() => app.stop());
 const { ada, grace } = app;
 
 async function fillAndSubmit(form: ModalDriver) {
-  await form.waitForField(FIELDS.connectionMode);
+  await form.waitForField(FIELDS.proxyroPassword);
   expect(form.hasField(FIELDS.rootPassword)).toBe(false);
-  await form.select(FIELDS.connectionMode, 'direct');
   // The command does not know this password.
   await form.type(FIELDS.proxyroPassword, 'example-sys');
   await fillRequestForm(form);

@@ -5,7 +5,8 @@ import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cl
 import { validateFields } from '../../src/slack/form/fields/fields.ts';
 import { renderHostsField } from '../../src/slack/form/fields/hosts.ts';
 import { OBPROXY_FIELD } from '../../src/slack/form/fields/obproxy.ts';
-import { renderTakeoverFields } from '../../src/slack/form/fields/takeover.ts';
+import { PASSWORDS_FIELD } from '../../src/slack/form/fields/passwords.ts';
+import { renderRecoveryFields } from '../../src/slack/form/fields/takeover.ts';
 import { formatSubmissionError } from '../../src/slack/form/intro.ts';
 import { type FormModel, toRequestPreview } from '../../src/slack/form/model.ts';
 import {
@@ -13,7 +14,7 @@ import {
   formatExistingRequest,
   formatLockedClusters,
 } from '../../src/slack/form/notices.ts';
-import { toPasswordErrors } from '../../src/slack/form/password-check.ts';
+import { rejectPasswords } from '../../src/slack/form/password-check.ts';
 import {
   renderForm,
   renderLoadingView,
@@ -76,7 +77,7 @@ function renderExistingRequest(name: FixtureName) {
 }
 
 function renderRejectedForm(form: FormModel) {
-  return { view: withNotice(renderForm(form).view, formatSubmissionError(toRequestPreview(form), [])) };
+  return { view: withNotice(renderForm(form).view, formatSubmissionError(toRequestPreview(form))) };
 }
 
 const backedUp = batch.map((migration, index) =>
@@ -173,6 +174,9 @@ const MODALS = {
 };
 
 const invalidForms = [
+  buildForm(single, 'bj', {
+    values: { start: { kind: 'on-approval' }, clustersWithoutProxyro: ['orders:1002'] },
+  }),
   buildForm(single, undefined, { values: { start: { kind: 'at' } } }),
   buildFormOffering({ credentials: CHOICES, types: CHOICES }),
   buildFormOffering({ credentials: undefined, types: [] }),
@@ -183,10 +187,26 @@ const objection = {
   cause: { code: 'precheck-failed', ocp: 'sh', isStopped: false, hasIdcMismatch: false },
   detail: 'The check has failed.',
 } as const;
-const passwordErrors = toPasswordErrors(buildForm(single, 'sh').takeoverRequirements?.passwords ?? [], [
-  { cluster: 'orders:1002', failure: objection, account: 'root@sys', isOmitted: false },
-  { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
-]);
+const { errors: passwordErrors = {} } = rejectPasswords(
+  buildForm(single, 'sh').takeoverRequirements?.passwords ?? [],
+  [
+    { cluster: 'orders:1002', failure: objection, account: 'root@sys', isOmitted: false },
+    { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
+  ],
+);
+const sharedPasswordErrors = [batch, large].map((migrations) => {
+  const { passwords = [], clusters = [] } = buildForm(migrations, 'sh').takeoverRequirements ?? {};
+  const rejection = { failure: objection, account: 'root@sys', isOmitted: false } as const;
+  return rejectPasswords(
+    passwords,
+    clusters.slice(1, 3).map((cluster) => ({ ...rejection, cluster })),
+  ).text;
+});
+
+function buildOwnPasswordsForm(migrations: FormModel['migrations']): FormModel {
+  const form = buildForm(migrations, 'sh');
+  return { ...form, values: { ...form.values, hasOwnPasswords: true } };
+}
 
 const offlineHost = { ...buildExampleHost(99, [], 'OFFLINE'), name: '10.0.0.99' };
 const renderHosts = (onlineCount: number, target?: string) =>
@@ -197,6 +217,8 @@ const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp-b', 'odp-a'
 const { takeoverRequirements: offer } = buildFormOffering({ credentials: CHOICES, types: CHOICES });
 
 const FIELD_VARIANTS = {
+  'different passwords': PASSWORDS_FIELD.render(buildOwnPasswordsForm(batch)),
+  'too many clusters for different passwords': PASSWORDS_FIELD.render(buildOwnPasswordsForm(large)),
   'only an offline host': renderHosts(0, 'sh'),
   'ten hosts, one of them offline': renderHosts(9, 'sh'),
   'eleven hosts, one of them offline': renderHosts(10, 'sh'),
@@ -217,9 +239,8 @@ const FIELD_VARIANTS = {
     ]),
   ),
   'linked OBProxies': OBPROXY_FIELD.render(proxied),
-  'recovery inputs with earlier choices': renderTakeoverFields(
+  'recovery inputs with earlier choices': renderRecoveryFields(
     offer && { ...offer, chosenHostSettings: { credentialId: 1, hostTypeId: 2 } },
-    true,
   ),
 };
 
@@ -241,6 +262,15 @@ export const FORM_SAMPLES: readonly Sample[] = [
     isLimitsOnly: true,
   },
   { name: '50 OBProxies', content: renderForm(buildNightlyProxyForm(large)).view, isLimitsOnly: true },
+  {
+    name: '20 clusters with different passwords',
+    content: renderRejectedForm(buildOwnPasswordsForm(large.slice(0, 20))).view,
+    isLimitsOnly: true,
+  },
+  {
+    name: 'a shared password fails for 2 of 3, and for 2 of 50 clusters',
+    content: sharedPasswordErrors.join('\n'),
+  },
   { name: '300 hosts', content: { blocks: renderHosts(299) }, isLimitsOnly: true },
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {

@@ -5,11 +5,10 @@ import { PreconditionError } from '../../src/ports/errors.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
 import { NOTHING_SELECTED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
-import { listAddresses } from '../simulation/world/inventory.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import { replaceRows } from './ocp-variation.ts';
 import { refuse, skipBackups } from './story.ts';
-import { PASSWORD, runTrial, type Trial } from './trial.ts';
+import { runTrial, type Trial } from './trial.ts';
 
 const requests = [{ migrations: ['payments', 'orders'] }] as const;
 
@@ -154,20 +153,13 @@ it('explains a confirmation that fails to load, has expired or comes too late, a
     expect(expired?.text()).toContain(SESSION_EXPIRED_MESSAGE);
   }));
 
-it('adds an input to a confirmation for a cluster whose password differs, and limits the guesses there', () =>
+it('limits the password guesses in a confirmation', () =>
   runTrial({ requests: [{ migrations: ['orders'] }], ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
     await trial.request();
     await trial.waitMinutes(4);
-    const isStandby = (address: string) => listAddresses('orders:1003').includes(address);
-    trial.vary({
-      PreCheck: ({ body, forward }) =>
-        forward(isStandby(body.address) ? { ...body, rootSysPassword: 'wrong' } : body),
-    });
     const modal = await trial.click('roll-back');
     assert(modal);
-    await modal.type(FIELDS.rootPassword, PASSWORD);
     await trial.fill(modal);
-    await trial.submit(modal);
     await modal.type('root@sys orders:1003', 'a guess');
     for (let guess = 0; guess < 6; guess += 1) expect(await trial.submit(modal)).toBeDefined();
     expect(trial.listLogged('denied')).toMatchObject([{ user: 'U0GRACE' }]);

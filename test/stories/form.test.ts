@@ -1,20 +1,11 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
 import { assert, describe, expect, it, vi } from 'vitest';
-import { buildInventory } from '../fixtures/large-inventory.ts';
 import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
 import { listAddresses } from '../simulation/world/inventory.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
-import { delay, type Responder, type Variation, when } from './ocp-variation.ts';
+import { delay, type Variation, when } from './ocp-variation.ts';
 import { refuse } from './story.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
-
-/** Gives each cluster its own password for an account: `pw-` and the third number of its addresses. */
-const withOwnPasswords =
-  (field: string): Responder =>
-  ({ body, forward }) => {
-    const isCorrect = body[field] === `pw-${body.address.split('.')[2]}`;
-    return forward({ ...body, [field]: body[field] && (isCorrect ? PASSWORD : 'wrong') });
-  };
 
 async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
   const form = await openForm(clusters);
@@ -121,53 +112,15 @@ describe.each([
     }),
   );
 
-  it('requires the proxyro password once OCP asks for it, and counts no omission as a guess', () =>
+  it('asks for the proxyro password if OCP needs it, and counts no omission as a guess', () =>
     run({}, async (trial) => {
       for (let attempt = 0; attempt < 6; attempt += 1) {
         const form = await trial.openForm();
         await trial.fill(form);
         expect(await trial.submit(form)).toContain('proxyro@sys');
-        expect(form.listMissingFields()).toMatchObject([{ blockId: 'proxyro@sys payments:1001' }]);
       }
-      await trial.submit(await openFilledForm(trial));
-      expect(trial.getRequest().spec).toMatchObject({
-        connectionMode: 'direct',
-        proxied: [],
-      });
+      expect(await trial.submit(await openFilledForm(trial))).toBeUndefined();
     }));
-
-  it('requires the proxyro password if applications use an OBProxy', () =>
-    run({}, async (trial) => {
-      const form = await trial.openForm();
-      await trial.fill(form);
-      await form.select(FIELDS.connectionMode, 'proxy');
-      await trial.settle(form);
-      expect(form.listMissingFields()).toHaveLength(1);
-      await trial.complete(form);
-      expect(trial.getRequest().spec.proxied).toEqual(['payments:1001']);
-    }));
-
-  it.each([
-    ['root@sys', 'rootSysPassword', FIELDS.rootPassword],
-    ['proxyro@sys', 'proxyroPassword', FIELDS.proxyroPassword],
-  ])('adds a field for a cluster whose %s password differs', (account, parameter, field) =>
-    run(
-      {
-        requests: [{ migrations: ['payments', 'logistics'] }],
-        ocp: { takeOverPreCheck: withOwnPasswords(parameter) },
-      },
-      async (trial) => {
-        const form = await openFilledForm(trial, 'payments logistics');
-        await form.type(field, 'pw-1');
-        expect(await trial.submit(form)).toContain('logistics');
-        await form.type(`${account} logistics:1005`, 'pw-5');
-        await form.type(FIELDS.reason, 'pw-5');
-        expect(await trial.submit(form)).toBeDefined();
-        await form.type(FIELDS.reason, 'Planned');
-        expect(await trial.submit(form)).toBeUndefined();
-      },
-    ),
-  );
 
   it('keeps what was entered in the confirmation of a rollback', () =>
     run({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
@@ -190,12 +143,11 @@ it('ignores a change and a second submission while the first is being checked', 
     const form = await openFilledForm(trial);
     const load = vi.spyOn(trial.getEngine(), 'fetchSelectedFacts');
     await form.submit();
-    await form.select(FIELDS.connectionMode, 'proxy');
     await form.select(FIELDS.target, NO_TARGET);
     expect(await trial.submit(form)).toBeUndefined();
     expect(load).not.toHaveBeenCalled();
     expect(trial.world.journal.list('write')).toHaveLength(1);
-    expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { connectionMode: 'direct' } }]);
+    expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { target: 'sh' } }]);
   }));
 
 it.each([
@@ -225,18 +177,6 @@ it('ends a lockout after 15 minutes, even if the user kept trying', () =>
     await trial.waitMinutes(5);
     expect(await trial.submit(form)).toBeUndefined();
   }));
-
-it('skips the clusters whose passwords differ if there are too many to ask for', () => {
-  const names = Array.from({ length: 15 }, (_, index) => `c${index}`);
-  const ocp = { takeOverPreCheck: withOwnPasswords('rootSysPassword') };
-  return runTrial({ inventory: buildInventory(names), ocp }, async (trial) => {
-    const form = await openFilledForm(trial, names.join());
-    await form.type(FIELDS.rootPassword, 'pw-1');
-    await trial.submit(form);
-    await trial.submit(form);
-    expect(trial.getRequest().spec.excluded).toHaveLength(14);
-  });
-});
 
 it("stores the password command's passwords with the request", () =>
   runTrial({ hasPasswordCommand: true }, async ({ complete, openForm, loadSecrets }) => {

@@ -63,7 +63,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
 
   const getCardBlocks = () => filterObjects(JSON.parse(world.slack.findCard(getStatus().id)?.blocks ?? '[]'));
 
-  /** Fills in the required fields that are still empty. */
+  /** Fills in the required fields that are still empty, and confirms that no OBProxy needs the others. */
   async function fill(modal: ModalDriver): Promise<void> {
     const texts: Record<string, string> = {
       phrase: 'move out',
@@ -78,6 +78,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
       else await modal.select(blockId, /./);
       await slack.settle();
     }
+    if (modal.hasField(FIELDS.noProxy)) await modal.check(FIELDS.noProxy);
   }
 
   /** Submits a modal, and waits for the result. Returns the reason that the user sees if it asks for more. */
@@ -91,11 +92,15 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
     return reason;
   }
 
-  /** Fills in and submits a modal, until it closes or asks for nothing new. */
+  /** Fills in and submits a modal, and adds the proxyro password if OCP turns out to need it. */
   async function complete(modal: ModalDriver): Promise<string | undefined> {
     await fill(modal);
     const reason = await submit(modal);
-    return reason !== undefined && modal.listMissingFields().length > 0 ? complete(modal) : reason;
+    if (!reason?.includes('proxyro@sys')) return reason;
+
+    const inputs = modal.listFieldIds().filter((id) => FIELDS.proxyroPassword.test(id));
+    for (const id of inputs) await modal.type(id, PASSWORD);
+    return submit(modal);
   }
 
   async function openForm(clusters = 'payments'): Promise<ModalDriver> {

@@ -104,7 +104,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     // The OCP's real name must work too, although the copy is named practice-hz.
     const form = await selectAllClusters(ada);
     await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
-    await form.select(FIELDS.connectionMode, 'direct');
+    await form.type(FIELDS.proxyroPassword, TYPED_PASSWORD);
     await form.select(FIELDS.credential, /old-ssh/);
     await form.check(FIELDS.exported);
     await form.check(FIELDS.canary);

@@ -68,6 +68,7 @@ const knownCauseSchema = z.discriminatedUnion('code', [
   /** Another request is migrating a cluster with the same key to or from `ocp`. */
   defineCode('name-reserved', { ocp, requestId: z.string() }),
   /** The form has no room for another password field. */
+  // Only requests from version 4 have skipped a cluster for this reason.
   defineCode('different-password', {}),
 
   // Prechecks

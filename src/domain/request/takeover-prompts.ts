@@ -1,6 +1,6 @@
 /** Determines what users must enter before a takeover, both in the form and for recovery actions. */
 
-import type { DatabaseAccount } from '../failure/database-account.ts';
+import { type DatabaseAccount, databaseAccountSchema } from '../failure/database-account.ts';
 import type { Failure } from '../failure/failure.ts';
 import type { RequestSecrets } from './secrets.ts';
 
@@ -26,7 +26,7 @@ export interface TakeoverPrompts {
   readonly clusters: readonly string[];
   /** The clusters that OBProxies may log in to as proxyro. A takeover without that password might reset it. */
   readonly proxied: readonly string[];
-  /** Clusters without a known OBProxy. They may still have one: OCP does not list those that moved out first. */
+  /** The other primary clusters. They may still have an OBProxy, because OCP forgets one that has moved out. */
   readonly unlinked: readonly string[];
   /** The addresses of the hosts that the OCP must add. */
   readonly newHosts: readonly string[];
@@ -41,7 +41,7 @@ export interface PasswordPrompt {
   readonly account: DatabaseAccount;
   readonly clusters: readonly string[];
   readonly isRequired: boolean;
-  /** Set on the extra input of a cluster for which the shared one did not work. */
+  /** Set on an input that belongs to one cluster, unlike a shared one that happens to have only one left. */
   readonly isIndividual?: true;
 }
 
@@ -59,8 +59,8 @@ export interface PasswordRejection extends ClusterRejection {
   readonly isOmitted: boolean;
 }
 
-/** Users enter one password for all clusters. If it is wrong for some, each gets its own input, up to this limit. */
-export const MAX_PASSWORD_INPUTS = 5;
+/** The most clusters that get their own password inputs. Each needs two of the 100 blocks that a modal can have. */
+export const MAX_CLUSTERS_WITH_OWN_PASSWORDS = 20;
 
 /** Whether an input supplies this account's password for this cluster. */
 export function coversPassword(
@@ -70,37 +70,40 @@ export function coversPassword(
   return prompt.account === account && prompt.clusters.includes(cluster);
 }
 
-/**
- * Returns the inputs with which a user can correct the rejected passwords. If too many clusters need one of their
- * own, those get none.
- */
-export function revisePasswordPrompts(
-  prompts: readonly PasswordPrompt[],
-  rejections: readonly PasswordRejection[],
-): PasswordPrompt[] {
-  return prompts
-    .flatMap((prompt) =>
-      revisePrompt(
-        prompt,
-        rejections.filter((rejection) => coversPassword(prompt, rejection)),
-      ),
-    )
-    .filter(({ clusters }) => clusters.length > 0);
+/** Lists the keys of the clusters for which any password is asked. */
+export function listPromptedClusters(prompts: readonly PasswordPrompt[]): string[] {
+  return [...new Set(prompts.flatMap(({ clusters }) => clusters))];
 }
 
-function revisePrompt(prompt: PasswordPrompt, rejections: readonly PasswordRejection[]): PasswordPrompt[] {
-  const { account, clusters } = prompt;
-  const rejected = rejections.map(({ cluster }) => cluster);
-  const isOmitted = rejections.some((rejection) => rejection.isOmitted);
-  // A password that fits no cluster is probably a typo.
-  if (rejected.length === clusters.length && !isOmitted) return [prompt];
+/** Whether there is room to give each cluster its own inputs. */
+export function canSplitPasswords(prompts: readonly PasswordPrompt[]): boolean {
+  return listPromptedClusters(prompts).length <= MAX_CLUSTERS_WITH_OWN_PASSWORDS;
+}
 
-  const shared = { ...prompt, clusters: clusters.filter((key) => !rejected.includes(key)) };
-  const isRequired = isOmitted || account === 'root@sys';
-  if (rejected.length > MAX_PASSWORD_INPUTS)
-    return [isOmitted ? { account, clusters: rejected, isRequired } : shared];
-  return [
-    shared,
-    ...rejected.map((key) => ({ account, clusters: [key], isRequired, isIndividual: true }) as const),
-  ];
+/** Replaces shared inputs with one for each cluster. A cluster's inputs are adjacent. */
+export function splitPasswords(prompts: readonly PasswordPrompt[]): PasswordPrompt[] {
+  return listPromptedClusters(prompts).flatMap((key) =>
+    prompts
+      .filter(({ clusters }) => clusters.includes(key))
+      .map((prompt): PasswordPrompt => ({ ...prompt, clusters: [key], isIndividual: true })),
+  );
+}
+
+/**
+ * Lists the password inputs of a recovery action, all of them optional. No input replaces stored passwords that
+ * differ from each other.
+ */
+export function listRecoveryPasswords(clusters: readonly string[], stored: RequestSecrets): PasswordPrompt[] {
+  const shared = databaseAccountSchema.options.map((account) => ({ account, clusters, isRequired: false }));
+  if (canSplitPasswords(shared)) return splitPasswords(shared);
+
+  return shared.flatMap((prompt) => {
+    const passwords = stored[prompt.account] ?? {};
+    const missing = clusters.filter((key) => passwords[key] === undefined);
+    if (missing.length > 0) return [{ ...prompt, clusters: missing }];
+
+    // So many clusters get different passwords from the password command, which a retry runs again.
+    const areAllEqual = new Set(clusters.map((key) => passwords[key])).size === 1;
+    return areAllEqual ? [prompt] : [];
+  });
 }

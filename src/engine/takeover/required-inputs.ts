@@ -3,10 +3,14 @@
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
-import type { DatabaseAccount } from '../../domain/failure/database-account.ts';
+import { listProxiedClusters } from '../../domain/follow-up/open-follow-ups.ts';
 import { listLinkedProxies } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import type { PasswordPrompt, TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
+import {
+  listRecoveryPasswords,
+  type PasswordPrompt,
+  type TakeoverPrompts,
+} from '../../domain/request/takeover-prompts.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
@@ -20,6 +24,7 @@ import { loadRequestSecrets } from '../secrets/request-secrets.ts';
  * @param proxied The clusters to treat as proxied, even if no OBProxy is linked.
  */
 async function fetchTakeoverRequirements(
+  { requestStore }: Pick<EngineContext, 'requestStore'>,
   ocp: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
   proxied: readonly string[],
@@ -27,15 +32,19 @@ async function fetchTakeoverRequirements(
   const { known: knownHosts, ...hostOptions } = await ocp.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
-  const isLinked = (cluster: ClusterSpec | Cluster) => (listLinkedProxies([cluster])?.length ?? 0) > 0;
+
+  // The source forgets the links of an OBProxy that has moved out, but the request that recorded it does not.
+  const requests = await requestStore.listActive();
+  const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
+  const isProxied = (cluster: ClusterSpec | Cluster) =>
+    proxiedKeys.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
+
   return {
     ocp: ocp.name,
     hostOptions,
     clusters: clusters.map(getClusterKey),
-    proxied: primaries
-      .filter((cluster) => isLinked(cluster) || proxied.includes(getClusterKey(cluster)))
-      .map(getClusterKey),
-    unlinked: primaries.filter((cluster) => !isLinked(cluster)).map(getClusterKey),
+    proxied: primaries.filter(isProxied).map(getClusterKey),
+    unlinked: primaries.filter((cluster) => !isProxied(cluster)).map(getClusterKey),
     newHosts: [...new Set(hosts.map(({ address }) => address))].filter(
       (address) => !knownHosts.includes(address),
     ),
@@ -54,12 +63,12 @@ export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promi
 
 /** Reads what the form must know about its target OCP. It asks for no password that the password command provides. */
 export async function fetchTargetRequirements(
-  engine: Pick<EngineContext, 'readPassword'>,
+  engine: Pick<EngineContext, 'readPassword' | 'requestStore'>,
   ocp: OcpClient,
   clusters: readonly Cluster[],
 ) {
   const provided = await findProvidedProxyroPasswords(engine, clusters);
-  const requirements = await fetchTakeoverRequirements(ocp, clusters, provided);
+  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, provided);
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
@@ -71,14 +80,14 @@ export async function fetchTargetRequirements(
   };
 }
 
-/** Reads the inputs of a recovery action. Every password can be corrected, and one that Moveout lacks is required. */
+/** Reads the inputs of a recovery action. A password that Moveout lacks is required. */
 export async function fetchRecoveryPrompts(
   engine: EngineContext,
   { id, spec, migrations }: MigrationRequest,
   ocp: OcpClient,
   clusterSpecs: readonly ClusterSpec[],
 ): Promise<TakeoverPrompts> {
-  const requirements = await fetchTakeoverRequirements(ocp, clusterSpecs, spec.proxied ?? []);
+  const requirements = await fetchTakeoverRequirements(engine, ocp, clusterSpecs, spec.proxied ?? []);
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
   const demanded = migrations
@@ -87,10 +96,14 @@ export async function fetchRecoveryPrompts(
         stall?.failure?.kind === 'wrong-proxyro-password' && stall.failure.ocp === ocp.name,
     )
     .flatMap((migration) => migration.clusters);
-  const toPrompt = (account: DatabaseAccount, needed: readonly string[]) => {
-    const isMissing = clusters.some((key) => needed.includes(key) && stored[account]?.[key] === undefined);
-    return { account, clusters, isRequired: isMissing && engine.readPassword === undefined };
-  };
-  const passwords = [toPrompt('root@sys', clusters), toPrompt('proxyro@sys', [...proxied, ...demanded])];
+
+  const needed = { 'root@sys': clusters, 'proxyro@sys': [...proxied, ...demanded] };
+  const passwords = listRecoveryPasswords(clusters, stored).map((prompt) => {
+    const { account } = prompt;
+    const isMissing = prompt.clusters.some(
+      (key) => needed[account].includes(key) && stored[account]?.[key] === undefined,
+    );
+    return { ...prompt, isRequired: isMissing && engine.readPassword === undefined };
+  });
   return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[ocp.name] };
 }

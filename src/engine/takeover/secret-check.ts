@@ -7,11 +7,10 @@ import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/failure/fail
 import type { PrecheckResult } from '../../domain/observation/precheck.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
-import {
-  type ClusterRejection,
-  type PasswordRejection,
-  revisePasswordPrompts,
-  type TakeoverPrompts,
+import type {
+  ClusterRejection,
+  PasswordRejection,
+  TakeoverPrompts,
 } from '../../domain/request/takeover-prompts.ts';
 import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
 import type { EngineContext } from '../context.ts';
@@ -62,21 +61,12 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const wrongPasswords = rejections.filter(
     (rejection): rejection is PasswordRejection => 'account' in rejection,
   );
-  const accepted = verdicts.flat().filter(({ failure }) => failure === undefined);
-  const isGuess = ({ cluster, account }: PasswordRejection) => {
-    const entered = input.secrets[account] ?? {};
-    const fitsAnother = accepted.some(
-      ({ clusterSpec }) => entered[getClusterKey(clusterSpec)] === entered[cluster],
-    );
-    return cluster in entered && !fitsAnother;
-  };
   return {
     migrations: verdicts.map((migration) => migration.map(({ clusterSpec }) => clusterSpec)),
     secrets: newSecrets,
-    passwords: revisePasswordPrompts(prompts.passwords, wrongPasswords),
     wrongPasswords,
     rejections: rejections.filter((rejection) => !('account' in rejection)),
-    hasGuess: wrongPasswords.some(isGuess),
+    hasGuess: wrongPasswords.some(({ account, cluster }) => input.secrets[account]?.[cluster] !== undefined),
   };
 }
 

@@ -1,11 +1,14 @@
 /** Limits wrong passwords per user, because the form could otherwise be used to guess root@sys passwords. */
 
-/** The number of recent wrong passwords at which a user is blocked. */
-export const MAX_WRONG_PASSWORDS = 5;
+/**
+ * The number of recent submissions with wrong passwords at which a user is blocked. A submission counts once, however
+ * many of its inputs are wrong, because it tries only one password for each account of a cluster.
+ */
+export const MAX_FAILED_ATTEMPTS = 5;
 
 const WINDOW_MS = 15 * 60_000;
 
-/** Counts each user's wrong passwords in a sliding 15-minute window. The counts are lost on restart. */
+/** Counts each user's failed attempts in a sliding 15-minute window. The counts are lost on restart. */
 export interface PasswordAttemptLimiter {
   /** Whether the user must wait before trying another password. */
   isBlocked(userId: string): boolean;
@@ -17,7 +20,7 @@ export function createPasswordAttemptLimiter(): PasswordAttemptLimiter {
   const attempts = new Set<{ readonly userId: string }>();
   return {
     isBlocked: (userId) =>
-      [...attempts].filter((attempt) => attempt.userId === userId).length >= MAX_WRONG_PASSWORDS,
+      [...attempts].filter((attempt) => attempt.userId === userId).length >= MAX_FAILED_ATTEMPTS,
     startAttempt(userId) {
       const attempt = { userId };
       const forget = () => attempts.delete(attempt);

@@ -1,20 +1,24 @@
 /** Limits password guessing, and tells users which of their takeover inputs were rejected. */
 
 import {
+  canSplitPasswords,
   coversPassword,
   type PasswordPrompt,
   type PasswordRejection,
 } from '../../domain/request/takeover-prompts.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import type { SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
 import type { ListenerContext } from '../context.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
+import { formatRejectedInput } from '../text/errors.ts';
 import { formatPlainFailure } from '../text/failures.ts';
 import { joinItems } from '../text/lists.ts';
-import { getPasswordBlockId } from './fields/takeover.ts';
-import { MAX_WRONG_PASSWORDS } from './password-attempts.ts';
+import { compact, escapeText } from '../text/mrkdwn.ts';
+import { getPasswordBlockId, OWN_PASSWORDS_OPTION } from './fields/passwords.ts';
+import { MAX_FAILED_ATTEMPTS } from './password-attempts.ts';
 
-const LOCKOUT_MESSAGE = `You have entered ${MAX_WRONG_PASSWORDS} incorrect passwords. Try again in 15 minutes, or ask a colleague.`;
+const LOCKOUT_MESSAGE = `You have submitted incorrect passwords ${MAX_FAILED_ATTEMPTS} times. Try again in 15 minutes, or ask a colleague.`;
 
 /**
  * Verifies takeover inputs unless the user is locked out, and counts a wrong password against them.
@@ -49,20 +53,41 @@ export async function checkCredentials(
   return result;
 }
 
-/** Explains the rejected passwords in plain text, by the block ID of their input. */
-export function toPasswordErrors(
+/** Builds the response that reports each rejected password at its input. */
+export function rejectPasswords(
   prompts: readonly PasswordPrompt[],
   wrongPasswords: readonly PasswordRejection[],
-): Record<string, string> {
-  const errors = prompts.flatMap((prompt) => {
-    const rejections = wrongPasswords.filter((rejection) => coversPassword(prompt, rejection));
-    const [first] = rejections;
-    if (first === undefined) return [];
-    const password = `the ${prompt.account} password of ${joinItems(rejections.map(({ cluster }) => cluster))}`;
-    const text = first.isOmitted
-      ? `Enter ${password}, because the takeover needs it.`
-      : `Check ${password}. ${formatPlainFailure(first.failure)}`;
-    return [[getPasswordBlockId(prompt), text] as const];
-  });
-  return Object.fromEntries(errors);
+): ModalResponse {
+  const errors: Record<string, string> = {};
+  for (const prompt of prompts) {
+    const [first, ...others] = wrongPasswords.filter((rejection) => coversPassword(prompt, rejection));
+    if (first !== undefined)
+      errors[getPasswordBlockId(prompt)] = formatRejections([first, ...others], prompts);
+  }
+
+  // A slow check can show only one notice, which has no room for a paragraph about each of 20 inputs.
+  const reasons = groupBy(wrongPasswords, ({ account, isOmitted }) => `${account} ${isOmitted}`).map(
+    (rejections) => escapeText(formatRejections(rejections, prompts), 1_400),
+  );
+  return { errors, text: formatRejectedInput(reasons) };
+}
+
+/** Explains in plain text that one account's password is wrong, or is missing, for these clusters. */
+function formatRejections(
+  rejections: readonly [PasswordRejection, ...PasswordRejection[]],
+  prompts: readonly PasswordPrompt[],
+): string {
+  const [first] = rejections;
+  const clusters = rejections.map(({ cluster }) => cluster);
+  const password = `the ${first.account} password of ${joinItems(clusters, clusters.length)}`;
+  const isShared = prompts.some((prompt) => coversPassword(prompt, first) && prompt.clusters.length > 1);
+  const remedy = canSplitPasswords(prompts)
+    ? `select "${OWN_PASSWORDS_OPTION}" above`
+    : 'use separate requests or MOVEOUT_PASSWORD_COMMAND';
+
+  return compact([
+    first.isOmitted ? `Enter ${password}, because the takeover needs it.` : `Check ${password}.`,
+    isShared && `If the passwords differ, ${remedy}.`,
+    !first.isOmitted && formatPlainFailure(first.failure),
+  ]).join(' ');
 }

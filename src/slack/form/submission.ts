@@ -1,13 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { Failure } from '../../domain/failure/failure.ts';
 import type { ClusterFacts } from '../../domain/preflight/preflight.ts';
-import {
-  type ClusterRejection,
-  coversPassword,
-  type TakeoverPrompts,
-} from '../../domain/request/takeover-prompts.ts';
-import type { RequestSubmission, SecretCheckResult } from '../../ports/engine.ts';
+import type { ClusterRejection } from '../../domain/request/takeover-prompts.ts';
+import type { RequestSubmission } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import type { ListenerContext } from '../context.ts';
 import { rejectInputs } from '../modals/lifecycle.ts';
@@ -15,7 +10,6 @@ import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
 import { formatAccessDenied } from '../text/errors.ts';
 import { formatTargetRejection } from '../text/failures.ts';
-import { escapeText } from '../text/mrkdwn.ts';
 import { validateApprovers } from './approver-check.ts';
 import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
@@ -29,7 +23,7 @@ import {
   toRequestPreview,
   toRequestSpec,
 } from './model.ts';
-import { checkCredentials, toPasswordErrors } from './password-check.ts';
+import { checkCredentials, rejectPasswords } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
 
 /**
@@ -59,8 +53,9 @@ export async function submitForm(slack: ListenerContext, viewId: string, form: F
     (error: unknown) => rejectTarget(form, toFailure(error)),
   );
   if ('text' in result) return result;
-  if (result.wrongPasswords.length + result.rejections.length > 0)
-    return respondToRejections(form, prompts, result);
+  if (result.wrongPasswords.length > 0) return rejectPasswords(prompts.passwords, result.wrongPasswords);
+  if (result.rejections.length > 0) return excludeRejectedClusters(form, result.rejections);
+
   return submitOrReportConflict(slack, {
     viewId,
     spec: { ...spec, migrations: result.migrations },
@@ -84,30 +79,16 @@ async function submitOrReportConflict(
   return { text, ...renderNoticeModal(text, []) };
 }
 
-/** Reports a failed precheck. The form gains inputs for individual passwords, and loses the clusters that cannot move. */
-function respondToRejections(
-  form: FormModel,
-  prompts: TakeoverPrompts,
-  { passwords, wrongPasswords, rejections }: SecretCheckResult,
-): ModalResponse {
-  const withoutInput = wrongPasswords
-    .filter((rejection) => !passwords.some((prompt) => coversPassword(prompt, rejection)))
-    .map(
-      ({ cluster }): ClusterRejection => ({ cluster, failure: { cause: { code: 'different-password' } } }),
-    );
-  const exclusions = [...rejections, ...withoutInput];
-  const errors = toPasswordErrors(passwords, wrongPasswords);
-  if (exclusions.length === 0 && isDeepStrictEqual(passwords, prompts.passwords)) return rejectInputs(errors);
-
+/** Shows the form again without the clusters that the target cannot take over, whatever the user enters. */
+function excludeRejectedClusters(form: FormModel, rejections: readonly ClusterRejection[]): ModalResponse {
   const findReason = (migration: readonly ClusterFacts[]) =>
-    exclusions.find((exclusion) =>
-      migration.some(({ cluster }) => getClusterKey(cluster) === exclusion.cluster),
+    rejections.find((rejection) =>
+      migration.some(({ cluster }) => getClusterKey(cluster) === rejection.cluster),
     )?.failure;
-  const takeoverRequirements = form.takeoverRequirements && { ...form.takeoverRequirements, passwords };
-  const remaining = excludeMigrations({ ...form, takeoverRequirements }, findReason);
-  if (remaining.migrations.length === 0) return rejectTarget(form, exclusions[0]?.failure);
-  const reasons = Object.values(errors).map((error) => escapeText(error, 1_000));
-  return { ...renderForm(remaining), text: formatSubmissionError(toRequestPreview(remaining), reasons) };
+  const remaining = excludeMigrations(form, findReason);
+  if (remaining.migrations.length === 0) return rejectTarget(form, rejections[0]?.failure);
+
+  return { ...renderForm(remaining), text: formatSubmissionError(toRequestPreview(remaining)) };
 }
 
 function rejectTarget({ ocp }: FormModel, failure: Failure | undefined): ModalResponse {

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { KnownBlock } from '@slack/types';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
@@ -12,10 +11,10 @@ import { OcpError } from '../../ports/ocp-client.ts';
 import { createRequestView, type ListenerContext } from '../context.ts';
 import {
   parseTakeoverSecrets,
-  renderTakeoverFields,
+  renderRecoveryFields,
   validateTakeoverInputs,
 } from '../form/fields/takeover.ts';
-import { checkCredentials, toPasswordErrors } from '../form/password-check.ts';
+import { checkCredentials, rejectPasswords } from '../form/password-check.ts';
 import { type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
@@ -139,7 +138,7 @@ function renderConfirmationModal(
 
 function renderPendingConfirmation(slack: ListenerContext, confirmation: PendingConfirmation): RenderedModal {
   const { decision, body = [], prompts } = confirmation;
-  const blocks = [...body, ...renderTakeoverFields(prompts, true)];
+  const blocks = [...body, ...renderRecoveryFields(prompts)];
   return renderConfirmationModal(confirmation, blocks, async (state) => {
     const enteredSecrets = parseTakeoverSecrets(prompts, state);
     const errors = validateTakeoverInputs(prompts, state);
@@ -178,12 +177,9 @@ async function verifyPasswords(
     throw error;
   });
   if (result === undefined || 'text' in result) return result;
-  const { wrongPasswords, passwords } = result;
-  if (wrongPasswords.length === 0) return undefined;
-  const rejection = rejectInputs(toPasswordErrors(prompts.passwords, wrongPasswords));
-  if (isDeepStrictEqual(passwords, prompts.passwords)) return rejection;
-  const modal = renderPendingConfirmation(slack, { ...confirmation, prompts: { ...prompts, passwords } });
-  return { ...modal, text: rejection.text };
+  if (result.wrongPasswords.length === 0) return undefined;
+
+  return rejectPasswords(prompts.passwords, result.wrongPasswords);
 }
 
 /** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */

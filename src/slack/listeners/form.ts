@@ -122,9 +122,10 @@ export async function handleFormSubmission(
 /** Whether the rendered form had all the fields that the submitted choices require. */
 function isRenderedWithChoices(
   { values, takeoverRequirements }: FormModel,
-  { values: { target, start } }: FormModel,
+  { values: { target, start, hasOwnPasswords = false } }: FormModel,
 ): boolean {
   const hasTargetFields =
     takeoverRequirements !== undefined || target === undefined || target === MANUAL_TAKEOVER;
-  return hasTargetFields && target === values.target && start.kind === values.start.kind;
+  const hasPasswordFields = hasOwnPasswords === (values.hasOwnPasswords ?? false);
+  return hasTargetFields && hasPasswordFields && target === values.target && start.kind === values.start.kind;
 }

@@ -58,8 +58,6 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
 
   await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
   await dialog.getByText(key).waitFor();
-  expect(await dialog.locator('.form-tip').textContent()).toContain('Directly');
-  await press(dialog.getByLabel('Directly'), 'Space');
   await type(/^Encryption key/, key);
   await type(/^Reason/, 'Trying it out');
   await press(dialog.locator('.picker summary'));

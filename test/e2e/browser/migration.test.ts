@@ -27,7 +27,7 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   const submitButton = dialog.getByRole('button', { name: form.view.submit ?? '' });
   await getInput(FIELDS.target).selectOption('OCP sh');
   await getInput(FIELDS.rootPassword).fill('not-this-one');
-  await dialog.getByRole('radio').first().check();
+  await dialog.getByRole('textbox', { name: 'proxyro@sys' }).fill('example-sys');
   await getInput(FIELDS.key).fill(ENCRYPTION_KEY);
   await getInput(FIELDS.reason).fill('It moves to the new OCP');
   await dialog
@@ -44,7 +44,6 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   );
   await dialog.getByText(String(Object.values(errors ?? {})[0])).waitFor();
   await getInput(FIELDS.rootPassword).fill('example-sys');
-  await dialog.getByLabel('proxyro@sys').fill('example-sys');
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 

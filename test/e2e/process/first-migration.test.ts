@@ -51,12 +51,17 @@ it('migrates over HTTP with default settings, to a target that knows none of the
   const ada = new UserDriver(slack.url, 'U0ADA');
   const form = await openForm(ada, 'payments');
   await form.type(FIELDS.rootPassword, 'example-sys');
-  await form.waitForChange(() => form.select(FIELDS.connectionMode, 'direct'));
+  await form.check(FIELDS.noProxy);
   await form.select(FIELDS.credential, /ops-ssh/);
   await form.check(FIELDS.exported);
   await fillRequestForm(form);
   await form.submit();
-  await form.waitFor(() => form.listMissingFields().length > 0);
+  // A slow check reports the missing password below the form instead of at its field.
+  await form.waitFor(
+    () =>
+      form.getError(FIELDS.proxyroPassword) !== undefined ||
+      /proxyro@sys password of payments/.test(form.text()),
+  );
   await form.type(FIELDS.proxyroPassword, 'example-sys');
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');

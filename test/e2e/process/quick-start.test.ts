@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { fillRequestForm, openForm } from '../../support/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
-import { FIELDS } from '../../support/slack/ids.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { startCommand } from './command.ts';
 
@@ -14,7 +13,6 @@ it('migrates payments from hz to sh in the demo, without a warning', async () =>
 
   const ada = new UserDriver(url, 'U0ADA');
   const form = await openForm(ada, 'payments');
-  await form.waitForChange(() => form.select(FIELDS.connectionMode, 'direct'));
   await fillRequestForm(form, { key: 'Demo-Key-2026' });
   await form.submit();
 

@@ -12,7 +12,6 @@ interface WelcomeFacts {
 
 interface FormAdviceProps extends WelcomeFacts {
   readonly asksForKey: boolean;
-  readonly asksForConnection: boolean;
 }
 
 const EXAMPLE_KEY = 'Demo-Key-2026';
@@ -54,12 +53,7 @@ export function Welcome({ panel, approver }: WelcomeFacts) {
         <li>
           <strong>Fill in the form</strong>
           <p>
-            <FormAdvice
-              panel={panel}
-              approver={approver}
-              asksForKey={panel.mode === 'example'}
-              asksForConnection
-            />
+            <FormAdvice panel={panel} approver={approver} asksForKey={panel.mode === 'example'} />
           </p>
         </li>
         <li>
@@ -81,16 +75,15 @@ export function FormTip({ blocks }: { blocks: readonly JsonObject[] }) {
   const textFields = blocks.filter(({ element }) => isObject(element) && element.type === 'plain_text_input');
   if (!welcome || textFields.length === 0) return null;
   const asksForKey = textFields.some(({ label }) => /encryption key/i.test(toPlainText(label)));
-  const asksForConnection = blocks.some(({ label }) => /do applications connect/i.test(toPlainText(label)));
   return (
     <p class="form-tip">
       <strong>Tip: </strong>
-      <FormAdvice {...welcome} asksForKey={asksForKey} asksForConnection={asksForConnection} />
+      <FormAdvice {...welcome} asksForKey={asksForKey} />
     </p>
   );
 }
 
-function FormAdvice({ panel, approver, asksForKey, asksForConnection }: FormAdviceProps) {
+function FormAdvice({ panel, approver, asksForKey }: FormAdviceProps) {
   return (
     <>
       {panel.mode === 'practice' && 'Any password is accepted. '}
@@ -99,7 +92,6 @@ function FormAdvice({ panel, approver, asksForKey, asksForConnection }: FormAdvi
           Use <code>{EXAMPLE_KEY}</code> as the encryption key.{' '}
         </>
       )}
-      {panel.mode === 'example' && asksForConnection && 'Applications connect "Directly". '}
       Choose {approver.real_name} as the approver. {LAST_FIELDS}
     </>
   );

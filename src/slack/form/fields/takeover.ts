@@ -3,90 +3,32 @@
  * They appear in the request form and in the confirmation modals of recovery actions.
  */
 import type { KnownBlock } from '@slack/types';
-import type { DatabaseAccount } from '../../../domain/failure/database-account.ts';
 import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
-import type { NamedResource } from '../../../domain/request/takeover-prompts.ts';
-import {
-  MAX_PASSWORD_INPUTS,
-  type PasswordPrompt,
-  type TakeoverPrompts,
-} from '../../../domain/request/takeover-prompts.ts';
-import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
-import { buildInput, buildOption, buildSelect, buildTextInput } from '../../text/blocks.ts';
-import { formatCount, joinItems, selectPlural } from '../../text/lists.ts';
-import { compact, SLACK_LIMITS } from '../../text/mrkdwn.ts';
+import type { NamedResource, TakeoverPrompts } from '../../../domain/request/takeover-prompts.ts';
+import { getTextValue, type ViewState } from '../../modals/view-state.ts';
+import { buildOption, buildSelect, buildTextInput } from '../../text/blocks.ts';
+import { formatCount } from '../../text/lists.ts';
+import { SLACK_LIMITS } from '../../text/mrkdwn.ts';
+import { type FormField, getFormTakeoverPrompts } from '../model.ts';
+import { getPasswordBlockId, parsePasswords, renderPasswordInputs } from './passwords.ts';
 
-/** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
-export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';
 const CREDENTIAL_BLOCK_ID = 'credential';
 const HOST_TYPE_BLOCK_ID = 'host-type';
 
-/** Returns the block ID of a password input. A shared one keeps its ID, and so its text, when clusters leave it. */
-export function getPasswordBlockId({ account, clusters, isIndividual }: PasswordPrompt): string {
-  return `${account} ${isIndividual ? clusters.join() : 'shared'}`;
-}
+/** The form's inputs for the hosts that the target must add. */
+export const NEW_HOSTS_FIELD: FormField = {
+  id: CREDENTIAL_BLOCK_ID,
+  render: (form) => {
+    const prompts = getFormTakeoverPrompts(form);
+    return prompts === undefined ? [] : renderCredentialFields(prompts);
+  },
+};
 
-/** Renders the takeover inputs. A recovery action omits the connection mode, which is part of the spec. */
-export function renderTakeoverFields(prompts: TakeoverPrompts | undefined, isRecovery = false): KnownBlock[] {
+/** Renders the takeover inputs of a recovery action. */
+export function renderRecoveryFields(prompts: TakeoverPrompts | undefined): KnownBlock[] {
   if (prompts === undefined) return [];
-  const { passwords, unlinked, newHosts } = prompts;
-  const renderPasswords = (account: DatabaseAccount) =>
-    passwords
-      .filter((prompt) => prompt.account === account)
-      .map((prompt) => renderPasswordField(prompt, prompts, isRecovery));
-  return [
-    ...renderPasswords('root@sys'),
-    ...(unlinked.length === 0 || isRecovery ? [] : [renderConnectionModeField(prompts)]),
-    ...renderPasswords('proxyro@sys'),
-    ...(newHosts.length > 0 ? renderCredentialFields(prompts) : []),
-  ];
-}
 
-function renderPasswordField(
-  prompt: PasswordPrompt,
-  { ocp, clusters }: TakeoverPrompts,
-  isRecovery: boolean,
-): KnownBlock {
-  const { account, isRequired } = prompt;
-  const clusterSuffix =
-    prompt.clusters.length === clusters.length ? '' : ` for ${joinItems(prompt.clusters)}`;
-  return buildTextInput({
-    id: getPasswordBlockId(prompt),
-    label: `${account} password${clusterSuffix}`,
-    hint: isRecovery && !isRequired ? 'Leave this empty to change nothing.' : formatPasswordHint(prompt, ocp),
-    optional: !isRequired,
-  });
-}
-
-function formatPasswordHint({ account, clusters, isRequired }: PasswordPrompt, ocp: string): string {
-  const need = `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`;
-  const sharing = account === 'root@sys' && 'If the passwords differ, Moveout asks for the others.';
-  return compact([
-    clusters.length === 1 ? need : sharing,
-    clusters.length > MAX_PASSWORD_INPUTS &&
-      `For more than ${MAX_PASSWORD_INPUTS} passwords, set MOVEOUT_PASSWORD_COMMAND.`,
-    account === 'proxyro@sys' && 'Changing it can cut off OBProxies: see docs/runbook.md.',
-  ]).join(' ');
-}
-
-export function parseConnectionMode(state: ViewState) {
-  const selected = getSelectedValue(state, CONNECTION_MODE_BLOCK_ID);
-  return selected === 'direct' || selected === 'proxy' ? selected : undefined;
-}
-
-function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): KnownBlock {
-  const options = [buildOption('Directly', 'direct'), buildOption('Through an OBProxy', 'proxy')];
-  const allClusters = selectPlural(clusters.length, 'this cluster', 'these clusters');
-  const subject = unlinked.length === clusters.length ? allClusters : joinItems(unlinked);
-  const field = {
-    id: CONNECTION_MODE_BLOCK_ID,
-    label: `How do applications connect to ${subject}?`,
-    hint: 'Include any OBProxy that has already moved out.',
-  };
-  return {
-    ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),
-    dispatch_action: true,
-  };
+  return [...renderPasswordInputs(prompts, 'recovery'), ...renderCredentialFields(prompts)];
 }
 
 /**
@@ -102,6 +44,8 @@ function getHostActionId(blockId: string, { ocp }: TakeoverPrompts): string {
  */
 function renderCredentialFields(prompts: TakeoverPrompts): KnownBlock[] {
   const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
+  if (newHosts.length === 0) return [];
+
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
   const hint = `OCP ${ocp} lists none for Moveout's user. Add one under Credential Management, or enter its numeric ID.`;
@@ -175,12 +119,7 @@ export function validateTakeoverInputs(
 export function parseTakeoverSecrets(prompts: TakeoverPrompts | undefined, state: ViewState): RequestSecrets {
   if (prompts === undefined) return {};
   const { ocp, passwords } = prompts;
-  const enteredPasswords = passwords.map((prompt): RequestSecrets => {
-    const password = getTextValue(state, getPasswordBlockId(prompt));
-    if (password === '') return {};
-    return { [prompt.account]: Object.fromEntries(prompt.clusters.map((key) => [key, password])) };
-  });
   const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
   const hosts = credentialId !== undefined ? { [ocp]: { credentialId, hostTypeId } } : {};
-  return [...enteredPasswords, { hosts }].reduce(mergeSecrets, {});
+  return mergeSecrets(parsePasswords(passwords, state), { hosts });
 }

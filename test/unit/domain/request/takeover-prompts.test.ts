@@ -1,32 +1,28 @@
-import { databaseAccountSchema } from '../../../../src/domain/failure/database-account.ts';
-import { revisePasswordPrompts } from '../../../../src/domain/request/takeover-prompts.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { expect, it } from 'vitest';
+import { listRecoveryPasswords } from '../../../../src/domain/request/takeover-prompts.ts';
 
-// Both accounts have one input for the clusters a to g. Columns: the account, and for which clusters its password
-// was wrong or omitted.
-testRule(
-  'revises the password inputs',
-  (name, wrong, omitted) =>
-    revisePasswordPrompts(
-      databaseAccountSchema.options.map((account) => ({
-        account,
-        clusters: [...'abcdefg'],
-        isRequired: false,
-      })),
-      [...wrong, ...omitted].map((cluster) => ({
-        cluster,
-        account: databaseAccountSchema.parse(name),
-        failure: {},
-        isOmitted: omitted.includes(cluster),
-      })),
-    ).map(({ clusters, ...prompt }) => ({ clusters: clusters.join(''), ...prompt })),
-  [
-    'root@sys | abcdefg | | root@sys abcdefg, proxyro@sys abcdefg',
-    'root@sys | gz | | root@sys abcdef, root@sys g isIndividual isRequired, proxyro@sys abcdefg',
-    'root@sys | bcdefg | | root@sys a, proxyro@sys abcdefg',
-    'proxyro@sys | cdefg | | root@sys abcdefg, proxyro@sys ab, proxyro@sys c isIndividual, proxyro@sys d isIndividual, proxyro@sys e isIndividual, proxyro@sys f isIndividual, proxyro@sys g isIndividual',
-    'proxyro@sys | | g | root@sys abcdefg, proxyro@sys abcdef, proxyro@sys g isIndividual isRequired',
-    'proxyro@sys | b | cdefg | root@sys abcdefg, proxyro@sys bcdefg isRequired',
-    'proxyro@sys | | abcdefg | root@sys abcdefg, proxyro@sys abcdefg isRequired',
-  ],
-);
+const MANY = Array.from({ length: 21 }, (_, index) => `shop:${index}`);
+
+it('gives each cluster of a recovery its own pair of inputs', () => {
+  expect(listRecoveryPasswords(['crm:1', 'shop:2'], {})).toMatchObject([
+    { account: 'root@sys', clusters: ['crm:1'], isIndividual: true },
+    { account: 'proxyro@sys', clusters: ['crm:1'], isIndividual: true },
+    { account: 'root@sys', clusters: ['shop:2'], isIndividual: true },
+    { account: 'proxyro@sys', clusters: ['shop:2'], isIndividual: true },
+  ]);
+});
+
+it.each([
+  { behavior: 'replaces equal passwords together', stored: MANY.map((key) => [key, 'same']), inputs: [MANY] },
+  { behavior: 'never replaces different passwords', stored: MANY.map((key) => [key, key]), inputs: [] },
+  {
+    behavior: 'asks only for the missing passwords',
+    stored: MANY.slice(2).map((key) => [key, key]),
+    inputs: [MANY.slice(0, 2)],
+  },
+])('$behavior in a recovery of more than 20 clusters', ({ stored, inputs }) => {
+  const prompts = listRecoveryPasswords(MANY, { 'root@sys': Object.fromEntries(stored) });
+
+  const rootPrompts = prompts.filter(({ account }) => account === 'root@sys');
+  expect(rootPrompts.map(({ clusters }) => clusters)).toEqual(inputs);
+});

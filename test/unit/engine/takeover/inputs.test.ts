@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
 import {
@@ -62,7 +63,7 @@ it('asks in the form for what the target and the password command lack', async (
     (await fetchTargetRequirements(engine, engine.sh, clusters)).takeoverRequirements;
   expect(await fetchRequirements()).toMatchObject({
     proxied: ['orders:1002', 'linked:1002'],
-    unlinked: ['orders:1002', 'direct:1002'],
+    unlinked: ['direct:1002'],
     newHosts: ['10.0.0.1', '10.0.0.3'],
     isOcpEmpty: true,
     passwords: [
@@ -77,10 +78,40 @@ it('asks in the form for what the target and the password command lack', async (
 });
 
 it.each([
-  ['that one cluster lacks', 'hz', [LOYALTY], undefined, [true, false]],
-  ['that an OBProxy needs', 'hz', [PAYMENTS], undefined, [true, true]],
-  ['that this OCP has demanded', 'sh', [], undefined, [true, true]],
-  ['only without a password command', 'sh', [], readPassword, [false, false]],
+  { state: 'is in no OCP', isInSource: false, proxied: ['orders:1002'] },
+  { state: 'has no follow-up', isInSource: true, proxied: [] },
+])("treats $proxied as proxied if another request's OBProxy $state", async ({ isInSource, proxied }) => {
+  const proxy: ProxySpec = {
+    name: 'odp',
+    servers: [],
+    serves: [PAYMENTS, 'orders:1002'],
+    metadataClusters: [],
+    requestedClusters: [PAYMENTS],
+    sharedHostIds: [],
+    order: 'proxy-first',
+  };
+  const engine = await arrange({}, [], { proxies: [proxy] });
+  const proxyChecks = { odp: { isInSource, hasLeft: !isInSource, servers: [], clusters: [] } };
+  vi.spyOn(engine.requestStore, 'listActive').mockResolvedValue([{ ...engine.request, proxyChecks }]);
+
+  const { takeoverRequirements } = await fetchTargetRequirements(engine, engine.sh, [ORDERS_CLUSTER]);
+
+  expect(takeoverRequirements.proxied).toEqual(proxied);
+});
+
+it('treats a cluster as proxied if a request from version 4 has an unwatched OBProxy for it', async () => {
+  const engine = await arrange({}, [], { hasUnwatchedProxy: true, proxied: ['orders:1002'] });
+
+  const { takeoverRequirements } = await fetchTargetRequirements(engine, engine.sh, [ORDERS_CLUSTER]);
+
+  expect(takeoverRequirements).toMatchObject({ proxied: ['orders:1002'], unlinked: [] });
+});
+
+it.each([
+  ['that one cluster lacks', 'hz', [LOYALTY], undefined, [`root@sys ${LOYALTY}`]],
+  ['that an OBProxy needs', 'hz', [PAYMENTS], undefined, [`proxyro@sys ${PAYMENTS}`, `root@sys ${LOYALTY}`]],
+  ['that this OCP has demanded', 'sh', [], undefined, [`proxyro@sys ${PAYMENTS}`, `root@sys ${LOYALTY}`]],
+  ['only without a password command', 'sh', [], readPassword, []],
 ])('requires a password for a recovery %s', async (_, ocp, proxied, readPassword, required) => {
   const hosts = { hz: { credentialId: 1 }, sh: { credentialId: 2 } };
   const events = inFirstMigration({
@@ -102,7 +133,8 @@ it.each([
     engine.sh,
     clusterSpecs,
   );
-  expect(prompts.passwords.map(({ isRequired }) => isRequired)).toEqual(required);
+  const requiredPrompts = prompts.passwords.filter(({ isRequired }) => isRequired);
+  expect(requiredPrompts.map(({ account, clusters }) => `${account} ${clusters}`)).toEqual(required);
   expect(prompts).toMatchObject({ chosenHostSettings: hosts.sh, newHosts: ['payments', 'loyalty'] });
 });
 
@@ -122,9 +154,9 @@ it.each<[string, Partial<SecretCheck>, object]>([
     { hasGuess: true, wrongPasswords, rejections: [] },
   ],
   [
-    'counts no guess if it fits another cluster',
+    'counts a guess even if it fits another cluster',
     { secrets: root('loyalty') },
-    { hasGuess: false, wrongPasswords },
+    { hasGuess: true, wrongPasswords },
   ],
   [
     'counts no guess for a stored password, and rejects a cluster without an input',

@@ -60,32 +60,32 @@ it.each([
 );
 
 it.each([
-  ['direct', ['orders:1002']],
-  ['proxy', ['orders:1002', 'crm:1002']],
-] as const)(
-  'asks only about the clusters that remain when the connection is %s',
-  (connectionMode, proxied) => {
+  { password: 'omitted', clustersWithoutProxyro: ['crm:1002'], proxied: ['orders:1002'] },
+  { password: 'entered', clustersWithoutProxyro: [], proxied: ['orders:1002', 'crm:1002'] },
+])(
+  'asks only about the remaining clusters, and records which may be proxied if an optional password is $password',
+  ({ clustersWithoutProxyro, proxied }) => {
     const { takeoverRequirements } = buildForm(migrations, 'sh');
     assert(takeoverRequirements);
     const prompt = (...clusters: string[]) =>
       ({ account: 'proxyro@sys', clusters, isRequired: false }) as const;
     const reduced = {
       ...form,
-      values: { ...values, connectionMode },
+      values: { ...values, clustersWithoutProxyro, hasOwnPasswords: true },
       takeoverRequirements: {
         ...takeoverRequirements,
         proxied: ['orders:1002', 'gone:1'],
         unlinked: ['crm:1002', 'gone:2'],
-        passwords: [prompt('orders:1002', 'crm:1002', 'gone:1'), prompt('gone:2'), prompt('crm:1002')],
+        passwords: [prompt('orders:1002', 'crm:1002', 'gone:1'), prompt('gone:2')],
         newHosts: ['10.0.0.2'],
       },
     };
     expect(getFormTakeoverPrompts(reduced)?.passwords).toMatchObject([
-      { clusters: ['orders:1002', 'crm:1002'], isRequired: true },
-      { isRequired: connectionMode === 'proxy' },
+      { clusters: ['orders:1002'], isRequired: true },
+      { clusters: ['crm:1002'], isRequired: false },
     ]);
     const spec = toRequestSpec(reduced);
-    expect(spec).toMatchObject({ proxied, connectionMode });
+    expect(spec).toMatchObject({ proxied });
     expect(spec.migrations.flat().map(({ addsHosts }) => addsHosts)).toEqual([true, undefined]);
   },
 );

@@ -45,12 +45,6 @@ it.each<[string, FormModel, number]>([
     expect(listWarnings(content)).toEqual(warnings);
 });
 
-it('shows the approvers how applications connect', () => {
-  const view = toRequestPreview({ ...plain, values: { ...plain.values, connectionMode: 'direct' } });
-  for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
-    expect(JSON.stringify(content)).toContain('Directly');
-});
-
 it('lists the clusters before the hosts, and counts the hidden standbys', () => {
   const clusters = buildClusters(39, 'shop');
   const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];

@@ -4,7 +4,7 @@ import {
   parseFormSecrets,
   validateFields,
 } from '../../../../../src/slack/form/fields/fields.ts';
-import { renderTakeoverFields } from '../../../../../src/slack/form/fields/takeover.ts';
+import { renderRecoveryFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
 import { isHostRetained } from '../../../../../src/slack/form/model.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../../fixtures/clusters.ts';
@@ -14,7 +14,7 @@ const form = buildFormOffering({ credentials: CHOICES, types: CHOICES });
 const VALID_INPUTS = {
   target: 'bj',
   'root@sys shared': ' root-secret',
-  'connection-mode': 'proxy',
+  'no-proxy': '',
   'proxyro@sys shared': 'proxy-secret',
   credential: '1',
   'host-type': '2',
@@ -37,7 +37,7 @@ it('parses a valid form, and trims the reason but no secret', () => {
     rejected: '',
     values: {
       target: 'bj',
-      connectionMode: 'proxy',
+      clustersWithoutProxyro: [],
       retainedHosts: [],
       offlineHostsToDelete: [],
       reason: 'Abcdefghijk root-secre',
@@ -55,7 +55,7 @@ it('parses a valid form, and trims the reason but no secret', () => {
 
 it.each([
   ['target', 'hz'],
-  ['proxyro@sys shared', ''],
+  ['root@sys shared', ''],
   ['credential', '3'],
   ['host-type', '3'],
   ['hosts', '10.0.0.1 10.0.0.3'],
@@ -68,6 +68,14 @@ it.each([
   ['phrase', 'move outside'],
 ])('rejects the field %s with %j', (id, text) => {
   expect(submit({ [id]: text }).rejected).toBe(id);
+});
+
+it('accepts an empty proxyro password only with the confirmation that no OBProxy uses the cluster', () => {
+  expect(submit({ 'proxyro@sys shared': '' }).rejected).toBe('no-proxy');
+  expect(submit({ 'proxyro@sys shared': '', 'no-proxy': 'yes' })).toMatchObject({
+    rejected: '',
+    values: { clustersWithoutProxyro: ['orders:1002'] },
+  });
 });
 
 it('takes a positive whole number as an unlisted credential, and the only host type without asking', () => {
@@ -103,7 +111,7 @@ it.each([
 
 it('prefills a typed credential', () => {
   const { takeoverRequirements: offer } = buildFormOffering({ credentials: [], types: [] });
-  const blocks = renderTakeoverFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
+  const blocks = renderRecoveryFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
   expect(JSON.stringify(blocks)).toContain('"initial_value":"7"');
 });
 
