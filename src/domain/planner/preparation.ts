@@ -146,7 +146,9 @@ function findTakeoverBlocker(
   const cluster = getClusterKey(clusterSpec);
   const addedHosts = listAddedHosts(clusterSpec, current);
   if (addedHosts.length > 0) return { cause: { code: 'hosts-added', cluster, hosts: addedHosts } };
-  const hasKnownProxies = clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(cluster);
+  // `proxied` alone approves no OBProxy, because it has every cluster whose proxyro password was supplied.
+  const hasUnwatchedProxy = request.spec.hasUnwatchedProxy && request.spec.proxied?.includes(cluster);
+  const hasKnownProxies = clusterSpec.proxyClusters?.length || hasUnwatchedProxy;
   const proxies = listLinkedProxies([current]);
   // An unreadable list could hide an OBProxy that nobody approved. If the form could not read it either, the
   // approvers were warned, and waiting for it might never end.

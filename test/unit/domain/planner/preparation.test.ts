@@ -120,10 +120,15 @@ describe('the preparation of a move-out', () => {
     ],
     [
       'is blocked by a new OBProxy',
-      { ...PROXIED, spec: { proxied: ['other:7'] } },
+      { ...PROXIED, spec: { proxied: [PAYMENTS] } },
       stalls('blocked', 'proxy-linked'),
     ],
-    ['accepts an approved OBProxy', { ...PROXIED, spec: { proxied: [PAYMENTS] } }, 'started'],
+    ['accepts an approved OBProxy', { ...PROXIED, spec: approving({ proxyClusters: ['odp'] }) }, 'started'],
+    [
+      'accepts the OBProxy of a request from version 4',
+      { ...PROXIED, spec: { proxied: [PAYMENTS], hasUnwatchedProxy: true } },
+      'started',
+    ],
     ['ignores OBProxies without a target', { ...PROXIED, spec: { target: undefined } }, 'started'],
     ['accepts unreadable OBProxies that the approvers knew of', PROXIES_UNREAD, 'started'],
     [
@@ -133,7 +138,10 @@ describe('the preparation of a move-out', () => {
     ],
     [
       'waits for OBProxies that have become unreadable',
-      [{ ...PROXIES_UNREAD, spec: approving({ proxyClusters: [] }) }, { atSecond: 300 }],
+      [
+        { ...PROXIES_UNREAD, spec: { ...approving({ proxyClusters: [] }), proxied: [PAYMENTS] } },
+        { atSecond: 300 },
+      ],
       stalls('unreachable', 'proxies-unreported'),
     ],
     [
