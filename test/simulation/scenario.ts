@@ -52,8 +52,6 @@ export interface RequestSetup {
   readonly hasWrongSshCredential?: boolean;
   /** An OBProxy is linked to each cluster, and the source is asked to keep their addresses. */
   readonly isProxied?: boolean;
-  /** The requester says that applications use an OBProxy, which has already moved out. */
-  readonly connectionMode?: 'proxy';
   /** The requester unchecks the last host of each cluster, which is allowed only without a target. */
   readonly keepsHost?: boolean;
   /** Without it, the request keeps to off-peak hours if there are any, and otherwise starts on approval. */

@@ -1,11 +1,12 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
 
 import { findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
-import type { BackupSupport } from '../../../src/domain/backup/backup-strategy.ts';
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/events/events.ts';
 import { createClusterSpec } from '../../../src/domain/preflight/cluster-plan.ts';
+import type { ClusterFacts, MigrationPlan } from '../../../src/domain/preflight/preflight.ts';
+import { assumeProxiesGone, planProxies } from '../../../src/domain/preflight/proxy-plan.ts';
 import { getOcpName, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { Calendar } from '../../../src/domain/schedule/calendar.ts';
@@ -58,6 +59,17 @@ export async function fillForm(
   const keys = migrations.flat();
   const { timezone, offPeak = [] } = calendar;
   const { backupSupport } = await engine.fetchTargetRequirements(target ?? 'sh', []);
+
+  const facts = await Promise.all(migrations.map((together) => fetchFacts(engine, source, together)));
+  const proxies = planProxies(facts.flat(), target);
+  const proxied = keys.filter((key) => proxies.some(({ serves }) => serves.includes(key)));
+  const planMigration = (members: readonly ClusterFacts[]) => {
+    const together = members.map(({ cluster }) => getClusterKey(cluster));
+    return members
+      .map((member) => (target === undefined ? member : assumeProxiesGone(member, proxies)))
+      .map((member) => planCluster(member, form, { together, target, backupSupport }));
+  };
+
   const spec: RequestSpec = {
     requester: REQUESTER,
     reason: 'OCP hz is being retired',
@@ -67,14 +79,13 @@ export async function fillForm(
     hours: { timezone, offPeak },
     source,
     target,
-    migrations: await Promise.all(
-      migrations.map((together) => planMigration(engine, together, form, backupSupport)),
-    ),
+    migrations: facts.map(planMigration),
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
-    connectionMode: form.connectionMode,
-    ...(form.isProxied && { proxied: keys, keepClusterInfo: true }),
+    proxied: proxied.length > 0 ? proxied : undefined,
+    proxies: proxies.length > 0 ? proxies : undefined,
+    keepClusterInfo: proxies.some(({ order }) => order === 'clusters-first') || undefined,
   };
   const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;
   const secrets = {
@@ -98,23 +109,22 @@ function chooseStart(
   return { kind: 'at', at: new Date(clock.now().getTime() + startsInMinutes * MINUTE).toISOString() };
 }
 
-function planMigration(
-  engine: Engine,
-  together: readonly string[],
-  form: RequestSetup,
-  backupSupport: BackupSupport,
-): Promise<ClusterSpec[]> {
-  const { source, target } = getRoute(form);
-  const planCluster = async (key: string) => {
+function fetchFacts(engine: Engine, source: string, keys: readonly string[]): Promise<ClusterFacts[]> {
+  const fetchCluster = async (key: string) => {
     const selected = await engine.fetchSelectedFacts(source, [key], false);
     const [facts] = 'migrations' in selected ? selected.migrations.flat() : [];
     if (facts === undefined) throw new Error(`OCP ${source} does not list ${key}.`);
-    const hostIds = facts.cluster.hosts
-      .filter((host) => !isOffline(host) && (!form.keepsHost || host.address !== getEndpoint(key).address))
-      .map((host) => host.id);
-    return createClusterSpec(facts, hostIds, { together, target, backupSupport });
+    return facts;
   };
-  return Promise.all(together.map(planCluster));
+  return Promise.all(keys.map(fetchCluster));
+}
+
+function planCluster(facts: ClusterFacts, form: RequestSetup, plan: MigrationPlan): ClusterSpec {
+  const key = getClusterKey(facts.cluster);
+  const hostIds = facts.cluster.hosts
+    .filter((host) => !isOffline(host) && (!form.keepsHost || host.address !== getEndpoint(key).address))
+    .map((host) => host.id);
+  return createClusterSpec(facts, hostIds, plan);
 }
 
 function enterInputs(
