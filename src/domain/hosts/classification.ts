@@ -12,6 +12,7 @@ import {
   UNREPORTED_ADDRESS,
   UNREPORTED_SERVICES,
 } from '../cluster/cluster.ts';
+import { listHostedProxies } from '../cluster/proxy.ts';
 
 /** A service on a host, and the OCP that manages it. */
 interface HostUser extends Service {
@@ -43,7 +44,7 @@ export type ClassifiableHost = Pick<InventoryHost, 'address' | 'status' | 'servi
  * Decides whether a host may be deleted together with its cluster.
  *
  * OCP forbids deleting a host that runs other services ("Migrate a cluster", Prerequisites).
- * Another OCP may also manage a cluster on it, so an unreadable OCP makes the result unknown.
+ * Another OCP may also manage a cluster or an OBProxy on it, so an unreadable OCP makes the result unknown.
  */
 export function classifyHost(host: ClassifiableHost, facts: HostFacts): HostDisposition {
   const usedBy = findHostUsers(host, facts);
@@ -71,14 +72,22 @@ function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts)
   const inSource = listOtherServices(host, cluster)
     .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
     .map((service) => ({ ...service, ocp: cluster.ocp }));
-  const inOtherOcps = listings
-    .filter(({ ocp }) => ocp !== cluster.ocp)
-    .flatMap((listing) =>
-      listClustersOnHost(host.address, listing)
-        .filter((key) => key !== getClusterKey(cluster))
-        .map((name) => ({ type: 'OB_CLUSTER', name, ocp: listing.ocp })),
-    );
-  return [...inSource, ...inOtherOcps];
+  const otherListings = listings.filter(({ ocp }) => ocp !== cluster.ocp);
+  const otherClusters = otherListings.flatMap((listing) =>
+    listClustersOnHost(host.address, listing)
+      .filter((key) => key !== getClusterKey(cluster))
+      .map((name) => ({ type: 'OB_CLUSTER', name, ocp: listing.ocp })),
+  );
+  const otherProxies = otherListings.flatMap((listing) => listProxiesOnHost(host.address, listing));
+  return [...inSource, ...otherClusters, ...otherProxies];
+}
+
+function listProxiesOnHost(address: string, listing: OcpListing): HostUser[] {
+  if (!('clusters' in listing)) return [];
+  return (listing.hosts ?? [])
+    .filter((host) => host.address === address)
+    .flatMap(listHostedProxies)
+    .map((name) => ({ type: 'OB_PROXY', name, ocp: listing.ocp }));
 }
 
 /** Uses both of an OCP's lists, because older cluster lists name only the root servers. */
