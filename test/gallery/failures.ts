@@ -36,6 +36,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'proxy-serves-metadata': { ocp: 'hz', cluster: 'ocp_meta:1', proxy: 'obproxy_pay' },
   'proxy-group-blocked': { cluster: 'payments:1001', proxies: ['obproxy_pay'] },
   'proxy-not-moved': { ocp: 'hz', proxies: ['obproxy_pay'] },
+  'proxy-in-source': { ocp, cluster, proxy: 'obproxy_pay' },
   'proxy-linked': { cluster },
   'encryption-key-lost': {},
   'start-missed': {},

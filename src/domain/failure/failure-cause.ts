@@ -54,6 +54,7 @@ const knownCauseSchema = z.discriminatedUnion('code', [
   defineCode('hosts-added', { cluster, hosts: namesSchema }),
   defineCode('proxies-unreported', { ocp, cluster }),
   defineCode('backups-unreported', { ocp, cluster }),
+  defineCode('proxy-in-source', { ocp, cluster, proxy: z.string() }),
   defineCode('proxy-linked', { cluster }),
   /** The OBProxy would have to move out first, but it serves `cluster`, which may store the data of `ocp`. */
   defineCode('proxy-serves-metadata', { ocp, cluster, proxy: z.string() }),

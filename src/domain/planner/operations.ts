@@ -20,7 +20,7 @@ import { isWholeInventory } from './host-deletion.ts';
 import type { Command, Plan, PlannerContext } from './plan.ts';
 import { isOutdated, REFRESH, sendOnce, store } from './plan.ts';
 import { planPreparation, readPrecheck } from './preparation.ts';
-import { planProxyMoveOut } from './proxies.ts';
+import { planProxyMoveOut, planProxyStall } from './proxies.ts';
 import { toReadSource } from './reports.ts';
 
 const DEFERRAL = { type: 'operation-deferred' } as const;
@@ -29,8 +29,10 @@ const DEFERRAL = { type: 'operation-deferred' } as const;
 export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
   const { request, migration, snapshot } = context;
   const { source: ocp, target } = request.spec;
-  const proxyMoveOut = needsPreparation(migration) ? planProxyMoveOut(context) : undefined;
-  if (proxyMoveOut !== undefined) return proxyMoveOut;
+  const proxyPlan = needsPreparation(migration)
+    ? planProxyMoveOut(context)
+    : planProxyStall(context, operation.cluster);
+  if (proxyPlan !== undefined) return proxyPlan;
 
   // All strategies are saved now, because an operator may move the remaining clusters manually. They are read first,
   // because that can be slow, and the hosts must be current.

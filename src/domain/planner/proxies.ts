@@ -3,7 +3,7 @@
 import type { Failure } from '../failure/failure.ts';
 import { isPending, type Migration } from '../migration/migration.ts';
 import { isProxyInSource } from '../observation/proxy-check.ts';
-import { findProxyGroup, type ProxyGroup } from '../preflight/proxy-plan.ts';
+import { findProxyGroup, listProxiesMovingFirst, type ProxyGroup } from '../preflight/proxy-plan.ts';
 import { getMigration } from '../request/request.ts';
 import { getLatestStartTime } from '../schedule/start-time.ts';
 import { type Plan, type PlannerContext, planNewAttempt, store } from './plan.ts';
@@ -37,6 +37,28 @@ export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
 
   const until = getLatestStartTime(request, wallClock, calendar).toISOString();
   return store({ type: 'proxy-move-out-requested', proxies, migrations: group.migrations, until });
+}
+
+/**
+ * Stalls a migration that has already moved a standby out, if the source has an OBProxy that must leave before the
+ * next cluster. Someone may have taken it back, for example. With the standby in no OCP, this is not a planned wait.
+ *
+ * @returns `undefined` if the source has no such OBProxy.
+ * @throws {UnknownFactError} If the source's lists cannot be read.
+ */
+export function planProxyStall(
+  { request: { spec }, snapshot }: PlannerContext,
+  cluster: string,
+): Plan | undefined {
+  const proxy = listProxiesMovingFirst(spec.proxies)
+    .filter(({ requestedClusters }) => requestedClusters.includes(cluster))
+    .find((candidate) => isProxyInSource(snapshot, spec.source, candidate));
+  if (proxy === undefined) return undefined;
+
+  const failure: Failure = {
+    cause: { code: 'proxy-in-source', ocp: spec.source, cluster, proxy: proxy.name },
+  };
+  return store({ type: 'stalled', reason: 'rejected', failure });
 }
 
 /**

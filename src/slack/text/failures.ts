@@ -130,6 +130,8 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
       return `${ocp} still had OBProxy ${list(cause.proxies)} two hours after Moveout asked for its move-out.`;
     case 'proxy-linked':
       return `An OBProxy was linked to ${cluster} after this request was submitted. Submit a new request.`;
+    case 'proxy-in-source':
+      return `${ocp} has OBProxy ${list([cause.proxy])}, which must leave before ${cluster}. Move it out in the console.`;
     case 'encryption-key-lost':
       return 'Moveout no longer has the encryption key for the credential file. Submit a new request.';
     case 'start-missed':
