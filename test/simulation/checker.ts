@@ -101,7 +101,11 @@ export function startChecker(world: World) {
     /** Lets work run in the background, without losing its error. */
     spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),
     isRunaway,
-    listViolations: () => [...violations.values()],
+    /** @throws Like `checkMorning`, because a run can continue after it. */
+    listViolations(): Violation[] {
+      if (errors.length > 0) throw errors[0];
+      return [...violations.values()];
+    },
   };
 }
 

@@ -81,6 +81,10 @@ const consoleAction = fc.record({
   action: pick('move-out', 'takeover', 'move-out', 'takeover', 'takeover', 'retry', 'rollback', 'abort'),
   cluster,
 });
+const proxyMove = fc.oneof(
+  fc.record({ do: pick('proxy'), action: pick('move-out'), ocp: pick('hz', 'hz', 'sh') }),
+  fc.record({ do: pick('proxy'), action: pick('takeover'), ocp }),
+);
 const change = fc.record({
   do: pick('change'),
   change: pick('backup-deleted', 'backup-edited', 'host-down', 'host-shared', 'password'),
@@ -196,13 +200,40 @@ const THEMES = [
   ],
 ].map((steps) => fc.array(fc.oneof(...steps), { maxLength: 10, size: 'max' }));
 
+const aroundProxyWait = fc.record({
+  on: pick('proxy-requested', 'proxies-left'),
+  nth,
+  after: pick(0, 1, 20, 35, 70),
+});
+/** A scenario with OBProxies gets these in addition to its theme. */
+const proxySteps = fc.array(
+  fc.oneof(
+    combineStep(anyTime, proxyMove),
+    combineStep(
+      aroundProxyWait,
+      proxyMove,
+      click,
+      click,
+      kill,
+      ocpOutage,
+      wrongList,
+      change,
+      consoleAction,
+      storageFault,
+      oddity,
+    ),
+  ),
+  { maxLength: 4, size: 'max' },
+);
+
 const requestOptions = {
   hasNoTarget: flag(12),
   hasCanary: flag(15),
   needsTwoApprovals: flag(15),
   hasOfflineHost: flag(6),
   hasWrongSshCredential: flag(6),
-  isProxied: flag(8),
+  isProxied: flag(25),
+  hostsProxy: flag(40),
   startsInMinutes: optional(12, pick(3, 10)),
   approvedAfterMinutes: optional(3, pick(20)),
 };
@@ -221,6 +252,8 @@ const setup = fc
     targetVersion: optional(25, pick('4.3.5', '4.3.3', '4.2.2')),
     isExportedInConsole: flag(15),
     isSourceBare: flag(20),
+    hasProxyPerMigration: flag(35),
+    isRequesterAway: flag(15),
     hasThirdOcp: flag(40),
     isPermissive: flag(65),
     hasPasswordCommand: flag(8),
@@ -234,8 +267,8 @@ const setup = fc
   });
 
 const randomScenario = fc
-  .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
-  .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
+  .tuple(setup, optional(80, opening), fc.oneof(...THEMES), proxySteps)
+  .map(([chosen, first = [], theme, proxy]) => toScenario(chosen, first, { theme, proxy }));
 
 /** Odd seeds are entirely random. Even ones go through the situations in turn, and add random steps. */
 function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
@@ -245,15 +278,22 @@ function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
   // The versions and OCPs stay random, but a calendar or a password command could keep the situation from coming about.
   const fixedSetup = { calendar: undefined, hasPasswordCommand: undefined, ...situation.setup };
   return fc
-    .tuple(setup, fc.oneof(...THEMES))
-    .map(([chosen, steps]) => toScenario({ ...chosen, ...fixedSetup }, situation.steps, steps));
+    .tuple(setup, fc.oneof(...THEMES), proxySteps)
+    .map(([chosen, theme, proxy]) =>
+      toScenario({ ...chosen, ...fixedSetup }, situation.steps, { theme, proxy }),
+    );
 }
 
-function toScenario(chosen: object, fixedSteps: readonly object[], randomSteps: readonly object[]): Scenario {
+function toScenario(
+  chosen: object,
+  fixedSteps: readonly object[],
+  randomSteps: Readonly<Record<'theme' | 'proxy', readonly object[]>>,
+): Scenario {
   // The round trip drops the absent fields.
-  const [plain, fixed, random]: [Setup, Step[], Step[]] = JSON.parse(
-    JSON.stringify([chosen, fixedSteps, randomSteps]),
+  const [plain, fixed, theme, proxy]: [Setup, Step[], Step[], Step[]] = JSON.parse(
+    JSON.stringify([chosen, fixedSteps, randomSteps.theme, randomSteps.proxy]),
   );
+  const random = plain.requests.some(({ isProxied }) => isProxied) ? [...theme, ...proxy] : theme;
   return {
     setup: withValidStarts(plain),
     steps: resolveClusters({ setup: plain, steps: [...fixed, ...random] }),

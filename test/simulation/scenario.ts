@@ -50,8 +50,10 @@ export interface RequestSetup {
   /** The source reports the last host of each cluster as offline, so the form leaves it unchecked. */
   readonly hasOfflineHost?: boolean;
   readonly hasWrongSshCredential?: boolean;
-  /** An OBProxy is linked to each cluster, and the source is asked to keep their addresses. */
+  /** An OBProxy serves each primary. By default, all requests share one, which has a host of its own. */
   readonly isProxied?: boolean;
+  /** That OBProxy runs on the last host of each of these primaries. */
+  readonly hostsProxy?: boolean;
   /** The requester unchecks the last host of each cluster, which is allowed only without a target. */
   readonly keepsHost?: boolean;
   /** Without it, the request keeps to off-peak hours if there are any, and otherwise starts on approval. */
@@ -76,6 +78,9 @@ export interface Setup {
   readonly isExportedInConsole?: boolean;
   /** The source has no other cluster or host, so its lists end up empty. */
   readonly isSourceBare?: boolean;
+  readonly hasProxyPerMigration?: boolean;
+  /** No one moves an OBProxy out on request until the faults end. By default, the requester does after 30 seconds. */
+  readonly isRequesterAway?: boolean;
   readonly hasThirdOcp?: boolean;
   /** The third OCP has unrelated clusters with the same names and IDs. */
   readonly hasNamesakes?: boolean;
@@ -88,6 +93,8 @@ export interface Setup {
 export type Milestone =
   | 'requested'
   | 'approved'
+  | 'proxy-requested'
+  | 'proxies-left'
   | 'started'
   | `${'move-out' | 'takeover'}-${'sent' | 'accepted' | 'succeeded'}`
   | 'moved-out'
@@ -184,6 +191,13 @@ export interface ConsoleUse {
   readonly cluster?: string;
 }
 
+/** What someone does in an OCP's console with the first OBProxy that allows it. */
+export interface ProxyMove {
+  readonly do: 'proxy';
+  readonly ocp: OcpName;
+  readonly action: 'move-out' | 'takeover';
+}
+
 /** A change to a cluster, by default the first one, that Moveout is not told about. */
 export interface ClusterChange {
   readonly do: 'change';
@@ -205,6 +219,7 @@ export type UserName = 'requester' | 'approver' | 'nominee' | 'admin' | 'strange
 export type Action =
   | Fault
   | ConsoleUse
+  | ProxyMove
   | ClusterChange
   /** Kills the process, and starts it again `seconds` later. */
   | { readonly do: 'restart'; readonly seconds: number; readonly losesHeartbeat?: boolean }

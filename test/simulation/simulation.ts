@@ -1,8 +1,10 @@
 /** Runs one scenario against the real Moveout, in virtual time, and checks the invariants throughout. */
+
 import { getLastMorning } from '../../src/domain/schedule/calendar.ts';
 import { followAdvice, heal } from './actors/operator.ts';
+import { moveProxiesAfterClusters } from './actors/proxy-mover.ts';
 import { startScript } from './actors/script.ts';
-import { askForVerdict, click, getStatus, submitForm } from './actors/slack-user.ts';
+import { askForVerdict, click, closeClusterFollowUps, getStatus, submitForm } from './actors/slack-user.ts';
 import { type Checker, startChecker, type Violation } from './checker.ts';
 import { hadOcpFault } from './invariants/history.ts';
 import { isSelfHealing } from './invariants/progress.ts';
@@ -16,6 +18,8 @@ const SAMPLE_INTERVAL_MS = 20 * SECOND;
 const MAX_FAULT_PHASE_MS = 3 * HOUR;
 /** How long the operator waits for Moveout to continue without them. It outlasts the invariants' patience. */
 const PATIENCE_MS = 15 * MINUTE;
+/** How long the operator leaves the move-out of an OBProxy to the requester. */
+const PROXY_PATIENCE_MS = 2 * MINUTE;
 const MAX_OPERATOR_ROUNDS = 30;
 
 /** The result of a run. The world has stopped, and can be inspected. */
@@ -40,6 +44,7 @@ export function simulate(scenario: Scenario): Promise<Run> {
     await askForVerdict(world);
     await awaitMorning(world);
     checker.checkMorning();
+    if (scenario.setup.requests.some(({ isProxied }) => isProxied)) await finishProxies(world);
     return { world, violations: checker.listViolations() };
   });
 }
@@ -114,6 +119,21 @@ async function awaitMorning(world: World): Promise<void> {
   await askForVerdict(world);
 }
 
+/** Lets the OBProxies follow their clusters, and asks for the verdict while nothing else stands in its way. */
+async function finishProxies(world: World): Promise<void> {
+  await closeClusterFollowUps(world);
+  await askForVerdict(world);
+
+  for (const action of ['move-out', 'takeover'] as const) {
+    await moveProxiesAfterClusters(world, action);
+    await askForVerdict(world);
+    world.bot.runHourlyCheck();
+    await sleep(3 * MINUTE);
+    await askForVerdict(world);
+  }
+  world.journal.add('phase', { name: 'proxies-moved' });
+}
+
 function hasRunningTask({ ocps }: World): boolean {
   return [...ocps.getStates().values()].some(({ tasks }) =>
     tasks.some(({ record }) => record.status === 'RUNNING'),
@@ -124,7 +144,11 @@ function hasRunningTask({ ocps }: World): boolean {
 function isWorking(world: World): boolean {
   const soon = new Date(world.bot.clock.now().getTime() + PATIENCE_MS).toISOString();
   return world.storage.listRequests().some((request) => {
-    const { phase = 'running', startsAt = '' } = getStatus(world, request) ?? {};
+    const { phase = 'running', startsAt = '', proxyWait } = getStatus(world, request) ?? {};
+    if (proxyWait !== undefined) {
+      const waitedMs = world.bot.clock.now().getTime() - Date.parse(proxyWait.since);
+      return waitedMs < PROXY_PATIENCE_MS;
+    }
     return phase === 'running' || (phase === 'scheduled' && startsAt < soon);
   });
 }

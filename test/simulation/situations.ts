@@ -5,6 +5,10 @@ const ONE_CLUSTER: Setup = { requests: [{ migrations: ['payments'] }] };
 const BATCH: Setup = { requests: [{ migrations: ['payments', 'billing'] }] };
 const SCHEDULED: Setup = { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] };
 const AWAITING_APPROVAL: Setup = { requests: [{ migrations: ['payments'], approvedAfterMinutes: 1 }] };
+const CLUSTERS_FIRST: Setup = { requests: [{ migrations: ['payments', 'loyalty'], isProxied: true }] };
+const PROXY_FIRST: Setup = {
+  requests: [{ migrations: ['payments', 'loyalty'], isProxied: true, hostsProxy: true }],
+};
 
 const CHANGE_PASSWORD: Step = { on: 'approved', do: 'change', change: 'password' };
 const FAIL_MOVE_OUT: Step = { on: 'approved', do: 'fail-task', ocp: 'hz' };
@@ -492,6 +496,71 @@ export const SITUATIONS = {
   'keeps the address of a primary for its OBProxies': {
     setup: { requests: [{ migrations: ['orders'], isProxied: true }] },
     steps: [],
+  },
+
+  // OBProxies: none is cut off or forgotten.
+  'keeps the source until an OBProxy has followed its clusters': { setup: CLUSTERS_FIRST, steps: [] },
+  'has each OBProxy moved out of an old source before its cluster': {
+    setup: { ...CLUSTERS_FIRST, sourceVersion: '4.3.3', hasProxyPerMigration: true },
+    steps: [],
+  },
+  'watches an OBProxy that two requests need in different orders': {
+    setup: {
+      requests: [
+        { migrations: ['payments'], isProxied: true, hostsProxy: true },
+        { migrations: ['orders'], isProxied: true, approvedAfterMinutes: 6 },
+      ],
+    },
+    steps: [],
+  },
+  'keeps the host of an OBProxy without a target': {
+    setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true, hasNoTarget: true }] },
+    steps: [],
+  },
+  'pages if a migration stalls while its OBProxy is out': {
+    setup: PROXY_FIRST,
+    steps: [FAIL_TAKEOVER, { on: 'stalled', do: 'wait', seconds: 400 }],
+  },
+  'notices an OBProxy that moves out before the approval': {
+    setup: { requests: [{ migrations: ['payments'], isProxied: true, approvedAfterMinutes: 8 }] },
+    steps: [{ on: 'requested', after: 20, do: 'proxy', ocp: 'hz', action: 'move-out' }],
+  },
+  'notices an OBProxy that moves out after a cancellation': {
+    setup: PROXY_FIRST,
+    steps: [
+      { on: 'proxy-requested', after: 5, do: 'click', button: 'cancel' },
+      { on: 'proxy-requested', after: 60, do: 'proxy', ocp: 'hz', action: 'move-out' },
+    ],
+  },
+  'stops asking for the move-out of an OBProxy during a pause': {
+    setup: PROXY_FIRST,
+    steps: [{ on: 'proxy-requested', after: 5, do: 'click', button: 'pause' }],
+  },
+  'gives up if no one moves the OBProxy out': {
+    setup: { ...PROXY_FIRST, isRequesterAway: true },
+    steps: [{ on: 'proxy-requested', do: 'wait', seconds: 7_400 }],
+  },
+  'does not take an unreadable OBProxy for gone': {
+    setup: { ...CLUSTERS_FIRST, sourceVersion: '4.3.3', isRequesterAway: true },
+    steps: [
+      { on: 'proxy-requested', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'proxies', seconds: 200 },
+    ],
+  },
+  'asks again if the source takes an OBProxy back between two migrations': {
+    setup: PROXY_FIRST,
+    steps: [{ on: 'takeover-sent', do: 'proxy', ocp: 'hz', action: 'takeover' }],
+  },
+  'holds a primary back if the source takes its OBProxy back after the standby has left': {
+    setup: { requests: [{ migrations: ['orders'], isProxied: true }], sourceVersion: '4.3.3' },
+    steps: [{ on: 'move-out-accepted', do: 'proxy', ocp: 'hz', action: 'takeover' }],
+  },
+  'keeps a host whose OBProxy the source takes back during the move-out': {
+    setup: { ...PROXY_FIRST, sourceVersion: '4.3.3' },
+    steps: [{ on: 'move-out-accepted', do: 'proxy', ocp: 'hz', action: 'takeover' }],
+  },
+  'keeps a host whose OBProxy the target takes over early': {
+    setup: PROXY_FIRST,
+    steps: [{ on: 'started', do: 'proxy', ocp: 'sh', action: 'takeover' }],
   },
 
   // Scheduling: nothing starts at a time that no one intended.

@@ -12,6 +12,7 @@ import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
 import { APPROVER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { useConsole } from './console-user.ts';
+import { moveRequestedProxiesOut } from './proxy-mover.ts';
 import { repairOcp } from './script.ts';
 import { click, getStatus } from './slack-user.ts';
 
@@ -55,6 +56,7 @@ function isOcpNeeded({ setup, ocps, storage }: World, name: OcpName): boolean {
 export async function followAdvice(world: World, request: MigrationRequest): Promise<void> {
   const status = getStatus(world, request);
   if (status === undefined) return;
+  await moveRequestedProxiesOut(world, request.id);
   for (const problem of status.problems)
     for (const key of request.migrations[problem.migrationIndex]?.clusters ?? [])
       await fixInConsole(world, problem, key);

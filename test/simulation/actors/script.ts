@@ -1,11 +1,15 @@
 /** Plays a scenario's steps as the requests reach their milestones. */
+
 import type { Action, Milestone, OcpName, Step } from '../scenario.ts';
-import { now, SECOND } from '../virtual-time.ts';
+import { now, SECOND, sleep } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
 import { changeCluster } from './cluster-changes.ts';
 import { useConsole } from './console-user.ts';
+import { moveProxy, moveRequestedProxiesOut } from './proxy-mover.ts';
 import { click } from './slack-user.ts';
+
+const PROXY_MOVE_OUT_MS = 30 * SECOND;
 
 /** Starts listening for milestones. `spawn` runs a step without waiting for it. */
 export function startScript(world: World, steps: readonly Step[], spawn: (work: Promise<unknown>) => void) {
@@ -23,6 +27,10 @@ export function startScript(world: World, steps: readonly Step[], spawn: (work: 
   world.journal.subscribe((entry) => {
     const milestone = entry.kind === 'event' ? toMilestone(entry) : undefined;
     if (entry.kind !== 'event' || milestone === undefined) return;
+    if (milestone === 'proxy-requested' && !world.setup.isRequesterAway) {
+      spawn(sleep(PROXY_MOVE_OUT_MS).then(() => moveRequestedProxiesOut(world, entry.requestId)));
+    }
+
     const count = (counts.get(milestone) ?? 0) + 1;
     counts.set(milestone, count);
     for (const step of steps)
@@ -48,6 +56,8 @@ function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined 
   const kind = operation !== undefined && operation.kind !== 'none' ? operation.intent.kind : 'move-out';
   const hasUnmanaged = Object.values(knownLocations).includes('none');
   const milestones: Partial<Record<typeof event.type, Milestone | undefined>> = {
+    'proxy-move-out-requested': 'proxy-requested',
+    'proxies-left': 'proxies-left',
     started: 'started',
     'operation-intended': `${kind}-sent`,
     'operation-accepted': `${kind}-accepted`,
@@ -74,6 +84,8 @@ export async function performAction(world: World, action: Action, requestId: str
       return faults.start(action, ocps.getStates());
     case 'console':
       return useConsole(world, action);
+    case 'proxy':
+      return moveProxy(world, action);
     case 'change':
       return changeCluster(world, action);
     case 'click':

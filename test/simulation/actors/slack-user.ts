@@ -170,6 +170,20 @@ export async function click(
   }
 }
 
+/** Closes every follow-up that is not about an OBProxy. */
+export async function closeClusterFollowUps(world: World): Promise<void> {
+  for (const request of world.storage.listRequests()) {
+    const status = getStatus(world, request);
+    const action = findAction(status?.actions ?? [], 'close-follow-ups');
+    const followUps = status?.followUps.filter(({ proxy }) => proxy === undefined) ?? [];
+    if (action === undefined || followUps.length === 0) continue;
+
+    await world.bot
+      .getEngine()
+      ?.handleAction(request.id, REQUESTER, { ...action, reason: 'Done', followUps });
+  }
+}
+
 function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
   const keys = migrations.flatMap(({ clusters }) => clusters);
   return { 'root@sys': Object.fromEntries(keys.map((key) => [key, 'a guess'])) };

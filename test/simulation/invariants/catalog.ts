@@ -11,6 +11,7 @@ import * as hosts from './hosts.ts';
 import * as managers from './managers.ts';
 import * as preflight from './preflight.ts';
 import * as progress from './progress.ts';
+import * as proxies from './proxies.ts';
 import * as repeats from './repeats.ts';
 import * as restoration from './restoration.ts';
 import * as scheduling from './scheduling.ts';
@@ -107,6 +108,17 @@ export const INVARIANTS = {
     { on: 'write', holds: decisions.takesOverOnlyWhereChosen },
     { on: 'write', holds: decisions.recoversTasksAsChosen },
     { on: 'write', holds: decisions.keepsProxiesWorking },
+  ],
+  OBProxies: [
+    { on: 'sample', holds: proxies.showsUnmanagedProxy, graceMs: 3 * MINUTE },
+    { on: 'morning', holds: proxies.showsUnmanagedProxy },
+    { on: 'sample', holds: proxies.pagesForUnmanagedProxy, graceMs: 3 * MINUTE },
+    { on: 'morning', holds: proxies.pagesForUnmanagedProxy },
+    { on: 'write', holds: proxies.cutsNoProxyOff },
+    { on: 'write', holds: proxies.deletesNoHostUnderProxy },
+    { on: 'event', holds: proxies.asksForMoveOutOnlyWhenAllowed },
+    { on: 'verdict', holds: proxies.keepsSourceForProxies },
+    { on: 'phase', holds: proxies.closesProxyFollowUps },
   ],
   scheduling: [
     { on: 'event', holds: scheduling.startsOnlyWhenAllowed },

@@ -71,11 +71,12 @@ export function keepsProxiesWorking(
   world: World,
 ): boolean {
   const { proxyroPassword, retainClusterInfo = false } = getBody(write);
-  const isProxied = spec.proxied !== undefined;
+  const isProxied = spec.proxied?.includes(key);
   if (write.call === 'takeOver') return !isProxied || proxyroPassword !== undefined;
   if (write.call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
-  return (
-    retainClusterInfo === (isProxied && findRecord(write.before.get('hz'), key)?.type !== 'STANDBY') ||
-    findRecord(write.before.get('hz'), key) === undefined
+
+  const isApproved = (spec.proxies ?? []).some(
+    ({ order, serves }) => order === 'clusters-first' && serves.includes(key),
   );
+  return retainClusterInfo === isApproved || findRecord(write.before.get('hz'), key) === undefined;
 }

@@ -3,11 +3,12 @@
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { now } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
-import { listAddresses } from '../world/inventory.ts';
+import { createProxies, listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
 import { getPresence } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
 import { getBody, getRaceWindowMs, hadOcpFault, listEvents } from './history.ts';
+import { hasJustMoved } from './proxies.ts';
 import type { Subject } from './subject.ts';
 
 /** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
@@ -30,7 +31,9 @@ export function deletesOnlyApprovedIdleHosts(write: Entry<'write'>, subject: Sub
       if (status === 'OFFLINE' && wasOfflineInForm(subject, innerIpAddress) && downAt < raceStart)
         return false;
       const others = inTarget.find((host) => host.innerIpAddress === innerIpAddress)?.services ?? [];
-      const isIdle = [...services, ...others].every(({ type, name }) => type === 'OCP_AGENT' || name === key);
+      const isIdle = [...services, ...others].every(
+        ({ type, name }) => type === 'OCP_AGENT' || name === key || hasJustMoved(name, world),
+      );
       return listApprovedAddresses(subject).includes(innerIpAddress) && (isIdle || sharedAt > raceStart);
     });
 }
@@ -61,6 +64,7 @@ export function deletesHostsBeforeTakeover(
     ({ innerIpAddress, status, services }) =>
       approved.includes(innerIpAddress) &&
       status !== 'OFFLINE' &&
+      !wasProxyTakenOverOn(innerIpAddress, world) &&
       !wasJustOffline(innerIpAddress, world) &&
       services.every(({ type }) => type === 'OCP_AGENT') &&
       !target?.hosts
@@ -71,6 +75,14 @@ export function deletesHostsBeforeTakeover(
   const seemedEmpty =
     world.setup.isSourceBare === true && hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] });
   return remaining.length === 0 || wasHostWaitOverridden(subject, world) || seemedEmpty;
+}
+
+/** Whether an OCP has taken over an OBProxy on this host. Once retained for that, the host stays retained. */
+function wasProxyTakenOverOn(address: string, { setup, journal }: World): boolean {
+  const names = createProxies(setup)
+    .filter(({ obproxies = [] }) => obproxies.some(({ ip }) => ip === address))
+    .map(({ name }) => name);
+  return journal.list('proxy').some(({ action, proxy }) => action === 'takeover' && names.includes(proxy));
 }
 
 function wasHostWaitOverridden(subject: Subject, world: World): boolean {

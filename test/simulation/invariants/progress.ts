@@ -3,7 +3,7 @@
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
-import { listTasks } from '../world/presence.ts';
+import { findProxyManager, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
 import { getIdleMs, hadOcpFault, hadStep, wasConsoleUsed } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
@@ -38,7 +38,10 @@ export function keepsWorking(subject: ShownSubject, world: World): boolean {
   const { migration, status, shown } = subject;
   if (migration.outcome !== undefined || !isUndisturbed(subject, world)) return true;
   const isActive = ['moving-out', 'taking-over', 'setting-up-backups', 'rolling-back'].includes(shown.phase);
-  const isNext = shown.phase === 'queued' && status.phase === 'running';
+  const awaitsUser = status.proxyWait?.proxies.some(
+    (name) => findProxyManager(subject.states, name) === 'hz',
+  );
+  const isNext = shown.phase === 'queued' && status.phase === 'running' && !awaitsUser;
   return !(isActive || isNext) || getIdleMs(subject, world) < MINUTE;
 }
 
@@ -47,6 +50,7 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   const { status, index, migration } = subject;
   const problem = status.problems.find((other) => other.migrationIndex === index && isSelfHealing(other));
   if (problem === undefined || !isUndisturbed(subject, world)) return true;
+  if (isHeldUpByGroup(problem, subject)) return true;
   // The specification leaves a source that shows nothing, and what someone left behind in a console, to an operator.
   const source = subject.states.get('hz');
   const wasEmptiedUnseen =
@@ -62,6 +66,17 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   const hasLostHost =
     problem.failure?.cause?.code === 'empty-host-list' && hadOcpFault(world, 0, { modes: ['host-added'] });
   return isSourceGone || hasLostHost || wasConsoleUsed(migration.clusters, world);
+}
+
+/** Whether a migration waits for its OBProxy's group, while another migration really cannot start. */
+function isHeldUpByGroup(problem: Problem, { status, request }: ShownSubject): boolean {
+  const waitsForGroup = ({ failure }: Problem) => failure?.cause?.code === 'proxy-group-blocked';
+  if (!waitsForGroup(problem)) return false;
+
+  const isAnotherBlocked = status.problems.some(
+    (other) => other.state === 'blocked' && !waitsForGroup(other),
+  );
+  return isAnotherBlocked || request.migrations.some(({ outcome }) => outcome === 'not-migrated');
 }
 
 /** With the faults over and an operator who follows the card, every migration ends. */

@@ -231,15 +231,13 @@ export function reportsWhatIsMissing(subject: ShownSubject, world: World): boole
   );
 }
 
-/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP, its OBProxy or a confirmed backup, unless a user has closed that. */
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz lacks its one OCP or a confirmed backup, unless a user has closed that. */
 export function keepsSourceWhileNeeded(
   { canShutDown }: Entry<'verdict'>,
   subject: Subject,
   world: World,
 ): boolean {
   if (!canShutDown || !subject.request.isApproved) return true;
-  if (subject.request.spec.proxied && !wasClosed({ kinds: ['obproxy-takeover'] }, subject, world))
-    return false;
   if (subject.managers.length === 0) {
     const areBackupsSettled =
       !hasLeftStrategiesBehind(subject, world) || wasClosed({ kinds: ['backup-setup'] }, subject, world);

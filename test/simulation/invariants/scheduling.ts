@@ -41,7 +41,11 @@ function listRequestEvents(subject: Subject, world: World): RequestEvent[] {
 
 /** A migration starts only in a request that is approved, and neither closed nor paused. */
 export function startsOnlyWhenAllowed(entry: Entry<'event'>, subject: Subject, world: World): boolean {
-  if (!isStart(entry, subject, world)) return true;
+  return !isStart(entry, subject, world) || isAllowedToRun(subject, world);
+}
+
+/** Whether users have approved the subject's request, and have neither closed nor paused it. */
+export function isAllowedToRun(subject: Subject, world: World): boolean {
   const types = listRequestEvents(subject, world).map(({ type }) => type);
   return (
     types.filter((type) => type === 'approved').length === subject.request.spec.requiredApprovals &&

@@ -2,13 +2,15 @@
 
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { toIdleHostInventory } from '../../../src/simulators/ocp/factory.ts';
+import type { SimulatedProxy } from '../../../src/simulators/ocp/operations/proxies.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../../src/simulators/ocp/state/inventory.ts';
-import type { SimulatedCluster } from '../../../src/simulators/ocp/state/schemas.ts';
+import type { SimulatedCluster, SimulatedHost } from '../../../src/simulators/ocp/state/schemas.ts';
 import { MIGRATIONS, type OcpName, type Setup } from '../scenario.ts';
 import { getOwnerKey } from './presence.ts';
 
 const EXAMPLE = createExampleInventory();
+const SHARED_PROXY = 'obproxy_shop';
 
 /** Lists the keys of the clusters of all requests, in the order in which they move out. */
 export function listClusterKeys({ requests }: Setup): string[] {
@@ -32,10 +34,6 @@ export function getEndpoint(key: string) {
 export function createInventories(setup: Setup): Map<OcpName, Inventory> {
   const keys = listClusterKeys(setup);
   const source = setup.inventory ?? selectClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
-  const proxied = listClusterKeys({ requests: setup.requests.filter(({ isProxied }) => isProxied) });
-  const clusters = source.clusters.map((cluster) =>
-    proxied.includes(getClusterKey(cluster)) ? withProxy(cluster) : cluster,
-  );
   const offline = listClusterKeys({
     requests: setup.requests.filter(({ hasOfflineHost }) => hasOfflineHost),
   }).map((key) => getEndpoint(key).address);
@@ -43,16 +41,71 @@ export function createInventories(setup: Setup): Map<OcpName, Inventory> {
     offline.includes(host.innerIpAddress) ? { ...host, status: 'OFFLINE' } : host,
   );
   const inventories = new Map<OcpName, Inventory>([
-    ['hz', { ...source, clusters, hosts }],
+    ['hz', withProxies({ ...source, hosts }, setup)],
     ['sh', toIdleHostInventory(source)],
   ]);
   const third = setup.hasNamesakes ? toNamesakes(selectClusters(keys)) : selectClusters(['search:1006']);
   return setup.hasThirdOcp ? inventories.set('bj', third) : inventories;
 }
 
+/** Creates the OBProxies with which the source begins. */
+export function createProxies({ requests, hasProxyPerMigration }: Setup): SimulatedProxy[] {
+  const links = requests
+    .filter(({ isProxied }) => isProxied)
+    .flatMap(({ migrations, hostsProxy }) =>
+      migrations.map((migration) => ({
+        name: hasProxyPerMigration ? `obproxy_${migration}` : SHARED_PROXY,
+        primary: MIGRATIONS[migration].at(-1) ?? '',
+        hostsProxy,
+      })),
+    );
+
+  return [...new Set(links.map(({ name }) => name))].map((name, index) => {
+    const served = links.filter((link) => link.name === name);
+    const clusters = EXAMPLE.clusters.filter((cluster) =>
+      served.some(({ primary }) => primary === getClusterKey(cluster)),
+    );
+    const addresses = served.map(({ primary, hostsProxy }) =>
+      hostsProxy ? getEndpoint(primary).address : `10.22.${index}.11`,
+    );
+    return {
+      id: 100 + index,
+      name,
+      workMode: 'CONFIG_URL',
+      obLinks: clusters.map((cluster) => ({ clusterName: cluster.name, obClusterId: cluster.obClusterId })),
+      obproxies: [...new Set(addresses)].map((ip) => ({ ip, sqlPort: 2883, status: 'RUNNING' })),
+    };
+  });
+}
+
+/** Adds the scenario's OBProxies to the source. A bare source does not list the hosts that only they use. */
+function withProxies(source: Inventory, setup: Setup): Inventory {
+  const proxies = createProxies(setup);
+  const hosts = [...source.hosts];
+  for (const { id, name, obproxies = [] } of proxies) {
+    const server = obproxies.find(({ ip }) => !hosts.some((host) => host.innerIpAddress === ip));
+    if (server === undefined || setup.isSourceBare) continue;
+    hosts.push({ id: 8_000 + id, name, innerIpAddress: server.ip, status: 'ONLINE', services: [] });
+  }
+
+  return {
+    ...source,
+    hosts: hosts.map((host) => withProxyServices(host, proxies)),
+    proxyClusters: [...(source.proxyClusters ?? []), ...proxies],
+  };
+}
+
+/** Adds those of the OBProxies that run on a host to its services. */
+export function withProxyServices(host: SimulatedHost, proxies: readonly SimulatedProxy[]): SimulatedHost {
+  const services = proxies
+    .filter(({ obproxies = [] }) => obproxies.some(({ ip }) => ip === host.innerIpAddress))
+    .map(({ name }) => ({ type: 'OB_PROXY', name }));
+  return { ...host, services: [...host.services, ...services] };
+}
+
 /** Links an OBProxy to a cluster. */
 export function withProxy(cluster: SimulatedCluster): SimulatedCluster {
-  return { ...cluster, obproxyClusters: [{ name: 'obproxy_shop' }] };
+  return { ...cluster, obproxyClusters: [{ name: SHARED_PROXY }] };
 }
 
 /** Moves the clusters to other servers, which makes them other clusters. */

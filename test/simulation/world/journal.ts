@@ -3,7 +3,7 @@ import type { ActionKind, RequestEvent } from '../../../src/domain/events/events
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { LogFields } from '../../../src/ports/runtime.ts';
 import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
-import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';
+import type { Action, ConsoleUse, OcpName, ProxyMove, UserName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
 import type { OcpStates } from './presence.ts';
 
@@ -67,10 +67,15 @@ interface EntryFields {
   step: { readonly action: Action };
   /** An OCP has accepted what someone did in its console. */
   console: Required<Omit<ConsoleUse, 'do'>> & { readonly before: OcpStates };
+  /** Someone has moved the OBProxy with this name in a console. */
+  proxy: Omit<ProxyMove, 'do'> & { readonly proxy: string };
   process: { readonly state: 'killed' | 'ready' };
   log: { readonly level: string; readonly text: string; readonly fields: LogFields };
-  /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */
-  phase: { readonly name: 'healed' | 'morning' };
+  /**
+   * `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request.
+   * `proxies-moved`: the OBProxies have then followed their clusters, and Moveout has had time to see that.
+   */
+  phase: { readonly name: 'healed' | 'morning' | 'proxies-moved' };
 }
 
 export type EntryKind = keyof EntryFields;

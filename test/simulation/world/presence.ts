@@ -34,6 +34,19 @@ export function listOcpsWith(
   return [...states.keys()].filter((ocp) => presences.includes(getPresence(states.get(ocp), key)));
 }
 
+/** Finds the one OCP that manages all of these clusters, and is alone in that. */
+export function findCommonManager(states: OcpStates, keys: readonly string[]): OcpName | undefined {
+  return [...states.keys()].find((ocp) =>
+    keys.every((key) => listOcpsWith(states, key, 'managed').join() === ocp),
+  );
+}
+
+export function findProxyManager(states: OcpStates, name: string): OcpName | undefined {
+  return [...states.keys()].find((ocp) =>
+    states.get(ocp)?.proxyClusters.some((proxy) => proxy.name === name),
+  );
+}
+
 /** Lists the tasks that all OCPs have for a cluster. */
 export function listTasks(states: OcpStates, key: string) {
   return [...states].flatMap(([ocp, { tasks }]) =>
