@@ -5,6 +5,7 @@ import { isPending, type Migration } from '../migration/migration.ts';
 import { isProxyInSource } from '../observation/proxy-check.ts';
 import { findProxyGroup, listProxiesMovingFirst, type ProxyGroup } from '../preflight/proxy-plan.ts';
 import { getMigration } from '../request/request.ts';
+import { MAX_START_DELAY_MS } from '../schedule/deadlines.ts';
 import { getLatestStartTime } from '../schedule/start-time.ts';
 import { type Plan, type PlannerContext, planNewAttempt, store } from './plan.ts';
 import { runPreparationChecks } from './preparation.ts';
@@ -16,13 +17,11 @@ import { runPreparationChecks } from './preparation.ts';
  * @throws {UnknownFactError} If the source's lists, or something that a check needs, cannot be read.
  */
 export function planProxyMoveOut(context: PlannerContext): Plan | undefined {
-  const { request, index, snapshot, timeouts, wallClock, calendar } = context;
+  const { request, index, timeouts, wallClock, calendar } = context;
   const group = getGroup(context);
-  const proxies = group.proxies
-    .filter((proxy) => isProxyInSource(snapshot, request.spec.source, proxy))
-    .map(({ name }) => name);
+  const proxies = listProxiesInSource(context, group);
 
-  // Waiting reads only lists. `turns.ts` ends the migration at the deadline.
+  // Waiting reads only lists. `planProxyDeadline` limits it.
   if (request.proxyWait?.migration === index) {
     if (proxies.length === 0) return store({ type: 'proxies-left' });
     return { waitMs: timeouts.stalledPollMs, memory: { delay: undefined } };
@@ -62,6 +61,25 @@ export function planProxyStall(
 }
 
 /**
+ * Ends a wait for OBProxies that has lasted as long as a migration can be blocked.
+ *
+ * @returns `undefined` if this migration has no such wait.
+ * @throws {UnknownFactError} If the source's lists cannot be read.
+ */
+export function planProxyDeadline(context: PlannerContext): Plan | undefined {
+  const { proxyWait, spec } = context.request;
+  if (proxyWait?.migration !== context.index) return undefined;
+  if (context.wallClock.getTime() - Date.parse(proxyWait.since) < MAX_START_DELAY_MS) return undefined;
+
+  // They may have left since the last poll. Giving up then would keep them out, with a cluster still in the source.
+  const proxies = listProxiesInSource(context, getGroup(context));
+  if (proxies.length === 0) return store({ type: 'proxies-left' });
+
+  const reason: Failure = { cause: { code: 'proxy-not-moved', ocp: spec.source, proxies } };
+  return store({ type: 'ended', outcome: 'not-migrated', reason });
+}
+
+/**
  * Releases a migration that is blocked only because of another one, as soon as that one can start.
  *
  * @returns `undefined` if the migration is stalled for another reason.
@@ -70,6 +88,12 @@ export function planGroupRecheck(context: PlannerContext): Plan | undefined {
   if (!isBlockedByGroup(context.migration)) return undefined;
   const obstacle = findObstacle(context, getGroup(context));
   return obstacle === undefined ? planNewAttempt() : { waitMs: context.timeouts.stalledPollMs };
+}
+
+function listProxiesInSource({ request, snapshot }: PlannerContext, { proxies }: ProxyGroup): string[] {
+  return proxies
+    .filter((proxy) => isProxyInSource(snapshot, request.spec.source, proxy))
+    .map(({ name }) => name);
 }
 
 function getGroup({ request: { migrations, spec }, index }: PlannerContext): ProxyGroup {

@@ -4,12 +4,13 @@ import { canEndUnmigrated } from '../migration/location.ts';
 import { isInProgress, isPending, isUnfinished } from '../migration/migration.ts';
 import { getMigration } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
-import { isPastStartDeadline, MAX_START_DELAY_MS } from '../schedule/deadlines.ts';
+import { isPastStartDeadline } from '../schedule/deadlines.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import type { Memory } from './memory.ts';
 import type { DetailedObservation } from './observation.ts';
 import type { Plan, PlannerContext } from './plan.ts';
 import { store } from './plan.ts';
+import { planProxyDeadline } from './proxies.ts';
 
 /**
  * The groups of migrations. Each has its own queue, so that none delays another.
@@ -77,13 +78,8 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
     const ended = { type: 'ended', outcome: 'not-migrated' } as const;
     if (isPastStartDeadline(migration, wallClock))
       return store({ ...ended, reason: migration.history.stall?.failure });
-    const proxies = listOverdueProxies(context);
-    if (proxies.length > 0) {
-      return store({
-        ...ended,
-        reason: { cause: { code: 'proxy-not-moved', ocp: context.request.spec.source, proxies } },
-      });
-    }
+    const proxyDeadline = planProxyDeadline(context);
+    if (proxyDeadline !== undefined) return proxyDeadline;
     if (findStartTime(context) === 'never')
       return store({ ...ended, reason: { cause: { code: 'start-missed' } } });
   }
@@ -97,10 +93,4 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
   if (findLane(context) !== 'waiting' || isSourceBlank) return undefined;
   const waitMs = memory.surprises?.length ? timeouts.stalledPollMs : timeouts.waitingPollMs;
   return { waitMs, memory: { delay: undefined, backoff: undefined } };
-}
-
-/** Lists the OBProxies for whose move-out this migration has waited as long as it could be blocked. */
-function listOverdueProxies({ request: { proxyWait }, index, wallClock }: Schedule): readonly string[] {
-  if (proxyWait?.migration !== index) return [];
-  return wallClock.getTime() - Date.parse(proxyWait.since) >= MAX_START_DELAY_MS ? proxyWait.proxies : [];
 }
