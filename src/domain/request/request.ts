@@ -207,10 +207,7 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'cluster-checked':
       return applyCheck(request, event);
     case 'proxy-checked':
-      return forgetFixedFollowUps({
-        ...request,
-        proxyChecks: { ...request.proxyChecks, [event.proxy]: event.check },
-      });
+      return applyProxyCheck(request, event);
     case 'follow-ups-closed':
       return { ...request, closedFollowUps: [...request.closedFollowUps, ...event.followUps] };
     case 'upgraded':
@@ -240,6 +237,16 @@ function applyCheck(
     ...before,
     checks: { ...before.checks, [cluster]: { ...check, at, since } },
   });
+}
+
+function applyProxyCheck(
+  request: MigrationRequest,
+  { proxy, check }: Extract<RequestEvent, { type: 'proxy-checked' }>,
+): MigrationRequest {
+  // While Moveout still asks for its move-out, an OBProxy that reappears in the source does not count as taken over.
+  const isStillAwaited = check.isInSource && request.proxyWait?.proxies.includes(proxy);
+  const current = isStillAwaited ? { ...check, hasLeft: false } : check;
+  return forgetFixedFollowUps({ ...request, proxyChecks: { ...request.proxyChecks, [proxy]: current } });
 }
 
 /** A user closes what they see. If that is fixed and later recurs, it is news. */
