@@ -1,5 +1,6 @@
 /** Derives what each of a request's OBProxies still needs, from its latest check. */
 
+import type { ClusterCheck } from '../cluster/cluster-check.ts';
 import { isInNoOcp, isSameServer, type ProxyCheck, type ProxySpec } from '../cluster/proxy.ts';
 import type { RequestSpec } from '../events/events.ts';
 import type { FollowUpKind } from '../events/follow-up-ref.ts';
@@ -10,6 +11,8 @@ import type { FollowUp } from './follow-up.ts';
 export interface ProxyState {
   readonly spec: RequestSpec;
   readonly migrations: readonly Migration[];
+  /** The latest check of each cluster, by key. */
+  readonly checks: Readonly<Record<string, ClusterCheck>>;
   /** The latest check of each OBProxy, by name. Until its first, it is in the source, where the form saw it. */
   readonly proxyChecks: Readonly<Record<string, ProxyCheck>>;
   /** The names of the OBProxies whose move-out Moveout has ever asked for. */
@@ -44,7 +47,11 @@ function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | un
 }
 
 /** Whether the request has seen this cluster leave the source, and not return. */
-function hasLeftSource({ migrations }: ProxyState, key: string): boolean {
+function hasLeftSource({ spec, migrations, checks }: ProxyState, key: string): boolean {
+  // After a hand-off, only the checks show where the operator has put the cluster.
+  const ocps = checks[key]?.ocps;
+  if (ocps !== undefined) return !ocps.includes(spec.source);
+
   return migrations.some(
     ({ history, outcome }) => history.departed.includes(key) && outcome !== 'rolled-back',
   );
