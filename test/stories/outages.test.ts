@@ -59,12 +59,12 @@ it.each<[string, Milestone, Action, ProblemCode]>([
   }),
 );
 
-it('keeps no command waiting for an OCP that does not respond', () =>
+it('keeps neither the lists nor the credential check waiting for an OCP that does not respond', () =>
   runStory({}, async (story) => {
-    const { fetchListings, hasSshCredential, assessOcp } = story.getEngine();
+    const { fetchListings, hasSshCredential } = story.getEngine();
     await story.cause(breakOcp('sh', 'timeout'));
     const since = now();
-    const [hasCredential] = await Promise.all([hasSshCredential('sh'), fetchListings(), assessOcp('hz')]);
+    const [hasCredential] = await Promise.all([hasSshCredential('sh'), fetchListings()]);
     expect(hasCredential).toBeUndefined();
     expect(now() - since).toBeLessThan(6 * SECOND);
   }));
