@@ -3,6 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import { PAYMENTS } from '../fixtures/requests.ts';
+import { fillForm } from '../simulation/actors/slack-user.ts';
 import { HOUR, MINUTE } from '../simulation/virtual-time.ts';
 import { listStrategies } from '../simulation/world/presence.ts';
 import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
@@ -37,11 +38,16 @@ it('reports a rolled-back cluster that is moved out by hand the next night, whil
     expect(await story.fetchVerdict()).toBe('no');
   }));
 
-it('waits for the takeovers of three OBProxies, and neither checks nor locks their clusters', () =>
+it('waits for the takeovers of three unwatched OBProxies, and neither checks nor locks their clusters', () =>
   runStory({ clusters: ['payments', 'logistics', 'orders'] }, async (story) => {
     const ids: string[] = [];
     for (const name of ['payments', 'logistics', 'orders'] as const) {
-      ids.push(await story.request({ migrations: [name], connectionMode: 'proxy' }));
+      const submission = await fillForm(story.world, { migrations: [name] });
+      await story
+        .getEngine()
+        .submitRequest({ ...submission, spec: { ...submission.spec, hasUnwatchedProxy: true } });
+      await story.click('approve');
+      ids.push(story.getRequest().id);
       await story.waitHours(2);
       await confirmImportAndBackups(story);
       expect(story.listFollowUps()).toEqual(['obproxy-takeover']);

@@ -31,32 +31,55 @@ it.each<{ trait: string; matches: (followUp: FollowUpRef) => boolean; expected: 
   {
     trait: 'need a reason',
     matches: (followUp) => needsReason(followUp, WITH_TARGET),
-    expected: ['managed-twice', 'unmanaged', 'location-unknown', 'backups-off', 'backups-unknown'],
+    expected: [
+      'managed-twice',
+      'unmanaged',
+      'location-unknown',
+      'obproxy-unmanaged',
+      'obproxy-out',
+      'obproxy-mismatch',
+      'backups-off',
+      'backups-unknown',
+      'obproxy-left-behind',
+    ],
   },
   {
     trait: 'need a reason without a target',
     matches: (followUp) => needsReason(followUp, WITHOUT_TARGET),
-    expected: ['managed-twice', 'location-unknown'],
+    expected: [
+      'managed-twice',
+      'location-unknown',
+      'obproxy-unmanaged',
+      'obproxy-mismatch',
+      'obproxy-left-behind',
+    ],
   },
   {
     trait: 'are critical',
     matches: (followUp) => getFollowUpRule(followUp, WITH_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'unmanaged', 'obproxy-takeover'],
+    expected: ['managed-twice', 'unmanaged', 'obproxy-unmanaged', 'obproxy-takeover'],
   },
   {
     trait: 'are critical without a target',
     matches: (followUp) => getFollowUpRule(followUp, WITHOUT_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'obproxy-takeover'],
+    expected: ['managed-twice', 'obproxy-unmanaged', 'obproxy-takeover'],
   },
   {
     trait: 'lock no cluster',
     matches: (followUp) => !getFollowUpRule(followUp, WITH_TARGET).locksCluster,
-    expected: ['obproxy-takeover'],
+    expected: [
+      'obproxy-unmanaged',
+      'obproxy-takeover',
+      'obproxy-out',
+      'obproxy-mismatch',
+      'obproxy-left-behind',
+      'obproxy-requested',
+    ],
   },
   {
     trait: 'need no checklist',
     matches: (followUp) => !getFollowUpRule(followUp, WITH_TARGET).needsChecklist,
-    expected: ['credential-import', 'backup-check'],
+    expected: ['obproxy-requested', 'credential-import', 'backup-check'],
   },
 ])('knows which follow-ups $trait', ({ matches, expected }) => {
   expect(listKinds(matches)).toEqual(expected);

@@ -25,13 +25,13 @@ testRule('lists the open follow-ups, the most urgent first', listOpen, [
   'batch: settle, check sh backups-unknown, next, settle, check sh on, next, settle, check sh backups-off | backups-off sh pay, backups-unknown sh pay, backup-check sh',
 ]);
 
-testRule('opens the OBProxy takeover at the end of an approved request that uses one', listOpen, [
-  'leftovers: migrate, check sh backups-off | obproxy-takeover, backups-off sh pay, credential-import sh',
+testRule('opens the OBProxy takeover at the end of an approved request from version 4', listOpen, [
+  'proxy: migrate, check sh backups-off | obproxy-takeover, backups-off sh pay, credential-import sh',
   'proxy: settle, check none | unmanaged, obproxy-takeover',
   'proxy: closed canceled | obproxy-takeover',
   'proxy, two approvals: closed canceled |',
   'proxy, batch: settle |',
-  'direct: settle |',
+  'settle |',
 ]);
 
 testRule('keeps exactly the named follow-up closed, until a check shows it gone', listOpen, [

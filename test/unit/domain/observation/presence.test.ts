@@ -61,7 +61,7 @@ const EXPECTATIONS: Record<string, Expectation> = {
 
 function buildSnapshot(hz: OcpState) {
   const queries = [
-    ...(['clusters', 'hosts', 'move-out-options'] as const).map((kind) => ({ kind, ocp: 'hz' })),
+    ...(['clusters', 'hosts', 'proxies', 'move-out-options'] as const).map((kind) => ({ kind, ocp: 'hz' })),
     ...(['cluster', 'tasks', 'backups'] as const).map((kind) => ({ kind, ...HZ })),
   ];
   return {

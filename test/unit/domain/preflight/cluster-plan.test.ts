@@ -93,7 +93,7 @@ testRule(
     'checked | unreported | unlinked | true',
     'checked | unlinked | linked | false',
     'checked | linked | standby | false',
-    'unchecked | linked | linked |',
+    'unchecked | linked | linked | false',
   ],
 );
 
