@@ -1,6 +1,8 @@
+import { expect, it } from 'vitest';
 import type { StartPolicy } from '../../../../src/domain/events/events.ts';
 import { getApprovalDeadline } from '../../../../src/domain/schedule/deadlines.ts';
 import {
+  getLatestStartTime,
   getNextStartTime,
   getStartTime,
   mayMissOffPeak,
@@ -110,3 +112,16 @@ testRule(
     'on-approval | | false',
   ],
 );
+
+it.each([
+  { limit: 'two hours', start: 'on-approval', now: '02T04:00', expected: '02T06:00' },
+  { limit: 'a freeze', start: 'on-approval', now: '09T23:00', expected: '10T00:00' },
+  { limit: 'two hours, across midnight', start: 'off-peak', now: '01T23:00', expected: '02T01:00' },
+  { limit: 'the last half hour of the night', start: 'off-peak', now: '02T02:45', expected: '02T04:30' },
+  { limit: 'the night of its fixed time', start: '02T04:00', now: '02T04:00', expected: '02T04:30' },
+  { limit: 'a freeze during the night', start: 'off-peak', now: '09T23:00', expected: '09T23:30' },
+])('limits the start of a due migration by $limit', ({ start, now, expected }) => {
+  const spec = { ...EXAMPLE_SPEC, start: parseStartPolicy(start) };
+
+  expect(getLatestStartTime({ spec }, parseTime(now), calendar)).toEqual(parseTime(expected));
+});
