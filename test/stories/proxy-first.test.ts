@@ -1,0 +1,380 @@
+/** An OBProxy that a user must move out before its clusters. */
+
+import { describe, expect, it } from 'vitest';
+import type { RequestSetup } from '../simulation/scenario.ts';
+import { MINUTE } from '../simulation/virtual-time.ts';
+import { getEndpoint, listAddresses } from '../simulation/world/inventory.ts';
+import {
+  addProxy,
+  COUPONS,
+  isProxyPaging,
+  LOGISTICS,
+  listProxyFollowUps,
+  listRetainedClusters,
+  PROXY,
+  TWO_CLUSTERS,
+  takeOverProxy,
+} from './proxy-steps.ts';
+import {
+  breakOcp,
+  expectState,
+  ONE_OF_EACH,
+  refuse,
+  runStory,
+  type StoryDriver,
+  type StorySetup,
+} from './story.ts';
+
+const THREE_CLUSTERS: StorySetup = { clusters: ['coupons', 'payments', 'logistics'], sourceVersion: '4.3.3' };
+
+/** Runs a script with an OBProxy that serves `coupons` and `logistics`, and shares a host with the first. */
+function runWithProxy(setup: StorySetup, script: (story: StoryDriver) => Promise<void>): Promise<void> {
+  return runStory({ ...TWO_CLUSTERS, ...setup }, async (story) => {
+    await addProxy(story, { onHostOf: COUPONS });
+    await script(story);
+  });
+}
+
+/** Waits a minute, after which Moveout must be asking for the move-out of this OBProxy. */
+async function expectWait(story: StoryDriver, name = PROXY): Promise<void> {
+  await story.waitMinutes(1);
+  expect(story.getStatus().proxyWait?.proxies).toEqual([name]);
+}
+
+async function requestAndWait(story: StoryDriver, form?: Partial<RequestSetup>): Promise<string> {
+  const id = await story.request(form);
+  await expectWait(story);
+  return id;
+}
+
+/** Moves the OBProxy out when asked, and has the target reject the first takeover. */
+async function stallWhileOut(story: StoryDriver): Promise<void> {
+  story.vary({ 'sh .*takeOver': refuse });
+  await requestAndWait(story);
+  await story.hz.moveProxiesOut([PROXY]);
+  await expectState(story, 'rejected, open');
+  await story.repair();
+}
+
+/** Expects a single failed precheck of a cluster. Unless OCP names the cause, that tries each of three hosts once. */
+function expectOneFailedPrecheck({ world }: StoryDriver, key: string): void {
+  const calls = world.journal
+    .list('write')
+    .filter(({ call, cluster }) => call === 'takeOverPreCheck' && cluster === key);
+
+  expect(calls).toMatchObject(listAddresses(key).map((address) => ({ body: { address } })));
+}
+
+it.each<{ version: string; setup: StorySetup }>([
+  { version: 'V4.3.5', setup: {} },
+  { version: 'V4.3.3', setup: { sourceVersion: '4.3.3' } },
+])('continues once the OBProxy has left $version, deletes its host, and sees its takeover', ({ setup }) =>
+  runWithProxy(setup, async (story) => {
+    await requestAndWait(story);
+    expect(story.listOperations()).toEqual([]);
+
+    await story.hz.moveProxiesOut([PROXY]);
+    await story.waitMinutes(1);
+    expect(story.listOperations()).toContain('hz moveOut');
+
+    await expectState(story, 'migrated, migrated');
+    const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
+    expect(addresses).not.toContain(getEndpoint(COUPONS).address);
+    expect(listRetainedClusters(story)).toEqual([]);
+    expect(isProxyPaging(story)).toBe(true);
+
+    await takeOverProxy(story, 'sh', 'renamed');
+    expect(listProxyFollowUps(story)).toEqual([]);
+    expect(await story.isHealthy()).toBe(true);
+  }),
+);
+
+describe('the request for the move-out', () => {
+  it('comes only after the approval and the start time', () =>
+    runWithProxy({}, async (story) => {
+      await story.submit({ startsInMinutes: 10 });
+      await story.waitMinutes(4);
+      await story.click('approve');
+      await story.waitMinutes(4);
+      expect(story.getRequest().requestedProxies).toEqual([]);
+
+      await story.waitMinutes(2);
+      await expectWait(story);
+    }));
+
+  it('does not come while a later cluster has a wrong password, whose precheck is not repeated', () =>
+    runWithProxy({}, async (story) => {
+      await story.submit();
+      await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
+      await story.click('approve');
+      await expectState(story, 'blocked, blocked', { afterMinutes: 15 });
+      await story.restart();
+      await story.waitMinutes(15);
+      expect(story.getRequest().requestedProxies).toEqual([]);
+      expectOneFailedPrecheck(story, LOGISTICS);
+
+      await story.click('retry-blocked');
+      await expectWait(story);
+    }));
+
+  it('never comes if one migration of the group stays blocked', () =>
+    runWithProxy(THREE_CLUSTERS, async (story) => {
+      await story.submit();
+      await story.cause({ do: 'change', change: 'password', cluster: COUPONS });
+      await story.click('approve');
+
+      await expectState(story, 'not-migrated, migrated, not-migrated', { afterMinutes: 130 });
+      expect(story.getRequest().requestedProxies).toEqual([]);
+      expectOneFailedPrecheck(story, COUPONS);
+    }));
+
+  it('comes without a click once the blocker has gone', () =>
+    runWithProxy({}, async (story) => {
+      await story.submit();
+      await story.cause(breakOcp('hz', 'busy'));
+      await story.click('approve');
+      await expectState(story, 'blocked, blocked');
+
+      await story.repair();
+      await story.waitMinutes(10);
+      await expectWait(story);
+      expect(story.getState()).toBe('open, open');
+    }));
+
+  it('does not come after a pause during the checks', () =>
+    runWithProxy({ durations: { precheckMs: 40_000 } }, async (story) => {
+      await story.request();
+      await story.waitMinutes(1);
+      await story.click('pause');
+      await story.waitMinutes(3);
+      expect(story.getRequest().requestedProxies).toEqual([]);
+    }));
+
+  it('names one group at a time, whose migrations run consecutively', () =>
+    runWithProxy(THREE_CLUSTERS, async (story) => {
+      await addProxy(story, { name: 'second', serves: ['payments'] });
+      await requestAndWait(story);
+
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'migrated, open, migrated');
+      await expectWait(story, 'second');
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-out', 'obproxy-requested']);
+
+      await story.hz.moveProxiesOut(['second']);
+      await expectState(story, 'migrated, migrated, migrated');
+    }));
+
+  it('does not name a second group while the first is blocked with its OBProxy out', () =>
+    runWithProxy(THREE_CLUSTERS, async (story) => {
+      await addProxy(story, { name: 'second', serves: ['payments'] });
+      await requestAndWait(story);
+      await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'migrated, blocked, blocked');
+      expect(story.getRequest().requestedProxies).toEqual([PROXY]);
+      expect(isProxyPaging(story)).toBe(true);
+
+      await story.click('retry-blocked');
+      await expectState(story, 'migrated, open, migrated');
+      await expectWait(story, 'second');
+    }));
+});
+
+describe('the wait for the move-out', () => {
+  it('runs no precheck, does not page, and keeps its deadline across a restart', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      const { proxyWait } = story.getStatus();
+      const precheckCount = story.countWrites('takeOverPreCheck');
+
+      await story.restart();
+      await story.waitMinutes(110);
+      expect(story.getStatus()).toMatchObject({ proxyWait, problems: [] });
+      expect(story.countWrites('takeOverPreCheck')).toBe(precheckCount);
+      expect(await story.isHealthy()).toBe(true);
+    }));
+
+  it.each([{ list: 'proxies' }, { list: 'hosts' }] as const)(
+    'does not take an unreadable list of $list for a move-out',
+    ({ list }) =>
+      runWithProxy({}, async (story) => {
+        await requestAndWait(story);
+        await story.cause(breakOcp('hz', 'error-500', list));
+        await story.hz.moveProxiesOut([PROXY]);
+        await story.waitMinutes(12);
+        expect(story.listOperations()).toEqual([]);
+        expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+
+        await story.repair();
+        await expectState(story, 'migrated, migrated');
+      }),
+  );
+
+  it('begins again after an outage of the source', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      await story.cause(breakOcp('hz', 'refused'));
+      await story.waitMinutes(12);
+      expect(story.getStatus().proxyWait).toBeUndefined();
+
+      await story.repair();
+      await expectState(story, 'open, open');
+      await expectWait(story);
+    }));
+
+  it('ends only its group at the deadline, and leaves a follow-up for a user to confirm', () =>
+    runWithProxy(THREE_CLUSTERS, async (story) => {
+      await requestAndWait(story);
+      await expectState(story, 'not-migrated, migrated, not-migrated', { afterMinutes: 125 });
+      const { clusters, proxyWait } = story.getStatus();
+      expect(clusters.map(({ reason }) => reason?.cause?.code)).toEqual([
+        'proxy-not-moved',
+        undefined,
+        'proxy-not-moved',
+      ]);
+      expect(proxyWait).toBeUndefined();
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+
+      await story.closeFollowUps('obproxy-requested');
+      expect(listProxyFollowUps(story)).toEqual([]);
+    }));
+
+  it('accepts a move-out in time that Moveout sees only after the deadline', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      await story.waitMinutes(117);
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.restart(4 * MINUTE);
+      await expectState(story, 'migrated, migrated');
+    }));
+
+  it('ends with the off-peak hours, and begins again the next night', () =>
+    runWithProxy({ calendar: 'off-peak-ends' }, async (story) => {
+      await story.request();
+      await story.waitMinutes(0.5);
+      expect(story.getStatus().proxyWait?.until).toBe('2026-11-03T00:00:00.000Z');
+
+      await story.waitMinutes(2);
+      expect(story.getStatus()).toMatchObject({ phase: 'scheduled', proxyWait: undefined });
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+
+      await story.waitHours(22);
+      await expectWait(story);
+    }));
+
+  it('ends with a pause, and begins again after Resume', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      await story.click('pause');
+      await story.waitHours(3);
+      expect(story.getStatus()).toMatchObject({ phase: 'paused', proxyWait: undefined });
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
+
+      await story.click('resume');
+      await expectWait(story);
+    }));
+
+  it('ends with a cancellation, after which a late move-out pages', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      await story.click('cancel');
+      await story.waitMinutes(5);
+      expect(story.getStatus()).toMatchObject({ phase: 'canceled', proxyWait: undefined });
+
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.waitHours(1);
+      expect(isProxyPaging(story)).toBe(true);
+    }));
+});
+
+describe('while the OBProxy is out', () => {
+  it('a stall pages for it, and Retry continues the group', () =>
+    runWithProxy({}, async (story) => {
+      await stallWhileOut(story);
+      expect(isProxyPaging(story)).toBe(true);
+      expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
+
+      await story.click('retry');
+      await expectState(story, 'migrated, migrated');
+    }));
+
+  it('a rollback keeps the follow-up until the source has it again', () =>
+    runWithProxy({}, async (story) => {
+      await stallWhileOut(story);
+      await story.click('roll-back');
+      await expectState(story, 'rolled-back, open');
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
+
+      await takeOverProxy(story, 'hz');
+      expect(listProxyFollowUps(story)).toEqual([]);
+
+      await story.click('resume');
+      await expectWait(story);
+    }));
+
+  it('a cancellation pages, and a takeover ahead of a cluster does not close the follow-up', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story, { hasCanary: true });
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'migrated, open');
+      expect(isProxyPaging(story)).toBe(false);
+
+      await story.click('cancel');
+      expect(isProxyPaging(story)).toBe(true);
+
+      await takeOverProxy(story, 'sh');
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-mismatch']);
+    }));
+
+  it('a restart repeats no operation, and keeps the follow-up', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      story.on('moved-out', { do: 'restart', seconds: 60 });
+      await story.hz.moveProxiesOut([PROXY]);
+
+      await expectState(story, 'migrated, migrated', { afterMinutes: 6 });
+      expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH]);
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-unmanaged']);
+    }));
+
+  it('a second request moves its other cluster without waiting', () =>
+    runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
+      const first = await requestAndWait(story, { migrations: ['coupons'] });
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'migrated');
+      expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
+
+      await story.request({ migrations: ['logistics'] });
+      await expectState(story, 'migrated');
+      expect(story.getStatus(first).proxies).toMatchObject([{ clustersInSource: [] }]);
+      expect(await story.fetchVerdict()).toBe('no');
+
+      await takeOverProxy(story, 'sh');
+      expect(listProxyFollowUps(story, first)).toEqual([]);
+    }));
+
+  it('the source can be removed from the settings before the takeover', () =>
+    runWithProxy({}, async (story) => {
+      await requestAndWait(story);
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'migrated, migrated');
+      await story.cause({ do: 'remove-ocp', ocp: 'hz' });
+      await story.waitMinutes(2);
+      expect(isProxyPaging(story)).toBe(true);
+
+      await takeOverProxy(story, 'sh');
+      expect(listProxyFollowUps(story)).toEqual([]);
+    }));
+
+  it('nothing pages without a target, and a user confirms the takeover', () =>
+    runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
+      await requestAndWait(story, { hasNoTarget: true });
+      await story.hz.moveProxiesOut([PROXY]);
+      await expectState(story, 'moved-out, moved-out');
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
+      expect(await story.isHealthy()).toBe(true);
+
+      await story.attempt('close-follow-ups', { followUps: [{ kind: 'obproxy-out', proxy: PROXY }] });
+      expect(listProxyFollowUps(story)).toEqual([]);
+    }));
+});
