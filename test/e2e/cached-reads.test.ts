@@ -10,6 +10,7 @@ const app = await startAppHarness({
     recent: {
       listClusters: () => ocp.listClusters().finally(onCachedRead),
       listHosts: () => ocp.listHosts().finally(onCachedRead),
+      listProxies: () => ocp.listProxies().finally(onCachedRead),
       fetchCluster: (id) => ocp.fetchCluster(id).finally(onCachedRead),
     },
   }),

@@ -131,7 +131,7 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'proxy-linked':
       return `An OBProxy was linked to ${cluster} after this request was submitted. Submit a new request.`;
     case 'proxy-in-source':
-      return `${ocp} has OBProxy ${list([cause.proxy])}, which must leave before ${cluster}. Move it out in the console.`;
+      return `${ocp} has OBProxy ${list([cause.proxy])}, which must leave before ${cluster}.`;
     case 'encryption-key-lost':
       return 'Moveout no longer has the encryption key for the credential file. Submit a new request.';
     case 'start-missed':

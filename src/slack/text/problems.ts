@@ -49,10 +49,14 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
       alternative,
     ],
   ],
-  rejected: ({ ocp, operation }, { detail, ocpLink, retry, alternative }) => [
-    [`OCP ${ocp} did not accept the ${operation}.`, detail],
-    [`Fix what ${ocpLink} reported.`, retry, alternative],
-  ],
+  rejected({ ocp, operation, failure }, { detail, ocpLink, retry, alternative }) {
+    // In this case, Moveout itself has held the move-out back.
+    if (failure?.cause?.code === 'proxy-in-source') return [[detail], [`Move the OBProxy out in ${ocpLink}.`, retry, alternative]];
+    return [
+      [`OCP ${ocp} did not accept the ${operation}.`, detail],
+      [`Fix what ${ocpLink} reported.`, retry, alternative],
+    ];
+  },
   'credentials-rejected': ({ ocp, failure }, { names, detail, retryButton, alternative }) => [
     [`OCP ${ocp} needs working credentials for ${names}.`, detail],
     [
