@@ -51,7 +51,8 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   ],
   rejected({ ocp, operation, failure }, { detail, ocpLink, retry, alternative }) {
     // In this case, Moveout itself has held the move-out back.
-    if (failure?.cause?.code === 'proxy-in-source') return [[detail], [`Move the OBProxy out in ${ocpLink}.`, retry, alternative]];
+    if (failure?.cause?.code === 'proxy-in-source')
+      return [[detail], [`Move the OBProxy out in ${ocpLink}.`, retry, alternative]];
     return [
       [`OCP ${ocp} did not accept the ${operation}.`, detail],
       [`Fix what ${ocpLink} reported.`, retry, alternative],
