@@ -105,13 +105,13 @@ it('puts 50 of 52 clusters into one request and offers the rest for the next', a
 const listNamePrefixes = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
 const getPasswordField = (clusterNumber: number) => `root@sys ${names[clusterNumber]}:1`;
 
-it('shows a password field for each of up to five clusters that reject the shared password', async () => {
+it('takes a password for each cluster after the shared one has failed, and marks a wrong one at its field', async () => {
   [customPasswordCount, failedLogins] = [6, 0];
   await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
   const form = await submitMigrationForm(ada, { password: 'own-1' });
+  await form.check(FIELDS.ownPasswords);
   await form.waitForField(getPasswordField(6));
-  expect(form.hasField(getPasswordField(1))).toBe(false);
-  for (const clusterNumber of [2, 3, 4, 5, 6])
+  for (const clusterNumber of [1, 2, 3, 4, 5, 6])
     await form.type(getPasswordField(clusterNumber), `own-${clusterNumber}`);
   await form.type(getPasswordField(4), 'own-5');
   await form.submit();

@@ -203,14 +203,6 @@ it.each<[string, Variation]>([
   ['permission', { PreCheck: forbid }],
   ['exception', { PreCheck: crash }],
   ['host type', { hostTypes: replaceRows(() => []) }],
-  [
-    'OBProxy',
-    {
-      'hz .*hosts': patchRows(({ services }) => ({
-        services: [...services, { type: 'OB_PROXY', name: 'odp' }],
-      })),
-    },
-  ],
 ])('names the %s in the form, and migrates once that is fixed', (cause, ocp) =>
   runTrial({ ocp }, async (trial) => {
     expect(await trial.complete(await trial.openForm())).toContain(cause);

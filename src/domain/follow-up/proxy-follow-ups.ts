@@ -36,6 +36,7 @@ function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | un
     if (proxy.requestedClusters.some((key) => hasLeftSource(request, key))) return 'obproxy-left-behind';
     if (!request.requestedProxies.includes(proxy.name)) return undefined;
     if (!check?.hasLeft) return 'obproxy-requested';
+    // It has left and is back in the source, which is judged below like any other takeover.
   }
 
   if (isInNoOcp(check)) {

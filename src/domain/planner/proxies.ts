@@ -104,13 +104,15 @@ function getGroup({ request: { migrations, spec }, index }: PlannerContext): Pro
   );
 }
 
-/** Finds a migration of this group that cannot start, or a blocked one of the group whose OBProxies may be out. */
+/** Finds another migration that keeps Moveout from asking for this group's move-out. */
 function findObstacle({ request, index }: PlannerContext, group: ProxyGroup): Migration | undefined {
   return request.migrations.find((other, otherIndex) => {
     if (otherIndex === index) return false;
 
     const isBlocked = isPending(other) && other.stallReason !== undefined && !isBlockedByGroup(other);
     if (group.migrations.includes(otherIndex)) return isBlocked || other.outcome === 'not-migrated';
+
+    // The previous group's OBProxies may be in no OCP, so no more move out while that group is blocked.
     return isBlocked && request.currentGroup?.includes(otherIndex);
   });
 }

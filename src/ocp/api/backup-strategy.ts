@@ -26,7 +26,7 @@ const backupStorageSchema = z.looseObject({
  * The settings needed to create a backup strategy. Storage IDs are dropped, because they are specific to
  * one OCP.
  */
-export const backupSettingsSchema = z.object({
+const backupSettingsSchema = z.object({
   backupMode: z.string(),
   obBackupScheduleConfig: backupScheduleSchema,
   obBackupThresholdConfig: z.looseObject({}),

@@ -127,8 +127,9 @@ export function formatMovedOutProxies(proxies: Proxies, view: RequestView): stri
   const { source, target, endedAt } = view.status;
   const ready = proxies.filter((proxy) => formatAwaitedClusters(proxy, 'take over', view) === undefined);
   const waiting = proxies.filter((proxy) => !ready.includes(proxy));
-  const returnable = waiting.filter(({ serves, clustersInSource }) =>
-    serves.every((key) => clustersInSource.includes(key)),
+  const returnable = waiting.filter(
+    ({ serves, clustersInSource }) =>
+      serves.length > 0 && serves.every((key) => clustersInSource.includes(key)),
   );
 
   const lines = formatEach(waiting, (proxy) => formatAwaitedClusters(proxy, 'take over', view));
@@ -208,7 +209,10 @@ function formatWhereabouts({ name, servers, serves, check }: ProxyStatus, view: 
   ].join('\n');
 }
 
-/** That a retained address goes stale when a cluster's root servers change is an inference, which OCP does not document. */
+/**
+ * Warns that OBProxies still depend on the source's Moved Out records; `undefined` if none does. We assume that a
+ * retained address goes stale when the root servers change. OCP does not document that.
+ */
 function formatRetention(proxies: Proxies, { status }: RequestView): string | undefined {
   const dependent = proxies.filter(dependsOnRetainedRecords);
   if (dependent.length === 0) return undefined;

@@ -121,7 +121,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   expect(JSON.parse(await fetchText('/status'))).toEqual({
     hasSkippedRecords: false,
     requests: [],
-    followUps: ['unmanaged', 'credential-import'].map((kind) => ({
+    followUps: ['unmanaged', 'backup-setup', 'credential-import'].map((kind) => ({
       kind,
       cluster: 'payments:1001',
       request: id,
@@ -131,6 +131,7 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   expect(await fetchGauges()).toEqual([
     'moveout_unmanaged_clusters{state="awaiting-takeover"} 1',
     'moveout_follow_ups{kind="unmanaged"} 1',
+    'moveout_follow_ups{kind="backup-setup"} 1',
     'moveout_follow_ups{kind="credential-import"} 1',
   ]);
   expect(await fetchHealth()).toHaveProperty('code', 200);

@@ -84,7 +84,9 @@ function withProxyService(state: OcpSimulatorState, address: string, proxyName: 
   const service = { type: 'OB_PROXY', name: proxyName };
   const knownHost = findHostByAddress(state, address);
   if (knownHost !== undefined) {
-    const otherServices = knownHost.services.filter(({ name }) => name !== proxyName);
+    const otherServices = knownHost.services.filter(
+      ({ type, name }) => type !== 'OB_PROXY' || name !== proxyName,
+    );
     return withHost(state, knownHost.id, { services: [...otherServices, service] });
   }
 
