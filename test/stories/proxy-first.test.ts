@@ -282,7 +282,7 @@ describe('the wait for the move-out', () => {
       expect(story.getStatus()).toMatchObject({ phase: 'canceled', proxyWait: undefined });
 
       await story.hz.moveProxiesOut([PROXY]);
-      await story.waitHours(1);
+      await story.waitMinutes(2);
       expect(isProxyPaging(story)).toBe(true);
     }));
 });

@@ -50,14 +50,21 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   const memory = engine.proxyMemories.get(request.id);
   if (memory?.stage !== getStage(request)) return 0;
 
-  // One that has left is read often, so that the paging ends soon after its takeover.
-  const hasLeft = ({ name }: ProxySpec) => request.proxyChecks[name]?.isInSource === false;
-  const isUrgent =
-    memory.missingSince.size > 0 || (request.spec.target !== undefined && watched.some(hasLeft));
+  const isUrgent = memory.missingSince.size > 0 || watched.some((proxy) => mayMoveSoon(request, proxy));
   if (hasEnded(request) && !isUrgent) return undefined;
 
   const dueAt = memory.readAt + engine.timeouts.waitingPollMs;
   return Math.max(0, dueAt - engine.monotonicClock.now().getTime());
+}
+
+/** Whether an OBProxy awaits its takeover in the target, or someone may still act on a withdrawn request for its move-out. */
+function mayMoveSoon(
+  { spec, proxyChecks, requestedProxies }: MigrationRequest,
+  { name }: ProxySpec,
+): boolean {
+  const check = proxyChecks[name];
+  if (check?.isInSource === false) return spec.target !== undefined;
+  return requestedProxies.includes(name) && !check?.hasLeft;
 }
 
 /** A check is due whenever this changes. */
