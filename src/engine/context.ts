@@ -35,6 +35,8 @@ export interface ProxyMemory {
   readonly readAt: number;
   /** Since when no OCP has listed each OBProxy whose loss awaits a second read, by name. */
   readonly missingSince: ReadonlyMap<string, number>;
+  /** The names of the OBProxies whose check must be repeated, because the source could not be read. */
+  readonly unread: readonly string[];
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */

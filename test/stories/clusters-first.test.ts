@@ -166,3 +166,33 @@ it('does not wait for an OBProxy on a shared host without a target, and never pa
     expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
     expect(await story.isHealthy()).toBe(true);
   }));
+
+it('repeats a final check that could not read the source', () =>
+  runWithProxy(async (story) => {
+    await stallOnRejectedTakeover(story);
+    await story.click('roll-back');
+    await expectState(story, 'rolled-back, open');
+    await story.cause(breakOcp('hz', 'error-500', 'proxies'));
+    await story.hz.moveProxiesOut([PROXY]);
+    await story.click('cancel');
+    await story.waitMinutes(5);
+
+    await story.repair();
+    await story.waitMinutes(4);
+    expect(isProxyPaging(story)).toBe(true);
+  }));
+
+it('repeats a final check whose confirming read has failed', () =>
+  runWithProxy(async (story) => {
+    await story.submit();
+    await story.waitMinutes(1);
+    await story.hz.moveProxiesOut([PROXY]);
+    await story.click('cancel');
+    await story.waitMinutes(0.25);
+    await story.cause(breakOcp('hz', 'error-500', 'proxies'));
+    await story.waitMinutes(5);
+
+    await story.repair();
+    await story.waitMinutes(4);
+    expect(isProxyPaging(story)).toBe(true);
+  }));

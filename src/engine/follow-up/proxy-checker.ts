@@ -3,9 +3,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isInNoOcp, type ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { EventBody } from '../../domain/events/events.ts';
+import { includesFollowUp } from '../../domain/follow-up/follow-up.ts';
 import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
-import { checkProxy } from '../../domain/observation/proxy-check.ts';
-import { readEach } from '../../domain/observation/snapshot.ts';
+import { checkProxy, isProxyInSource } from '../../domain/observation/proxy-check.ts';
+import { deriveIfKnown, readEach } from '../../domain/observation/snapshot.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import type { EngineContext, ProxyMemory } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
@@ -29,17 +30,44 @@ export async function checkProxies(
     })),
   );
   const readings = await evaluate(engine, (snapshot) =>
-    readEach(subjects, (subject) => ({ ...subject, check: checkProxy(snapshot, ocps, subject) })),
+    readEach(subjects, (subject) => {
+      const check = checkProxy(snapshot, ocps, subject);
+      const isInSource = deriveIfKnown(() => isProxyInSource(snapshot, subject.source, subject.proxy));
+      // A source that was removed from the settings will never answer.
+      return { ...subject, check, hasFailed: isInSource === undefined && ocps.includes(subject.source) };
+    }),
   );
 
   for (const request of new Set(subjects.map((subject) => subject.request))) {
     const changes: ProxyChange[] = [];
-    for (const { proxy, check, lastCheck } of readings.filter((reading) => reading.request === request)) {
+    const unread: string[] = [];
+    const ownReadings = readings.filter((reading) => reading.request === request);
+    for (const { proxy, check, lastCheck, hasFailed } of ownReadings) {
+      if (hasFailed && mustRepeatCheck(engine, request, proxy)) unread.push(proxy.name);
       if (check === undefined || isDeepStrictEqual(check, lastCheck)) continue;
       changes.push({ type: 'proxy-checked', proxy: proxy.name, check });
     }
-    await storeChanges(engine, request, changes);
+    await storeChanges(engine, request, changes, unread);
   }
+}
+
+/** Whether an OBProxy may have left unnoticed, so that its watch must not end with a failed read of the source. */
+function mustRepeatCheck(
+  { proxyMemories }: EngineContext,
+  request: MigrationRequest,
+  { name, requestedClusters }: ProxySpec,
+): boolean {
+  if (request.proxyChecks[name]?.isInSource === false) return false;
+
+  // A user who closes this follow-up has given the OBProxy up, perhaps together with the source.
+  if (includesFollowUp(request.closedFollowUps, { kind: 'obproxy-left-behind', proxy: name })) return false;
+
+  const memory = proxyMemories.get(request.id);
+  if (memory?.unread.includes(name) || memory?.missingSince.has(name)) return true;
+  if (memory?.stage === 'ended') return false;
+
+  const departed = request.migrations.flatMap(({ history }) => history.departed);
+  return request.requestedProxies.includes(name) || requestedClusters.some((key) => departed.includes(key));
 }
 
 /** Returns how long until a request's OBProxies must be read again; `undefined` if the hourly check is enough. */
@@ -50,7 +78,8 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   const memory = engine.proxyMemories.get(request.id);
   if (memory?.stage !== getStage(request)) return 0;
 
-  const isUrgent = memory.missingSince.size > 0 || watched.some((proxy) => mayMoveSoon(request, proxy));
+  const isInDoubt = memory.missingSince.size > 0 || memory.unread.length > 0;
+  const isUrgent = isInDoubt || watched.some((proxy) => mayMoveSoon(request, proxy));
   if (hasEnded(request) && !isUrgent) return undefined;
 
   const dueAt = memory.readAt + engine.timeouts.waitingPollMs;
@@ -83,7 +112,9 @@ function listWatchedProxies(
   if (memory?.stage !== 'ended') return proxies;
 
   const open = listFollowUps(request).map(({ proxy }) => proxy);
-  return proxies.filter(({ name }) => open.includes(name) || memory.missingSince.has(name));
+  return proxies.filter(
+    ({ name }) => open.includes(name) || memory.missingSince.has(name) || memory.unread.includes(name),
+  );
 }
 
 /** Stores the changes that can be believed. OCP's lists can be stale, so an unexpected disappearance must last a minute. */
@@ -91,6 +122,7 @@ async function storeChanges(
   engine: EngineContext,
   request: MigrationRequest,
   changes: readonly ProxyChange[],
+  unread: readonly string[],
 ): Promise<void> {
   const readAt = engine.monotonicClock.now().getTime();
   const missingSince = new Map<string, number>();
@@ -112,7 +144,7 @@ async function storeChanges(
       ),
     }),
   });
-  engine.proxyMemories.set(request.id, { stage: getStage(request), readAt, missingSince });
+  engine.proxyMemories.set(request.id, { stage: getStage(request), readAt, missingSince, unread });
 }
 
 /** Whether an OBProxy has just vanished from every OCP, other than by the move-out that Moveout asked for. */
