@@ -80,7 +80,8 @@ export function selectFirstBatch(ordered: ClusterGroups): ClusterGroups {
  * Orders migrations: those with the fewest hosts come first, and those that share a host or an OBProxy are
  * adjacent.
  *
- * @param firstKey The key of a cluster whose migration precedes all others.
+ * @param firstKey The key of a cluster whose migration precedes all others. By default, that is the smallest
+ * one whose primary has an OBProxy, so that the canary also tests the address that the source retains.
  */
 export function orderMigrations(
   migrations: ClusterGroups,
@@ -93,17 +94,25 @@ export function orderMigrations(
   const sorted = migrations
     .map((migration) => ({
       migration,
-      rank: migration.some((cluster) => getClusterKey(cluster) === firstKey) ? 0 : 1,
       count: countHosts(migration),
       name: migration.map(getClusterKey).at(-1) ?? '',
     }))
-    .sort((a, b) => a.rank - b.rank || a.count - b.count || naturalCollator.compare(a.name, b.name))
-    .map(({ migration }) => [migration]);
+    .sort((a, b) => a.count - b.count || naturalCollator.compare(a.name, b.name))
+    .map(({ migration }) => migration);
+
+  const servedKeys = proxies.flatMap(({ serves }) => serves);
+  const first = sorted.find((migration) => {
+    if (firstKey !== undefined) return containsAnyCluster(migration, [firstKey]);
+    return containsAnyCluster(migration.slice(-1), servedKeys);
+  });
+  const ordered = first === undefined ? sorted : [first, ...sorted.filter((other) => other !== first)];
+  const groups = ordered.map((migration) => [migration]);
+
   // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
   const shared = [...clusterKeysByHost, ...proxies.map(({ serves }) => serves)].filter(
     (keys) => keys.length > 1,
   );
-  return shared.reduce(mergeNeighborGroups, sorted).flat();
+  return shared.reduce(mergeNeighborGroups, groups).flat();
 }
 
 /** Whether one of a migration's clusters has one of these keys. */

@@ -103,7 +103,7 @@ export function renderFilledPicker(preselection: Preselection): RenderedModal {
   const firstField = {
     id: FIRST_BLOCK_ID,
     label: 'Migrate first',
-    hint: 'Choose the cluster that matters least. The others move one at a time, from the smallest to the largest.',
+    hint: 'Choose the cluster that matters least, ideally one with an OBProxy, so that you can test a connection through it. The others move one at a time, from the smallest to the largest.',
     optional: true,
   };
   const blocks = [

@@ -17,16 +17,18 @@ const group = (clusters: ClusterSummary[]) => groupWithStandbys(clusters, cluste
 testRule(
   'orders migrations',
   (_, hosts, proxies, first) =>
-    orderMigrations(group(parseClusters('c10, c9, s+b, a')), parseResources(hosts, proxies), first).map(
-      formatNames,
-    ),
+    orderMigrations(
+      group(parseClusters('c10, c9, s+b, a')),
+      parseResources(hosts, proxies),
+      first || undefined,
+    ).map(formatNames),
   [
     'by the name of the primary | | | | a, s+b, c9, c10',
     'the fewest hosts first | s, b, c9, a, a, a | | | c10, c9, s+b, a',
     'a shared host | a c10, b, c9 | | | a, c10, s+b, c9',
-    'a shared OBProxy | | b c10 | | a, s+b, c10, c9',
+    'a shared OBProxy | | b c10 | | s+b, c10, a, c9',
     'a shared host within an OBProxy | a c10, b, c9 | a b c9 c10 | | a, c10, s+b, c9',
-    'between two neighbors | a c9, b, c10 | c9 c10 | | a, c9, c10, s+b',
+    'between two neighbors | a c9, b, c10 | c9 c10 | | c9, a, c10, s+b',
     'a chosen standby first | | | s:1 | s+b, a, c9, c10',
     'the chosen one first, with its neighbor | b c10 | | b:1 | s+b, c10, a, c9',
   ],
@@ -81,4 +83,16 @@ it('leaves out a busy primary together with all of its standbys', () => {
   const standbys = parseClusters('s, t').map((cluster) => ({ ...cluster, type: 'STANDBY' }));
   const migration = [...standbys, { ...ORDERS_CLUSTER, status: 'OPERATING', standbys }];
   expect(partitionByEligibility(migration, []).ineligible).toEqual([{ migration, reason: 'status' }]);
+});
+
+it.each<{ title: string; proxies: string; firstKey?: string; expected: string[] }>([
+  { title: 'the smallest cluster that has an OBProxy', proxies: 'b, d', expected: ['d', 'a', 's+c', 'b'] },
+  { title: 'no standby, whose address is not retained', proxies: 's, b', expected: ['b', 'a', 's+c', 'd'] },
+  { title: "the requester's choice", proxies: 'b', firstKey: 'd:1', expected: ['d', 'a', 's+c', 'b'] },
+])('takes as the canary $title', ({ proxies, firstKey, expected }) => {
+  const migrations = group(parseClusters('a, b, s+c, d'));
+
+  expect(orderMigrations(migrations, parseResources('b', proxies), firstKey).map(formatNames)).toEqual(
+    expected,
+  );
 });
