@@ -144,6 +144,23 @@ it('adds no more clusters than a request holds', () =>
     expect(listRequestedNames(trial)).toHaveLength(50);
   }));
 
+it('adds no more clusters than can have their own passwords, and keeps those that were typed', () =>
+  runTrial({ inventory: buildProxiedInventory(22) }, async (trial) => {
+    const form = await trial.openForm('c0 c1');
+    await form.check(FIELDS.ownPasswords);
+    await trial.fill(await trial.settle(form));
+    await form.click(BUTTONS.addClusters);
+
+    const missing = (await trial.settle(form)).listMissingFields().map(({ blockId }) => blockId);
+    expect(missing).toContain('proxyro@sys c2:1');
+    expect(missing).not.toContain('proxyro@sys c1:1');
+    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+    expect(form.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
+
+    await trial.complete(form);
+    expect(listRequestedNames(trial)).toHaveLength(20);
+  }));
+
 it('offers neither a locked cluster nor one whose tenants are unknown', () =>
   runTrial({ inventory, ocp: { [TENANTS_OF_C3]: refuse } }, async ({ openForm, complete }) => {
     await complete(await openForm('c2'));

@@ -98,7 +98,7 @@ export async function handleAddClustersClick(
   // The host field is replaced by one with more hosts, so Slack does not keep its choices.
   const form = applyViewState(session, view.state.values, [...DYNAMIC_FIELD_IDS, HOSTS_BLOCK_ID]);
   const { ocp, clusters = [] } = session.selection;
-  const selection = { ocp, clusters: [...clusters, ...listAddableClusters(session)], withStandbys: true };
+  const selection = { ocp, clusters: [...clusters, ...listAddableClusters(form)], withStandbys: true };
   await populateForm(slack, view.id, { ...form, selection });
 }
 

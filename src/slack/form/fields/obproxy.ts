@@ -4,6 +4,10 @@ import type { KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/inventory/selection.ts';
 import { findProxyGroup, listProxiesMovingFirst } from '../../../domain/preflight/proxy-plan.ts';
+import {
+  listPromptedClusters,
+  MAX_CLUSTERS_WITH_OWN_PASSWORDS,
+} from '../../../domain/request/takeover-prompts.ts';
 import { buildButton, buildContextBlock, buildSection, buildSections } from '../../text/blocks.ts';
 import { formatProxyPlan } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
@@ -12,6 +16,7 @@ import type { RequestView } from '../../text/view-context.ts';
 import {
   type FormField,
   type FormModel,
+  getFormTakeoverPrompts,
   listFormClusters,
   listFormProxies,
   toRequestPreview,
@@ -26,7 +31,11 @@ export const OBPROXY_FIELD: FormField = {
   isVisible: (form) => listFormProxies(form).length > 0,
   render: (form) => {
     const lines = formatProxyPlan(toRequestPreview(form).spec).split('\n');
-    return [...buildSections(lines, { maxBlocks: 4 }), ...renderClusterOffer(form)];
+    return [
+      ...buildSections(lines, { maxBlocks: 4 }),
+      ...renderClusterOffer(form),
+      ...renderPasswordLimit(form),
+    ];
   },
 };
 
@@ -39,10 +48,18 @@ export const OBPROXY_SCHEDULE_FIELD: FormField = {
 
 /** Lists the keys of the clusters that the form offers to add, as far as they fit into the request. */
 export function listAddableClusters(form: FormModel): string[] {
+  const passwords = getFormTakeoverPrompts(form)?.passwords ?? [];
+  if (!passwords.some(({ isIndividual }) => isIndividual)) return listOtherClusters(form);
+
+  // Past this limit, shared inputs would replace each cluster's own, and drop what was typed.
+  return listOtherClusters(form, MAX_CLUSTERS_WITH_OWN_PASSWORDS - listPromptedClusters(passwords).length);
+}
+
+function listOtherClusters(form: FormModel, maxCount = MAX_CLUSTERS_PER_REQUEST): string[] {
   const servedKeys = listProxiesMovingFirst(listFormProxies(form)).flatMap(({ serves }) => serves);
   // Skipped clusters stay in the selection, so they count toward its limit.
   const selectedKeys = [...listFormClusters(form), ...form.excluded].map(getClusterKey);
-  const room = MAX_CLUSTERS_PER_REQUEST - selectedKeys.length;
+  const room = Math.min(maxCount, MAX_CLUSTERS_PER_REQUEST - selectedKeys.length);
 
   const addable: string[] = [];
   for (const migration of form.proxyNeighbors?.eligible ?? []) {
@@ -60,6 +77,13 @@ function renderClusterOffer(form: FormModel): KnownBlock[] {
   const text = `Add ${formatNames(keys)} to this request, so that the OBProxy can be taken over sooner.`;
   const button = buildButton(`Add ${formatCount(keys.length, 'Cluster')}`, ADD_CLUSTERS_ACTION_ID, 'add');
   return [{ ...buildSection(text), accessory: button }];
+}
+
+function renderPasswordLimit(form: FormModel): KnownBlock[] {
+  if (listAddableClusters(form).length >= listOtherClusters(form).length) return [];
+
+  const text = `Not all of the OBProxy's clusters fit, because you can enter different passwords for at most ${MAX_CLUSTERS_WITH_OWN_PASSWORDS}. Make a second request for the others, or have \`MOVEOUT_PASSWORD_COMMAND\` supply the passwords (see docs/SECURITY.md).`;
+  return [buildWarning('proxy-password-limit', text)];
 }
 
 function renderScheduleWarnings(form: FormModel): KnownBlock[] {
