@@ -48,6 +48,8 @@ export const proxyCheckSchema = z.object({
   servers: z.array(proxyServerSchema.extend({ ocp: z.string(), status: z.string() })),
   /** Each listing of a cluster that it serves, other than a Moved Out record. */
   clusters: z.array(z.object({ ocp: z.string(), key: z.string() })),
+  /** If it was found nowhere, the OCPs other than the source whose OBProxy servers could not be read. */
+  unreadOcps: namesSchema.optional(),
 });
 /** Where an OBProxy and its clusters were seen. It has no time, so that an unchanged result compares as equal. */
 export type ProxyCheck = Readonly<z.infer<typeof proxyCheckSchema>>;

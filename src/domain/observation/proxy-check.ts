@@ -2,6 +2,7 @@
 
 import { getClusterKey, isMovedOut } from '../cluster/cluster.ts';
 import {
+  isInNoOcp,
   isSameServer,
   type ListedProxy,
   listHostedProxies,
@@ -64,7 +65,16 @@ export function checkProxy(
   if (isInSource === undefined) return undefined;
 
   const hasLeft = !isInSource || lastCheck?.hasLeft === true;
-  return { isInSource, hasLeft, servers: servers.flat(), clusters: clusters.flat() };
+  const check = { isInSource, hasLeft, servers: servers.flat(), clusters: clusters.flat() };
+  if (!isInNoOcp(check)) return check;
+
+  const unreadOcps = ocps.filter((ocp) => ocp !== source && !areServersKnown(snapshot, ocp));
+  return unreadOcps.length === 0 ? check : { ...check, unreadOcps };
+}
+
+function areServersKnown(snapshot: Snapshot, ocp: string): boolean {
+  const listed = deriveIfKnown(() => read(snapshot, { kind: 'proxies', ocp }));
+  return listed?.every(({ servers }) => servers !== undefined) ?? false;
 }
 
 /** Lists those of an OBProxy's recorded servers that an OCP has, in whichever of its OBProxy clusters. */

@@ -74,3 +74,8 @@ export function findAwaitedClusters(proxy: ProxyStatus, { clusters }: RequestSta
 export function dependsOnRetainedRecords({ order, serves, clustersInSource }: ProxyStatus): boolean {
   return order === 'clusters-first' && serves.some((key) => !clustersInSource.includes(key));
 }
+
+/** Whether a configured OCP may have taken an OBProxy over without Moveout seeing it. */
+export function mayHaveUnseenTakeover({ servers, check }: ProxyStatus): boolean {
+  return servers.length === 0 || check?.unreadOcps !== undefined;
+}

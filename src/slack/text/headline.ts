@@ -4,7 +4,12 @@ import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import { isRoutine } from '../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../domain/status/advice.ts';
 import type { Problem } from '../../domain/status/problem.ts';
-import { isAboutProxy, listAffectedProxies, listClusterResults } from '../../domain/status/proxy-status.ts';
+import {
+  isAboutProxy,
+  listAffectedProxies,
+  listClusterResults,
+  mayHaveUnseenTakeover,
+} from '../../domain/status/proxy-status.ts';
 import {
   findHeadlineProblem,
   getProblemSeverity,
@@ -157,8 +162,12 @@ function formatFinalHeadline(view: RequestView): string {
 export function formatFollowUpState(worst: FollowUp, status: RequestStatus): string {
   const sameKind = status.followUps.filter(({ kind }) => kind === worst.kind);
   if (isAboutProxy(worst)) {
-    const names = formatProxies(listAffectedProxies(status, sameKind), MAX_HEADLINE_NAMES);
-    return `${names} ${selectPlural(sameKind.length, 'is', 'are')} ${FOLLOW_UP_STATES[worst.kind]}`;
+    const proxies = listAffectedProxies(status, sameKind);
+    const isUncertain = proxies.some(
+      (proxy) => proxy.check?.isInSource === false && mayHaveUnseenTakeover(proxy),
+    );
+    const verb = isUncertain ? 'may be' : selectPlural(sameKind.length, 'is', 'are');
+    return `${formatProxies(proxies, MAX_HEADLINE_NAMES)} ${verb} ${FOLLOW_UP_STATES[worst.kind]}`;
   }
 
   if (worst.cluster === undefined) return FOLLOW_UP_STATES[worst.kind];

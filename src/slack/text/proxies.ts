@@ -10,6 +10,7 @@ import {
   findAwaitedClusters,
   listAwaitedProxies,
   listMovedOutProxies,
+  mayHaveUnseenTakeover,
 } from '../../domain/status/proxy-status.ts';
 import type { ClusterStatus, ProxyStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
@@ -142,7 +143,25 @@ export function formatMovedOutProxies(proxies: Proxies, view: RequestView): stri
   if (ready.length > 0) {
     lines.push(`Take over ${formatProxies(ready)}.`, ...formatTakeoverSteps(ready, target, view));
   }
-  return compact([...lines, formatRestartWarning(view, proxies), formatRetention(proxies, view)]).join('\n');
+  return compact([
+    formatTakeoverDoubt(proxies),
+    ...lines,
+    formatRestartWarning(view, proxies),
+    formatRetention(proxies, view),
+  ]).join('\n');
+}
+
+/** Says why Moveout may have missed a takeover; `undefined` if it cannot have. */
+function formatTakeoverDoubt(proxies: Proxies): string | undefined {
+  const doubtful = proxies.filter(mayHaveUnseenTakeover);
+  if (doubtful.length === 0) return undefined;
+
+  const unreadOcps = [...new Set(doubtful.flatMap(({ check }) => check?.unreadOcps ?? []))];
+  const cause =
+    unreadOcps.length > 0
+      ? `cannot read the OBProxies of ${formatOcps(unreadOcps)}`
+      : 'does not know which servers to look for';
+  return `First check whether someone has already taken over ${formatProxies(doubtful)}, because Moveout ${cause}.`;
 }
 
 /** Names the clusters that must arrive before an OBProxy follows them; `undefined` if all have. */
@@ -198,10 +217,10 @@ function formatWhereabouts({ name, servers, serves, check }: ProxyStatus, view: 
   };
 
   const serverPlaces = groupBy(servers, locateServer).map(
-    (group) => `${formatServers(group)} in ${locateServer(group[0]) || 'no OCP'}`,
+    (group) => `${formatServers(group)} in ${locateServer(group[0]) || 'no OCP that Moveout could read'}`,
   );
   const clusterPlaces = groupBy(serves, locateCluster).map(
-    (group) => `${formatKeys(group, view)} in ${locateCluster(group[0]) || 'no OCP'}`,
+    (group) => `${formatKeys(group, view)} in ${locateCluster(group[0]) || 'no OCP that Moveout could read'}`,
   );
   return [
     `• Servers of ${formatCode(name)}: ${serverPlaces.join('; ') || 'unknown'}`,

@@ -44,6 +44,18 @@ it.each<ProxyCheckCase>([
     expected: { ...IN_SOURCE, servers: [] },
   },
   { title: 'sees that it has left', hz: WITH_CLUSTER, expected: IN_NO_OCP },
+  {
+    title: 'notes an OCP that cannot be read',
+    hz: WITH_CLUSTER,
+    sh: DOWN,
+    expected: { ...IN_NO_OCP, unreadOcps: ['sh'] },
+  },
+  {
+    title: 'notes an OCP that reports no servers',
+    hz: WITH_CLUSTER,
+    sh: { proxies: [{ ...LISTED, servers: undefined }] },
+    expected: { ...IN_NO_OCP, unreadOcps: ['sh'] },
+  },
   { title: 'remembers that it had left', hz: WITH_BOTH, lastCheck: IN_NO_OCP, expected: BACK_IN_SOURCE },
   { title: 'finds it in the target by its addresses', hz: {}, sh: RENAMED, expected: IN_TARGET },
   {

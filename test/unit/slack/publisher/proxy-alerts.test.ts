@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
+import { IN_NO_OCP, PROXY } from '../../../fixtures/example-proxy.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../fixtures/requests.ts';
 import { askForMoveOut, buildProxy, seeProxiesGone, seeProxyTakeover } from '../../../gallery/proxies.ts';
 import { Story } from '../../../gallery/story.ts';
@@ -116,4 +117,15 @@ it('keeps the problem that holds an OBProxy up in the headline', () => {
 
   expect(status.severity).toBe('critical');
   expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
+});
+
+it.each([
+  { cause: 'the target cannot be read', proxy: PROXY, check: { ...IN_NO_OCP, unreadOcps: ['sh'] } },
+  { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: IN_NO_OCP },
+])('alerts without claiming that no OCP has the OBProxy if $cause', async ({ proxy, check }) => {
+  story = new Story({ ...EXAMPLE_SPEC, proxies: [proxy] }, 0).approve();
+  story.add({ type: 'proxy-checked', proxy: proxy.name, check }, 'moveout').migrate();
+
+  expect(await publish()).toEqual([ALERT]);
+  expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');
 });
