@@ -113,7 +113,7 @@ it('takes a password for each cluster after the shared one has failed, and marks
   await form.waitForField(getPasswordField(6));
   for (const clusterNumber of [1, 2, 3, 4, 5, 6]) {
     await form.type(getPasswordField(clusterNumber), `own-${clusterNumber}`);
-    await form.type(`proxyro@sys ${names[clusterNumber]}:1`, `own-${clusterNumber}`);
+    await form.type(`proxyro@sys ${names[clusterNumber]}:1`, 'example-sys');
   }
   await form.type(getPasswordField(4), 'own-5');
   await form.submit();
