@@ -15,13 +15,13 @@ import {
 } from '../support/slack/card-driver.ts';
 import { startApp, writeInventory } from '../support/test-app.ts';
 
-const INVENTORY = buildRehearsalInventory(40);
+const INVENTORY = buildRehearsalInventory(40, 7);
 const PATIENT = { timeoutMs: 300_000 };
 
 /** Requests every cluster, and resumes the request after the canary. */
-async function startNight(inventory = INVENTORY) {
+async function startNight() {
   const app = await startApp({
-    env: { MOVEOUT_INVENTORY: await writeInventory(inventory), MOVEOUT_METRICS_PORT: '0' },
+    env: { MOVEOUT_INVENTORY: await writeInventory(INVENTORY), MOVEOUT_METRICS_PORT: '0' },
     timeouts: { stallAfterMs: 60_000, unmanagedStallAfterMs: 60_000 },
   });
   const { ada, grace } = app;
@@ -34,16 +34,10 @@ async function startNight(inventory = INVENTORY) {
   return { ...app, card, fetchHealthCode: async () => (await fetch(healthUrl)).status };
 }
 
-it('needs no click between the canary and the end', { timeout: 600_000 }, async () => {
-  const { card, waitForStatus } = await startNight();
-  const { clusters } = await waitForStatus(card, 'completed', PATIENT);
-  expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
-});
-
 it('stops at the first rejected backup storage, and finishes after one repair', {
   timeout: 600_000,
 }, async () => {
-  const night = await startNight(buildRehearsalInventory(40, 7));
+  const night = await startNight();
   const { ada, card, controls, fetchHealthCode } = night;
   const stalledCard = await waitForCardAction(ada, 'retry-backups', card, PATIENT);
   await expect.poll(fetchHealthCode).toBe(503);

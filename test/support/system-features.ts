@@ -17,6 +17,6 @@ const SYSTEM_FEATURES = {
 };
 
 /** Skips the rest of a test if this system lacks a feature. The reason appears in the run's summary. */
-export function skipWithout(context: TestContext, feature: keyof typeof SYSTEM_FEATURES): void {
+export function skipWithout(context: Pick<TestContext, 'skip'>, feature: keyof typeof SYSTEM_FEATURES): void {
   context.skip(!SYSTEM_FEATURES[feature], `It needs ${feature}, which ${process.platform} does not have.`);
 }

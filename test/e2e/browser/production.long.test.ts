@@ -1,0 +1,172 @@
+/** Migrates clusters that have OBProxies, in both orders. Every user action happens in the browser. */
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts';
+import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
+import { formatActionLabel } from '../../../src/slack/text/actions.ts';
+import { buildProxyFirstInventory, buildRehearsalInventory } from '../../fixtures/large-inventory.ts';
+import { type AppHarness, CHANNEL, ENCRYPTION_KEY } from '../../support/app-harness.ts';
+import { test } from '../../support/browser-test.ts';
+import { locateCluster, openDemoPage } from '../../support/demo-page.ts';
+import { waitForCardAction } from '../../support/slack/card-driver.ts';
+import { FIELDS } from '../../support/slack/ids.ts';
+import { skipWithout } from '../../support/system-features.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+import { startApp, writeInventory } from '../../support/test-app.ts';
+
+const PATIENT = { timeoutMs: 300_000, intervalMs: 250 };
+/** A busy machine must not cause a stall. */
+const TIMEOUTS = { stallAfterMs: 60_000, unmanagedStallAfterMs: 60_000, warnAfterMs: 60_000 };
+
+function locateField(page: Page, id: string): Locator {
+  return page.locator(`[data-field="${id}"]`);
+}
+
+function submitDialog(page: Page): Promise<void> {
+  return page.getByRole('dialog').locator('[type=submit]').click();
+}
+
+async function openFormForAllClusters(page: Page): Promise<void> {
+  await page.getByLabel('Message #database-oncall').fill('/moveout');
+  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Select All' }).click();
+  await locateField(page, FIELDS.selection).waitFor();
+  await submitDialog(page);
+  await locateField(page, FIELDS.phrase).waitFor();
+}
+
+/** Completes the form, submits it once, and switches to the approver. Returns the request's card. */
+async function requestApproval(page: Page, app: AppHarness): Promise<MessageSnapshot> {
+  await locateField(page, FIELDS.key).getByRole('textbox').fill(ENCRYPTION_KEY);
+  await locateField(page, FIELDS.reason).getByRole('textbox').fill('They move to the new OCP');
+  await locateField(page, FIELDS.approvers).locator('summary').click();
+  await locateField(page, FIELDS.approvers).getByLabel('Grace Hopper').check();
+  await locateField(page, FIELDS.phrase).getByRole('textbox').fill('move out');
+  await submitDialog(page);
+  const card = await waitForCardAction(app.ada, 'approve', 'clusters');
+
+  // If the checks took long, the dialog stays open to report their result.
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: 'Switch to Grace' }).click();
+  return card;
+}
+
+async function clickAndConfirm(
+  page: Page,
+  app: AppHarness,
+  card: MessageSnapshot,
+  action: 'approve' | 'resume',
+): Promise<void> {
+  await waitForCardAction(app.grace, action, card, PATIENT);
+  const name = formatActionLabel(action, await app.getStatus(card));
+  await page.locator(`[data-ts="${card.ts}"]`).getByRole('button', { name }).click();
+  await submitDialog(page);
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+function moveProxyOut(page: Page, proxy: string): Promise<void> {
+  return locateCluster(page, 'OCP hz', proxy).getByRole('button').click();
+}
+
+async function takeProxyOver(page: Page, proxy: string): Promise<void> {
+  await locateCluster(page, 'Unmanaged', proxy).getByRole('button', { name: 'OCP sh' }).click();
+  await locateCluster(page, 'OCP sh', proxy).waitFor();
+}
+
+async function listProxiesWithFollowUps(app: AppHarness, card: MessageSnapshot): Promise<string[]> {
+  const { followUps } = await app.getStatus(card);
+  return followUps.flatMap(({ proxy }) => proxy ?? []);
+}
+
+test('migrates 40 clusters before their OBProxies, with no click between the canary and the end', {
+  timeout: 600_000,
+}, async ({ browser, skip }) => {
+  skipWithout({ skip }, 'executable scripts');
+
+  const passwordCommand = join(await createTempDir(), 'password.sh');
+  await writeFile(passwordCommand, '#!/bin/sh\necho example-sys\n', { mode: 0o700 });
+  const app = await startApp({
+    env: {
+      MOVEOUT_INVENTORY: await writeInventory(buildRehearsalInventory(40)),
+      MOVEOUT_PASSWORD_COMMAND: passwordCommand,
+    },
+    timeouts: TIMEOUTS,
+  });
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+  await openFormForAllClusters(page);
+  const card = await requestApproval(page, app);
+  await clickAndConfirm(page, app, card, 'approve');
+  await waitForCardAction(app.grace, 'resume', card, PATIENT);
+  expect(await app.getStatus(card)).toMatchObject({ progress: { done: 1 } });
+
+  await clickAndConfirm(page, app, card, 'resume');
+  const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
+  expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
+
+  const proxies = ['obproxy_1', 'obproxy_2', 'obproxy_3'];
+  expect(await listProxiesWithFollowUps(app, card)).toEqual(proxies);
+  for (const [index, proxy] of proxies.entries()) {
+    await moveProxyOut(page, proxy);
+    await takeProxyOver(page, proxy);
+    await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual(proxies.slice(index + 1));
+  }
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
+});
+
+test('migrates ten clusters with different passwords, and asks to move their OBProxy out only after the approval', async ({
+  browser,
+}) => {
+  const inventory = buildProxyFirstInventory(10);
+  const app = await startApp({
+    env: { MOVEOUT_INVENTORY: await writeInventory(inventory) },
+    timeouts: TIMEOUTS,
+  });
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+  await openFormForAllClusters(page);
+  await locateField(page, FIELDS.ownPasswords).getByRole('checkbox').check();
+  for (const { name } of inventory.clusters) {
+    await locateField(page, `root@sys ${name}:1`).getByRole('textbox').fill(`${name}-root`);
+    await locateField(page, `proxyro@sys ${name}:1`).getByRole('textbox').fill(`${name}-proxyro`);
+  }
+  const card = await requestApproval(page, app);
+  await app.reconcile(card);
+  expect((await app.getStatus(card)).proxyWait).toBeUndefined();
+  expect(await listProxiesWithFollowUps(app, card)).toEqual([]);
+
+  await clickAndConfirm(page, app, card, 'approve');
+  await app.ada.waitForMessage(
+    CHANNEL,
+    (message, text) =>
+      message.thread_ts === card.ts && text.includes('obproxy_1') && text.includes(app.ada.id),
+  );
+  await app.reconcile(card);
+  expect(await app.getStatus(card)).toMatchObject({ proxyWait: { proxies: ['obproxy_1'] } });
+  expect(app.getOcpState().tasks).toEqual([]);
+
+  await moveProxyOut(page, 'obproxy_1');
+  const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
+  expect(clusters.map(({ phase }) => phase)).toEqual(Array(10).fill('migrated'));
+  expect(await listProxiesWithFollowUps(app, card)).toEqual(['obproxy_1']);
+
+  await takeProxyOver(page, 'obproxy_1');
+  await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual([]);
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
+
+  // No login failed, because each one used the passwords of the cluster on that host.
+  const logins = app.faults.calls.filter(({ name }) => /\.(precheckTakeover|takeOver)$/.test(name));
+  expect(logins).not.toEqual([]);
+  for (const { args } of logins) {
+    const login = args[0] as TakeoverParams;
+    const host = inventory.hosts.find(({ innerIpAddress }) => innerIpAddress === login.address);
+    const clusterName = host?.name.split('-')[0];
+    expect(login).toMatchObject({
+      rootSysPassword: `${clusterName}-root`,
+      proxyroPassword: `${clusterName}-proxyro`,
+    });
+  }
+});
