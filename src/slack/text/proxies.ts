@@ -27,6 +27,9 @@ type Proxies = readonly ProxyStatus[];
 /** The most OBProxies that get a line of their own in one follow-up. */
 const MAX_PROXY_LINES = 5;
 
+/** The most servers that such a line names. Details has all of them. */
+const MAX_SERVERS = 12;
+
 const RESTART_RULE =
   '*Do not restart an OBProxy between its move-out and its takeover*, or applications lose the database.';
 
@@ -68,7 +71,7 @@ export function formatMoveOutRequest(view: RequestView): string[] {
 
 function formatMoveOutSteps(proxies: Proxies, view: RequestView): string {
   const names = formatNames(proxies.map(({ name }) => name));
-  return `In ${formatOcpLink(view.status.source, view)}, open OBProxy, and click More > Migrate OBProxy Cluster for ${names}. Select only the hosts that run nothing else.`;
+  return `In ${formatOcpLink(view.status.source, view)}, open OBProxy, and click More > Migrate OBProxy Cluster for ${names}. Do not select a host that also runs something else.`;
 }
 
 /** Formats the follow-up of OBProxies whose move-out Moveout has asked for, now or earlier. */
@@ -105,13 +108,16 @@ export function formatLeftBehindProxies(proxies: Proxies, view: RequestView): st
   const waiting = proxies.filter((proxy) => !ready.includes(proxy));
   const lines = formatEach(waiting, (proxy) => formatMoveOutObstacle(proxy, view));
   if (ready.length > 0) {
+    const paging =
+      target === undefined
+        ? ''
+        : ' Tell whoever is on call first, because Moveout alerts until the takeover.';
     lines.push(
-      `Move ${formatProxies(ready)} to ${formatTarget(view.status)} soon, in one sitting and in a quiet hour. ${formatMoveOutSteps(ready, view)}`,
+      `Move ${formatProxies(ready)} to ${formatTarget(view.status)} soon, in one sitting and in a quiet hour.${paging}`,
+      formatMoveOutSteps(ready, view),
       ...formatTakeoverSteps(ready, target, view),
       RESTART_RULE,
     );
-    if (target !== undefined)
-      lines.push('Tell whoever is on call first, because Moveout alerts until the takeover.');
   }
   return compact([...lines, retention]).join('\n');
 }
@@ -187,10 +193,10 @@ function formatAwaitedClusters(
 function formatTakeoverSteps(proxies: Proxies, ocpName: string | undefined, view: RequestView): string[] {
   const isUnobservable = ocpName === undefined || proxies.some(({ servers }) => servers.length === 0);
   return compact([
-    `In ${formatOcpLink(ocpName, view)}, open or create an OBProxy cluster with the same startup mode, link the same clusters, and click Take over OBProxy. *That can interrupt connections.*`,
+    `In ${formatOcpLink(ocpName, view)}, open or create an OBProxy cluster${proxies.length > 1 ? ' for each' : ''} with the same startup mode, link the clusters that *Details* lists, and click Take over OBProxy. *That can interrupt connections.*`,
     ...formatEach(proxies, ({ name, workMode, servers }) => {
       const mode = workMode === undefined ? 'unknown' : formatCode(workMode);
-      return `• ${formatCode(name)} · Mode: ${mode} · Servers: ${formatServers(servers) || 'unknown'}`;
+      return `• ${formatCode(name)} · Mode: ${mode} · Servers: ${formatServers(servers, MAX_SERVERS) || 'unknown'}`;
     }),
     isUnobservable && 'Moveout may not see the takeover, so close this follow-up afterward.',
   ]);
