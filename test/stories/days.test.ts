@@ -51,7 +51,7 @@ it('waits for the takeovers of three unwatched OBProxies, and neither checks nor
       await story.waitHours(2);
       await confirmImportAndBackups(story);
       expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
-      expect(story.getStatus().severity).toBe('critical');
+      expect(story.getStatus().severity).toBe('warning');
       expect(listLockKeys(story.getRequest())).toEqual([]);
     }
     const onCall = vi.fn();

@@ -6,7 +6,10 @@ import type { FollowUpKind, FollowUpRef } from '../events/follow-up-ref.ts';
 export interface FollowUpRule {
   /** `location` means that the cluster is not known to be in exactly one OCP. */
   readonly topic: 'location' | 'obproxy' | 'backups' | 'hand-off' | 'credentials';
-  /** `routine` is ordinary work. It has no icon, and its reminder mentions only the requester. */
+  /**
+   * `routine` is ordinary work. It has no icon, and its reminder mentions only the requester.
+   * `critical` leads the card, but has that severity only while it or its request pages.
+   */
   readonly urgency: 'routine' | 'warning' | 'critical';
   /**
    * The outcomes of its migration after which it is worse than what was approved. It then pages, unless it concerns
@@ -56,7 +59,7 @@ const FOLLOW_UP_RULES: Readonly<Record<FollowUpKind, FollowUpRule>> = {
   },
   'obproxy-takeover': {
     topic: 'obproxy',
-    urgency: 'critical',
+    urgency: 'warning',
     pagesAfter: [],
     locksCluster: false,
     needsReason: false,

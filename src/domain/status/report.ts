@@ -7,8 +7,7 @@ import type { ClusterLocation } from '../events/events.ts';
 import type { FollowUpKind } from '../events/follow-up-ref.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import type { Problem, ProblemCode } from './problem.ts';
-import { isBriefOutage } from './problem-rules.ts';
-import { getProblemSeverity } from './request-status.ts';
+import { getProblemSeverity, isRequestAlerting } from './request-status.ts';
 import {
   type ClusterPhase,
   type ClusterStatus,
@@ -86,12 +85,11 @@ export function createStatusReport(
 
 function toRequestReport(status: RequestStatus): RequestReport {
   const { id, phase, severity, requestedAt, startsAt, attentionSince, progress, estimate, problems } = status;
-  const hasLastingDelay = problems.some((problem) => problem.state === 'delayed' && !isBriefOutage(problem));
   return {
     id,
     phase,
     severity,
-    isAlerting: attentionSince !== undefined || hasLastingDelay,
+    isAlerting: isRequestAlerting(status),
     requestedAt,
     startsAt,
     attentionSince,

@@ -4,6 +4,7 @@ import { createVersionToken } from '../actions/decision.ts';
 import { listBackupRemedies } from '../backup/backup-remedy.ts';
 import type { ActionKind, PauseCause } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
+import { type FollowUp, includesFollowUp } from '../follow-up/follow-up.ts';
 import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { listClustersInSource } from '../follow-up/proxy-follow-ups.ts';
@@ -68,10 +69,21 @@ export function deriveRequestStatus(
   const isUnconfirmed = migrations.some(
     ({ outcome }, index) => outcome === undefined && observations.migrations?.[index]?.isUnconfirmed,
   );
+  const attentionSince = findAttentionStart({ phase, pause, problems, unapprovedResults });
+
   return {
     id,
     phase,
-    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt, target: spec.target }),
+    severity: deriveSeverity({
+      phase,
+      clusters,
+      problems,
+      followUps,
+      unapprovedResults,
+      attentionSince,
+      endedAt,
+      target: spec.target,
+    }),
     source: spec.source,
     target: spec.target,
     requestedAt,
@@ -82,7 +94,7 @@ export function deriveRequestStatus(
     startsAt,
     startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],
     endedAt,
-    attentionSince: findAttentionStart({ phase, pause, problems, unapprovedResults }),
+    attentionSince,
     pause,
     pauses,
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
@@ -229,25 +241,46 @@ export function findMainProblem({
 /** Returns the main problem, unless a cluster's follow-up is more severe. */
 export function findHeadlineProblem(status: RequestStatus): Problem | undefined {
   const problem = findMainProblem(status);
-  if (problem === undefined || getProblemSeverity(problem, status) === status.severity) return problem;
+  if (problem === undefined || getProblemSeverity(problem, status) === 'critical') return problem;
 
   // An OBProxy's takeover waits for its clusters, so their problem remains the thing to fix.
   const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
-  return getFollowUpSeverity({ ...status, followUps }) === 'critical' ? undefined : problem;
+  return listUrgentFollowUps({ ...status, followUps }).length > 0 ? undefined : problem;
 }
 
-/** Returns the severity of the most urgent follow-up. */
-export function getFollowUpSeverity({
-  followUps,
-  target,
-}: Pick<RequestStatus, 'followUps' | 'target'>): Severity {
-  const isUrgent = followUps.some((followUp) => getFollowUpRule(followUp, { target }).urgency === 'critical');
-  if (isUrgent) return 'critical';
-  return followUps.every(isRoutine) ? 'none' : 'warning';
+/** Whether a request pages because it cannot go on. Its unapproved results page in their own right. */
+export function isRequestAlerting({
+  attentionSince,
+  problems,
+}: Pick<RequestStatus, 'attentionSince' | 'problems'>): boolean {
+  const hasLastingDelay = problems.some((problem) => problem.state === 'delayed' && !isBriefOutage(problem));
+  return attentionSince !== undefined || hasLastingDelay;
+}
+
+/** Lists the follow-ups that matter more than the request's progress, whether or not they page. */
+export function listUrgentFollowUps(status: Pick<RequestStatus, 'followUps' | 'target'>): FollowUp[] {
+  return status.followUps.filter((followUp) => getFollowUpRule(followUp, status).urgency === 'critical');
+}
+
+type FollowUpStatus = Pick<
+  RequestStatus,
+  'followUps' | 'target' | 'unapprovedResults' | 'attentionSince' | 'problems'
+>;
+
+/**
+ * Returns the severity of the most urgent follow-up. Only what pages is critical. For example, a cluster that an
+ * operator has chosen to take over manually is a warning, unless its request pages.
+ */
+export function getFollowUpSeverity(status: FollowUpStatus): Severity {
+  const isPaging = listUrgentFollowUps(status).some(
+    (followUp) => includesFollowUp(status.unapprovedResults, followUp) || isRequestAlerting(status),
+  );
+  if (isPaging) return 'critical';
+  return status.followUps.every(isRoutine) ? 'none' : 'warning';
 }
 
 function deriveSeverity(
-  status: Pick<RequestStatus, 'phase' | 'clusters' | 'problems' | 'followUps' | 'endedAt' | 'target'>,
+  status: FollowUpStatus & Pick<RequestStatus, 'phase' | 'clusters' | 'endedAt'>,
 ): Severity {
   const { phase, problems, followUps, endedAt } = status;
   if (getFollowUpSeverity(status) === 'critical') return 'critical';
@@ -255,6 +288,7 @@ function deriveSeverity(
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
   const hasWarning =
     problems.length > 0 ||
+    listUrgentFollowUps(status).length > 0 ||
     phase === 'incomplete' ||
     ((phase === 'paused' || endedAt !== undefined) && !followUps.every(isRoutine));
   return hasWarning ? 'warning' : 'none';

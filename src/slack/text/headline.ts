@@ -14,6 +14,7 @@ import {
   findHeadlineProblem,
   getProblemSeverity,
   isEndangering,
+  listUrgentFollowUps,
 } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
@@ -110,7 +111,7 @@ function formatOpenHeadline(view: RequestView): string {
   if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view);
   const unmanaged = listMisplacedClusters(status).filter(isUnmanaged);
-  if (status.severity === 'critical' && unmanaged.length > 0) return formatAwaitedTakeover(unmanaged);
+  if (listUrgentFollowUps(status).length > 0 && unmanaged.length > 0) return formatAwaitedTakeover(unmanaged);
   if (status.proxyWait !== undefined) return formatMoveOutHeadline(status.proxyWait.until, view);
   if (phase === 'scheduled' && startsAt !== undefined) {
     const queued = formatHeadlineNames(listClustersInPhase(status, 'queued'));

@@ -7,7 +7,11 @@ import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { isAboutProxy, omitAwaitedMoveOuts } from '../../../domain/status/proxy-status.ts';
-import { findHeadlineProblem, getProblemSeverity } from '../../../domain/status/request-status.ts';
+import {
+  findHeadlineProblem,
+  getProblemSeverity,
+  listUrgentFollowUps,
+} from '../../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,
@@ -127,7 +131,9 @@ function describeMigrations(view: RequestView): CardBody {
   const problem = findHeadlineProblem(status);
   if (problem !== undefined) return describeProblem(problem, view);
   if (status.phase === 'awaiting-approval') return describeApproval(view);
-  if (status.severity === 'critical' && (status.phase !== 'paused' || status.clusters.some(isManagedTwice)))
+
+  const isUrgent = status.severity === 'critical' || listUrgentFollowUps(status).length > 0;
+  if (isUrgent && (status.phase !== 'paused' || status.clusters.some(isManagedTwice)))
     return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatOpenNotes(view)] };
   return status.phase === 'paused' ? describePause(view) : describeProgress(view);
 }

@@ -57,12 +57,12 @@ it.each<{ trait: string; matches: (followUp: FollowUpRef) => boolean; expected: 
   {
     trait: 'are critical',
     matches: (followUp) => getFollowUpRule(followUp, WITH_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'unmanaged', 'obproxy-unmanaged', 'obproxy-takeover'],
+    expected: ['managed-twice', 'unmanaged', 'obproxy-unmanaged'],
   },
   {
     trait: 'are critical without a target',
     matches: (followUp) => getFollowUpRule(followUp, WITHOUT_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'obproxy-unmanaged', 'obproxy-takeover'],
+    expected: ['managed-twice', 'obproxy-unmanaged'],
   },
   {
     trait: 'lock no cluster',
