@@ -78,7 +78,7 @@ export function describeRejection(
       : { detail };
   return {
     detail,
-    message: `Moveout's OCP user may lack permission for ${method} ${path}. See docs/installation.md for the required permissions.`,
+    message: `Moveout's OCP user may lack permission for ${method} ${path}. Ask OCP ${name}'s administrator to grant it.`,
   };
 }
 

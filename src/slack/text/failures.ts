@@ -6,6 +6,7 @@ import type { FailureCause } from '../../domain/failure/failure-cause.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { joinItems, selectPlural } from './lists.ts';
 import { compact, escapeText, formatCode, toSingleLine, truncate } from './mrkdwn.ts';
+import { METADATA_PROXY_ADVICE } from './next-step.ts';
 
 /** How external names and texts are embedded in a sentence. */
 interface Markup {
@@ -123,7 +124,7 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
     case 'backups-unreported':
       return `${ocp} did not report a backup strategy of ${cluster}, which the move-out would delete.`;
     case 'proxy-serves-metadata':
-      return `OBProxy ${name(cause.proxy)} must move out first, but it also serves ${cluster}, which may store ${ocp}'s own data. Follow the runbook's procedure for the metadata cluster's OBProxy.`;
+      return `OBProxy ${name(cause.proxy)} must move out first, but it also serves ${cluster}, which may store ${ocp}'s own data. ${METADATA_PROXY_ADVICE} Once nothing uses its link to ${cluster}, remove only that link on the OBProxy's page. Never delete or migrate the metadata cluster itself.`;
     case 'proxy-group-blocked':
       return `Moveout asks for the move-out of OBProxy ${list(cause.proxies)} only once the migration of ${cluster} can start.`;
     case 'proxy-not-moved':

@@ -13,7 +13,8 @@ export const DELETE_WARNING = '*Never click Delete on the cluster: it destroys t
 export const OLD_RECORD_WARNING = "*Do not delete the old record: that can destroy the cluster's data.*";
 
 /** Replaces any advice to move out an OBProxy through which the source may reach its own data. */
-export const METADATA_PROXY_ADVICE = "Follow the runbook's procedure for the metadata cluster's OBProxy.";
+export const METADATA_PROXY_ADVICE =
+  'Do not move the OBProxy out while that OCP reaches its data through it. Ask OceanBase support how to give the OCP a separate connection.';
 
 /** Formats what to do, after the one label that agrees with the icon of `severity`. Each step is a sentence. */
 export function formatNextStep(severity: Severity, steps: TextParts): string {

@@ -19,7 +19,14 @@ import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from './links.ts';
-import { formatClusters, formatNames, formatSubtaskName, joinItems, selectPlural } from './lists.ts';
+import {
+  formatClusters,
+  formatNames,
+  formatSubtaskName,
+  formatTarget,
+  joinItems,
+  selectPlural,
+} from './lists.ts';
 import { compact, type TextParts } from './mrkdwn.ts';
 import { DELETE_WARNING, formatNextStep, listReleaseSteps, OLD_RECORD_WARNING } from './next-step.ts';
 import { formatMissingBackups, listBackupSteps } from './strategies.ts';
@@ -65,7 +72,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
         `Click ${retryButton} and ${failure?.kind === 'wrong-ssh-credential' ? 'choose a working SSH credential' : 'enter the correct password'}.`,
       // The other OCP would ask for the same password.
       failure?.kind === 'wrong-proxyro-password'
-        ? 'If you do not know that password, see `docs/runbook.md`.'
+        ? 'If you do not know that password, set a new one only if no OBProxy uses the cluster. Otherwise, ask OceanBase support first, because a change can lock the OBProxy out.'
         : alternative,
     ],
   ],
@@ -267,7 +274,7 @@ function createPhrases(problem: Problem, view: RequestView) {
     ifStuck: `If its log shows no progress, contact OCP ${ocp}'s administrator.`,
     manualLimit:
       getProblemSeverity(problem, status) === 'critical' &&
-      `If no OCP manages the cluster at ${limit}, follow "Moveout is down" in \`docs/on-call.md\`.`,
+      `If neither console lists the cluster at ${limit}, open Hosts in OCP ${status.source} and delete the cluster's remaining hosts from the inventory, except those that run another service. Then click Take over Cluster in ${formatTarget(status)}, and set up the backups.\n${DELETE_WARNING}`,
   };
 }
 

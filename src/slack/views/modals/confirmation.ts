@@ -287,7 +287,7 @@ function listHandOffSteps(view: RequestView, awaitingTakeover: readonly ClusterS
   const { status } = view;
   const { source, recovery } = status;
   const active = listActiveClusters(status);
-  const backupStep = `Check the backup strategies in the OCP that manages ${formatClusters(active)}.`;
+  const backupStep = `Set up any missing backups of ${formatClusters(active)}. A takeover does not restore them.`;
   const managedTwice = active.filter(isManagedTwice);
   const inSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   // A primary and its standbys must end up in the same OCP.
