@@ -64,7 +64,7 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   await form.submit();
   const card = await waitForCardAction(ada, 'close-follow-ups', await approveRequest('billing'));
   expect(app.listHostNames('billing')).toEqual(['billing-b1']);
-  const progress = await ada.waitForReply(card, /^\s*✓ .*billing-a1.*billing-c1/m);
+  const progress = await ada.waitForReply(card, /^(> )?✓ .*billing-a1.*billing-c1/m);
   expect(getMessageText(progress)).not.toMatch(/billing-a1.*billing-b1/);
 
   isLegacyOcp = true;
@@ -255,14 +255,14 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   const fetchNewestProgress = async () =>
     (await ada.fetchReplies(card.channel, card.ts))
       .map(getMessageText)
-      .findLast((text) => /^\s*✓ /m.test(text)) ?? '';
-  const countDoneSteps = (text: string) => text.match(/^\s*✓ /gm)?.length ?? 0;
-  await expect.poll(fetchNewestProgress).toMatch(/^\s*[▶❌🚨]/mu);
+      .findLast((text) => /^(> )?✓ /m.test(text)) ?? '';
+  const countDoneSteps = (text: string) => text.match(/^(> )?✓ /gm)?.length ?? 0;
+  await expect.poll(fetchNewestProgress).toMatch(/^(> )?[▶❌🚨]/mu);
   const doneBefore = countDoneSteps(await fetchNewestProgress());
   isListed = false;
   await waitForCardAction(ada, 'close-follow-ups', card);
   await expect.poll(() => fetchNewestProgress().then(countDoneSteps)).toBeGreaterThan(doneBefore);
-  await expect.poll(fetchNewestProgress).not.toMatch(/^\s*[▶◦❌🚨]/mu);
+  await expect.poll(fetchNewestProgress).not.toMatch(/^(> )?[▶◦❌🚨]/mu);
 });
 
 it('`/moveout status` shows where a request stands', async () => {

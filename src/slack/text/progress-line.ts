@@ -1,4 +1,6 @@
-/** The one-line progress of a request with several migrations. */
+/** The one-line progress of a request, and the names of a migration's steps. */
+
+import type { ProgressStep } from '../../domain/status/progress-steps.ts';
 import {
   type ClusterPhase,
   type ClusterStatus,
@@ -7,7 +9,7 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { formatEstimatedTime } from './dates.ts';
-import { formatClusters, formatCount, MAX_LIST_LENGTH } from './lists.ts';
+import { formatClusters, formatCount, formatNames, MAX_LIST_LENGTH } from './lists.ts';
 import { compact } from './mrkdwn.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -74,4 +76,43 @@ function formatEta(view: RequestView): string | undefined {
 /** Formats a count such as `13 of 40 migrated`. */
 export function formatProgressCount({ progress, target }: RequestStatus): string {
   return `${progress.done} of ${progress.total} ${target === undefined ? 'moved out' : 'migrated'}`;
+}
+
+/** Formats the progress of a request's only migration, such as `██████░░░░ Taking over in OCP sh`. */
+export function formatStepProgress(view: RequestView): string {
+  const [steps = []] = view.status.steps;
+  const done = steps.filter(({ state }) => state === 'done').length;
+  const bar = formatProgressBar({ done, total: steps.length });
+
+  const current = steps.find(({ state }) => state === 'current');
+  if (current === undefined) return `${bar} ${done === 0 ? 'Preparing to start' : 'Finishing'}`;
+
+  const [, doing] = describeStep(current, view);
+  return `${bar} ${doing}`;
+}
+
+type StepTexts = readonly [done: string, doing: string, pending: string];
+
+/** Names a step in each of its states. */
+export function describeStep({ kind, hosts = [] }: ProgressStep, { status }: RequestView): StepTexts {
+  const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
+  const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
+  const texts: Record<ProgressStep['kind'], StepTexts> = {
+    preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],
+    credentials: [
+      'Credential file sent to the requester',
+      'Sending the credential file to the requester',
+      'Send the credential file to the requester',
+    ],
+    'move-out': [`Gone from ${source}'s cluster list`, `Moving out of ${source}`, `Move out of ${source}`],
+    'host-deletion': [
+      `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
+      `Deleting ${deletion}`,
+      `Delete ${deletion}`,
+    ],
+    takeover: [`Taken over by ${target}`, `Taking over in ${target}`, `Take over in ${target}`],
+    backups: ['Backups set up', `Setting up backups in ${target}`, `Set up backups in ${target}`],
+    rollback: [`Managed by ${source} again`, `Rolling back to ${source}`, `Roll back to ${source}`],
+  };
+  return texts[kind];
 }

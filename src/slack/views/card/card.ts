@@ -1,10 +1,10 @@
 /** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
 
 import type { KnownBlock, SectionBlock } from '@slack/types';
-import { getUniqueHostName } from '../../../domain/cluster/spec-hosts.ts';
 import type { RequestSpec } from '../../../domain/events/events.ts';
 import { isRoutine } from '../../../domain/follow-up/follow-up-rules.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
+import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import type { Problem } from '../../../domain/status/problem.ts';
 import { isAboutProxy, omitAwaitedMoveOuts } from '../../../domain/status/proxy-status.ts';
 import {
@@ -42,11 +42,12 @@ import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon } from '../../text/icons.ts';
-import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../../text/lists.ts';
+import { formatClusters, formatCount, joinItems, selectPlural } from '../../text/lists.ts';
 import {
   buildMrkdwn,
   compact,
   escapeText,
+  formatCode,
   formatMention,
   type TextParts,
   toNotificationText,
@@ -54,7 +55,12 @@ import {
 import { formatManualOwner } from '../../text/next-step.ts';
 import { formatPauseText, formatUpcomingPause } from '../../text/pause.ts';
 import { formatProblem } from '../../text/problems.ts';
-import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../../text/progress-line.ts';
+import {
+  formatProgressBar,
+  formatProgressLine,
+  formatStepProgress,
+  hasSeveralMigrations,
+} from '../../text/progress-line.ts';
 import { formatMoveOutRequest } from '../../text/proxies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import { renderCardButtons } from './buttons.ts';
@@ -71,7 +77,7 @@ type Field = readonly [label: string, value: string];
 
 /** The parts of a card, from top to bottom. The buttons come between `remarks` and `notes`. */
 interface CardBody {
-  readonly quote?: string;
+  readonly subtitle?: string | undefined;
   readonly fields?: readonly Field[];
   readonly lines?: TextParts;
   readonly remarks?: TextParts;
@@ -80,15 +86,17 @@ interface CardBody {
 
 /** How many lines of follow-ups a card shows. If there are more, it refers to the thread's checklist. */
 export const MAX_CARD_FOLLOW_UPS = 3;
+/** Keeps the approval card short. Its confirmation and Details have the whole reason. */
+const MAX_REASON_LENGTH = 150;
 /** Limits the lines above the buttons, and also those below them. */
 const TEXT_LIMIT = { maxBlocks: 10 };
 
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
-  const { quote, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
+  const { subtitle, fields = [], lines = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);
   const headline = formatHeadline(view);
   const blocks: KnownBlock[] = [
-    buildSection(compact([`${icon} *${headline}*`, quote && `> ${quote}`]).join('\n')),
+    buildSection(compact([`${icon} *${headline}*`, subtitle]).join('\n')),
     ...renderFields(fields),
     ...buildSections(compact(lines), TEXT_LIMIT),
     ...buildSections(compact(remarks), TEXT_LIMIT),
@@ -166,45 +174,50 @@ function listFacts(clusters: readonly ClusterStatus[], unmanagedText?: string): 
 
 function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
-  const deleted = listHostNames(spec, 'hostsToDelete');
-  const retained = listHostNames(spec, 'retainedHosts');
-  const deletion =
-    deleted.length === 0
-      ? 'None'
-      : `${formatNames(deleted)}. The ${selectPlural(deleted.length, 'server keeps', 'servers keep')} running.`;
+  const warnings = formatWarnings(view);
   return {
-    quote: escapeText(spec.reason, 600),
-    fields: [
-      ['Requested by', formatMention(spec.requester)],
-      ['Starts', status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)],
-      ['Impact', formatImpact(spec)],
-    ],
+    subtitle: `> ${escapeText(spec.reason, MAX_REASON_LENGTH)}`,
+    // A phone stacks fields and gives each label its own line, so these facts are lines.
     lines: [
+      warnings.length === 0 ? '✓ The checks have passed.' : '✓ The checks have passed, with warnings.',
+      `*Requested by:* ${formatMention(spec.requester)}`,
+      `*Starts:* ${status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)}`,
       status.clusters.length > 1 && formatMigrationOrder(view),
-      `*Hosts to delete from OCP ${status.source}'s inventory:* ${deletion}`,
-      retained.length > 0 &&
-        `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
+      `*Impact:* ${formatImpact(spec)}`,
+      formatHostCounts(spec),
       formatProxyPlan(spec),
       ...formatBackupForecast(spec),
       formatUpcomingPause(view),
       ...formatSkippedClusters(spec),
-      ...formatWarnings(view),
+      ...warnings,
     ],
   };
 }
 
-function listHostNames({ migrations }: RequestSpec, list: 'hostsToDelete' | 'retainedHosts'): string[] {
-  const clusterSpecs = migrations.flat();
-  const hosts = new Map(clusterSpecs.flatMap((cluster) => cluster[list]).map((host) => [host.id, host]));
-  return [...hosts.values()].map((host) => getUniqueHostName({ clusterSpecs }, host));
+/** Counts the hosts. Their names are in Details. */
+function formatHostCounts({ migrations, source }: RequestSpec): string {
+  const countHosts = (list: 'hostsToDelete' | 'retainedHosts') =>
+    new Set(migrations.flat().flatMap((cluster) => cluster[list].map(({ id }) => id))).size;
+  const deleted = countHosts('hostsToDelete');
+  const retained = countHosts('retainedHosts');
+
+  return compact([
+    `*Hosts:* Moveout deletes ${deleted === 0 ? 'no hosts' : formatCount(deleted, 'host')} from OCP ${source}'s inventory.`,
+    deleted > 0 && selectPlural(deleted, 'The server keeps running.', 'The servers keep running.'),
+    retained > 0 &&
+      `${formatCount(retained, 'host')} ${selectPlural(retained, 'stays', 'stay')} in OCP ${source}.`,
+  ]).join(' ');
 }
 
-function formatMigrationOrder({ spec, status }: RequestView): string {
-  const names = status.clusters.map((cluster, index) => {
-    const followsPrimary = status.clusters[index - 1]?.migrationIndex === cluster.migrationIndex;
-    return `${formatClusters([cluster])}${followsPrimary ? ' (standby)' : ''}`;
-  });
-  return `*${spec.migrations.length > 1 ? 'Clusters, one after another' : 'Clusters'}:* ${joinItems(names)}`;
+/** Lists the clusters as they move out: in each migration, the standbys and then their primary. */
+function formatMigrationOrder({ spec }: RequestView): string {
+  const names = spec.migrations.flatMap((clusterSpecs) =>
+    clusterSpecs.map((clusterSpec, index) => {
+      const name = formatCode(getClusterLabel(spec, clusterSpec));
+      return index < clusterSpecs.length - 1 ? `${name} (standby)` : name;
+    }),
+  );
+  return `*In this order:* ${joinItems(names)}`;
 }
 
 function describeProgress(view: RequestView): CardBody {
@@ -220,7 +233,11 @@ function describeProgress(view: RequestView): CardBody {
     return { lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`], notes };
   const unmanagedText =
     status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes';
-  return { fields: listFacts(status.clusters, unmanagedText), notes };
+  return {
+    subtitle: status.phase === 'running' ? formatStepProgress(view) : undefined,
+    fields: listFacts(status.clusters, unmanagedText),
+    notes,
+  };
 }
 
 function describePause(view: RequestView): CardBody {

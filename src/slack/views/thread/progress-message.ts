@@ -1,17 +1,17 @@
 /** The wording of the thread's progress message: a line for each result, and the steps of one migration. */
+
 import type { ProgressStep } from '../../../domain/status/progress-steps.ts';
 import { getProblemSeverity } from '../../../domain/status/request-status.ts';
 import { type ClusterStatus, hasBackupsOff, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
-import { formatClusters, formatNames, formatOnHost } from '../../text/lists.ts';
+import { formatClusters, formatOnHost } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
+import { describeStep } from '../../text/progress-line.ts';
 import { formatPreviousStrategy } from '../../text/strategies.ts';
 import type { RequestView } from '../../text/view-context.ts';
 import type { Reply } from './reply.ts';
-
-const INDENT = '      ';
 
 /** Formats the progress of the migrations with these indexes. A start that OCP has rejected may leave none. */
 export function formatProgressMessage(view: RequestView, indexes: readonly number[]): Reply {
@@ -28,7 +28,8 @@ function formatMigration(view: RequestView, index: number): string[] {
   const { status } = view;
   const clusters = listMigrationClusters(status, index);
   const icon = getActiveIcon(view, index);
-  const steps = (status.steps[index] ?? []).map((step) => `${INDENT}${formatStep(step, icon, view)}`);
+  // A quote sets the steps apart from their cluster, and keeps its margin when a line wraps.
+  const steps = (status.steps[index] ?? []).map((step) => `> ${formatStep(step, icon, view)}`);
   if (clusters[0]?.endedAt === undefined)
     return [`${icon} ${formatClusters(clusters)}`, ...steps, ...formatStalledStrategies(view, index)];
   return [
@@ -91,27 +92,4 @@ function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): 
   if (step.subtask === undefined) return `${activeIcon} ${doing}`;
   const { position, total, name, host } = step.subtask;
   return `${activeIcon} ${doing}: step ${position} of ${total}, ${escapeText(name, 100)}${formatOnHost(host)}`;
-}
-
-function describeStep({ kind, hosts = [] }: ProgressStep, { status }: RequestView) {
-  const [source, target] = [`OCP ${status.source}`, `OCP ${status.target}`];
-  const deletion = `hosts from ${source}'s inventory (the servers keep running)`;
-  const texts: Record<ProgressStep['kind'], [done: string, doing: string, pending: string]> = {
-    preflight: ['Preflight checks passed', 'Running preflight checks', 'Run preflight checks'],
-    credentials: [
-      'Credential file sent to the requester',
-      'Sending the credential file to the requester',
-      'Send the credential file to the requester',
-    ],
-    'move-out': [`Gone from ${source}'s cluster list`, `Moving out of ${source}`, `Move out of ${source}`],
-    'host-deletion': [
-      `Hosts deleted from ${source}'s inventory: ${formatNames(hosts)}`,
-      `Deleting ${deletion}`,
-      `Delete ${deletion}`,
-    ],
-    takeover: [`Taken over by ${target}`, `Taking over in ${target}`, `Take over in ${target}`],
-    backups: ['Backups set up', `Setting up backups in ${target}`, `Set up backups in ${target}`],
-    rollback: [`Managed by ${source} again`, `Rolling back to ${source}`, `Roll back to ${source}`],
-  };
-  return texts[kind];
 }

@@ -286,7 +286,7 @@ describe('progress and checklist', () => {
   /** Lists the whole thread after the approval. A progress message appears as the icons of its clusters. */
   const listReplies = ({ replies }: MemoryThread) =>
     replies.slice(2).map(({ text, topic: { kind } = { kind: 'alert' } }) => {
-      if (kind === 'progress') return `[${text.match(/^[^\w\s]+/gm)?.join('')}]`;
+      if (kind === 'progress') return `[${text.match(/^[^\w\s>]+/gm)?.join('')}]`;
       return kind === 'checklist' && !text.includes('points') ? 'resolved checklist' : kind;
     });
 

@@ -49,7 +49,7 @@ it('lists the clusters before the hosts, and counts the hidden standbys', () => 
   const clusters = buildClusters(39, 'shop');
   const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];
   const { blocks } = renderCard(toRequestPreview(buildForm(migrations, 'sh')));
-  expect(JSON.stringify(blocks).split('shop-host')[0]).toContain('`shop7`, and 31 more');
+  expect(JSON.stringify(blocks).split('*Hosts:*')[0]).toContain('`shop7`, and 31 more');
 });
 
 it('lists 50 clusters with long Chinese names in Details, in order, with their hosts and backups', () => {
