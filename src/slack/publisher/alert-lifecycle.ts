@@ -69,13 +69,14 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
     content: formatClosedAlert(summary, ending),
   });
 
-  const decision = status.decisions.findLast(
+  // The decision has its own reply, which names the user.
+  const isDecided = status.decisions.some(
     (candidate) =>
       candidate.seq > state.seenSeq &&
       candidate.action !== 'pause' &&
       (key === PAUSE_KEY || clusters.some((cluster) => candidate.clusters.includes(cluster.key))),
   );
-  if (decision !== undefined) return close({ decision, status });
+  if (isDecided) return close('decided');
   if (key === PAUSE_KEY) return close('unconfirmed');
   const recovered = clusters.filter(({ phase }) => phase !== 'not-migrated');
   if (clusters.length > 0 && recovered.length === 0) return close('not-migrated');

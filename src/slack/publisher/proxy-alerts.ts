@@ -97,11 +97,11 @@ function closeUnmanagedAlert(proxies: readonly ProxyStatus[], state: AlertState,
 
   const closedByUser = listAffectedProxies(status, status.closedFollowUps);
   const takenOver = proxies.filter((proxy) => !closedByUser.includes(proxy));
-  const decision = status.decisions.findLast(
+  const isDecided = status.decisions.some(
     ({ seq, followUps }) => seq > state.seenSeq && followUps?.some(isAboutProxy),
   );
   return {
-    content: formatClosedAlert(state.summary, decision === undefined ? 'resolved' : { decision, status }),
+    content: formatClosedAlert(state.summary, isDecided ? 'decided' : 'resolved'),
     post: takenOver.length > 0 ? formatProxyAllClear(takenOver, view) : undefined,
   };
 }

@@ -30,7 +30,7 @@ const MAX_PROXY_LINES = 5;
 /** The most servers that such a line names. Details has all of them. */
 const MAX_SERVERS = 12;
 
-const RESTART_RULE =
+export const RESTART_RULE =
   '*Do not restart an OBProxy between its move-out and its takeover*, or applications lose the database.';
 
 /** Names the OBProxies that must not be restarted; `undefined` if none has moved out. */
@@ -105,8 +105,7 @@ export function formatLeftBehindProxies(proxies: Proxies, view: RequestView): st
   }
 
   const ready = proxies.filter((proxy) => formatMoveOutObstacle(proxy, view) === undefined);
-  const waiting = proxies.filter((proxy) => !ready.includes(proxy));
-  const lines = formatEach(waiting, (proxy) => formatMoveOutObstacle(proxy, view));
+  const lines = formatMoveOutObstacles(proxies, view);
   if (ready.length > 0) {
     const paging =
       target === undefined
@@ -120,6 +119,18 @@ export function formatLeftBehindProxies(proxies: Proxies, view: RequestView): st
     );
   }
   return compact([...lines, retention]).join('\n');
+}
+
+/** Formats a line for each OBProxy that must not move out yet. */
+export function formatMoveOutObstacles(proxies: Proxies, view: RequestView): string[] {
+  const formatObstacle = (proxy: ProxyStatus) => formatMoveOutObstacle(proxy, view);
+  return formatEach(proxies.filter(formatObstacle), formatObstacle);
+}
+
+/** Formats a line for each OBProxy that must not be taken over yet. */
+export function formatTakeoverObstacles(proxies: Proxies, view: RequestView): string[] {
+  const formatObstacle = (proxy: ProxyStatus) => formatAwaitedClusters(proxy, 'take over', view);
+  return formatEach(proxies.filter(formatObstacle), formatObstacle);
 }
 
 /** Says why an OBProxy must stay in the source for now; `undefined` if it can move. */
@@ -139,7 +150,7 @@ export function formatMovedOutProxies(proxies: Proxies, view: RequestView): stri
       serves.length > 0 && serves.every((key) => clustersInSource.includes(key)),
   );
 
-  const lines = formatEach(waiting, (proxy) => formatAwaitedClusters(proxy, 'take over', view));
+  const lines = formatTakeoverObstacles(waiting, view);
   if (endedAt !== undefined && returnable.length > 0) {
     lines.push(
       `If the clusters will not be migrated now, take over ${formatProxies(returnable)} in OCP ${source} again.`,
@@ -238,7 +249,7 @@ function formatWhereabouts({ name, servers, serves, check }: ProxyStatus, view: 
  * Warns that OBProxies still depend on the source's Moved Out records; `undefined` if none does. We assume that a
  * retained address goes stale when the root servers change. OCP does not document that.
  */
-function formatRetention(proxies: Proxies, { status }: RequestView): string | undefined {
+export function formatRetention(proxies: Proxies, { status }: RequestView): string | undefined {
   const dependent = proxies.filter(dependsOnRetainedRecords);
   if (dependent.length === 0) return undefined;
   return `Until the takeover of ${formatProxies(dependent)}, *keep OCP ${status.source} running, and keep its Moved Out records*, because applications depend on them. Avoid server changes and switchovers in those clusters.`;

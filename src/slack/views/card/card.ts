@@ -39,7 +39,14 @@ import {
   formatProxyPlan,
 } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
-import { formatFollowUpItem, formatFollowUpSteps, groupFollowUps } from '../../text/follow-ups.ts';
+import {
+  formatFollowUpBriefs,
+  formatFollowUpItem,
+  formatFollowUpSteps,
+  groupFollowUps,
+  MAX_CARD_FOLLOW_UPS,
+  needsChecklist,
+} from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon } from '../../text/icons.ts';
 import { formatClusters, formatCount, joinItems, selectPlural } from '../../text/lists.ts';
@@ -84,8 +91,6 @@ interface CardBody {
   readonly notes?: TextParts;
 }
 
-/** How many lines of follow-ups a card shows. If there are more, it refers to the thread's checklist. */
-export const MAX_CARD_FOLLOW_UPS = 3;
 /** Keeps the approval card short. Its confirmation and Details have the whole reason. */
 const MAX_REASON_LENGTH = 150;
 /** Limits the lines above the buttons, and also those below them. */
@@ -284,6 +289,11 @@ function formatTopFollowUps(view: RequestView, format: typeof formatTasks = form
   const shown = groupFollowUps(candidates)
     .filter(([followUp], index) => index < MAX_CARD_FOLLOW_UPS || isAboutProxy(followUp))
     .flat();
+
+  // A page sends its reader to the card, which must then say what to do.
+  const isPaging = status.severity === 'critical' || status.unapprovedResults.length > 0;
+  if (needsChecklist(status) && !isPaging) return formatFollowUpBriefs(view, shown);
+
   return [
     ...format(view, shown),
     shown.length < status.followUps.length && 'The thread lists all follow-ups.',

@@ -21,7 +21,7 @@ import { formatTime } from '../../text/dates.ts';
 import { formatExpectedDuration, formatImpact, formatProxyPlan } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
-import { formatChecklistLines, formatFollowUpGroup } from '../../text/follow-ups.ts';
+import { formatChecklistLines, formatFollowUpParagraph } from '../../text/follow-ups.ts';
 import { formatHosts, formatOcpLink, formatTaskLink } from '../../text/links.ts';
 import {
   formatClusters,
@@ -113,7 +113,7 @@ const DESCRIPTIONS: Readonly<
   resume: describeResume,
   cancel: describeCancellation,
   'hand-off': describeHandOff,
-  'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpGroup).join('\n')],
+  'close-follow-ups': (view) => [formatChecklistLines(view, formatFollowUpParagraph).join('\n').trimStart()],
 };
 
 function formatUnreachableWarning(ocps: readonly string[], { status }: RequestView): string {

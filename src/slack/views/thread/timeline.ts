@@ -2,7 +2,6 @@
 
 import { includesFollowUp } from '../../../domain/follow-up/follow-up.ts';
 import { isAboutProxy, listAffectedProxies } from '../../../domain/status/proxy-status.ts';
-import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
 import {
   findSetbackIndex,
   isWatchedCluster,
@@ -16,7 +15,7 @@ import { formatAbortedMoveOut } from '../../text/cluster-notes.ts';
 import { formatElapsed, formatTime } from '../../text/dates.ts';
 import { formatDecision } from '../../text/decisions.ts';
 import { formatFactLines } from '../../text/facts.ts';
-import { formatAdviceLines, formatChecklistLines, formatFollowUpSteps } from '../../text/follow-ups.ts';
+import { formatAdviceLines, formatChecklistLines, formatFollowUpBriefs } from '../../text/follow-ups.ts';
 import { formatHeadline } from '../../text/headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatClusters, formatCount, formatNames, formatOcps, selectPlural } from '../../text/lists.ts';
@@ -119,7 +118,7 @@ export function formatPauseNotice(view: RequestView, mentions: string): Reply {
   return { ...reply, alert: { view } };
 }
 
-/** Formats the final message of a request. It leaves the chores to the checklist. */
+/** Formats the final message of a request. It leaves the chores and all instructions to the checklist. */
 export function formatFinalMessage(view: RequestView): Reply {
   const { status } = view;
   const { startedAt, endedAt, clusters, progress } = status;
@@ -148,7 +147,7 @@ export function formatFinalMessage(view: RequestView): Reply {
         ]),
     formatConnectionTest(listClustersInPhase(status, 'rolled-back'), view, 'To check the rollback, open'),
     formatRestartWarning(view, listAffectedProxies(status, alerted)),
-    ...formatFollowUpSteps(view, followUps, getFollowUpSeverity({ ...status, followUps })),
+    ...formatFollowUpBriefs(view, followUps),
   ]);
 }
 

@@ -51,7 +51,9 @@ function startPublisher(story: Story, driver: StoryDriver) {
   };
   const clock = { now: () => new Date(story.now) };
   const postMessage = ({ channel = '', text = '' }) =>
-    receive(`tell ${channel}${/canceled.*☐/s.test(text) ? ' the result and the checklist' : ''}`);
+    receive(
+      `tell ${channel}${/canceled.*^\*Follow-ups\*\n☐/ms.test(text) ? ' the result and the checklist' : ''}`,
+    );
   const client = new WebClient('xoxb-test');
   vi.spyOn(client.users, 'info').mockRejectedValue(new Error('Slack is slow.'));
   vi.spyOn(client.conversations, 'open').mockResolvedValue({ ok: true });
