@@ -21,7 +21,7 @@ import {
   renderNoticeModal,
   renderStandbyButtons,
 } from '../../src/slack/form/view.ts';
-import { withNotice } from '../../src/slack/modals/lifecycle.ts';
+import { REJECTED_TITLE, withNotice, withNoticeAtBothEnds } from '../../src/slack/modals/lifecycle.ts';
 import { formatTargetRejection } from '../../src/slack/text/failures.ts';
 import { renderCloseButton } from '../../src/slack/views/commands/follow-ups.ts';
 import { createTestCalendar } from '../fixtures/calendars.ts';
@@ -77,7 +77,8 @@ function renderExistingRequest(name: FixtureName) {
 }
 
 function renderRejectedForm(form: FormModel) {
-  return { view: withNotice(renderForm(form).view, formatSubmissionError(toRequestPreview(form))) };
+  const text = formatSubmissionError(toRequestPreview(form));
+  return { view: withNotice(renderForm(form).view, { title: REJECTED_TITLE, text }) };
 }
 
 const backedUp = batch.map((migration, index) =>
@@ -187,13 +188,10 @@ const objection = {
   cause: { code: 'precheck-failed', ocp: 'sh', isStopped: false, hasIdcMismatch: false },
   detail: 'The check has failed.',
 } as const;
-const { errors: passwordErrors = {} } = rejectPasswords(
-  buildForm(single, 'sh').takeoverRequirements?.passwords ?? [],
-  [
-    { cluster: 'orders:1002', failure: objection, account: 'root@sys', isOmitted: false },
-    { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
-  ],
-);
+const passwordRejection = rejectPasswords(buildForm(single, 'sh').takeoverRequirements?.passwords ?? [], [
+  { cluster: 'orders:1002', failure: objection, account: 'root@sys', isOmitted: false },
+  { cluster: 'orders:1002', failure: objection, account: 'proxyro@sys', isOmitted: true },
+]);
 const sharedPasswordErrors = [batch, large].map((migrations) => {
   const { passwords = [], clusters = [] } = buildForm(migrations, 'sh').takeoverRequirements ?? {};
   const rejection = { failure: objection, account: 'root@sys', isOmitted: false } as const;
@@ -264,18 +262,27 @@ export const FORM_SAMPLES: readonly Sample[] = [
   { name: '50 OBProxies', content: renderForm(buildNightlyProxyForm(large)).view, isLimitsOnly: true },
   {
     name: '20 clusters with different passwords',
-    content: renderRejectedForm(buildOwnPasswordsForm(large.slice(0, 20))).view,
+    content: withNoticeAtBothEnds(
+      renderForm(buildOwnPasswordsForm(large.slice(0, 20))).view,
+      passwordRejection,
+    ),
     isLimitsOnly: true,
   },
   {
     name: 'a shared password fails for 2 of 3, and for 2 of 50 clusters',
     content: sharedPasswordErrors.join('\n'),
   },
+  {
+    name: 'a slow check has rejected the passwords',
+    content: withNoticeAtBothEnds(renderForm(buildForm(single, 'sh')).view, passwordRejection),
+  },
   { name: '300 hosts', content: { blocks: renderHosts(299) }, isLimitsOnly: true },
   { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {
     name: 'errors after the precheck, one per line',
-    content: [...Object.values(passwordErrors), formatTargetRejection('hz', objection)].join('\n'),
+    content: [...Object.values(passwordRejection.errors ?? {}), formatTargetRejection('hz', objection)].join(
+      '\n',
+    ),
   },
   {
     name: 'picker after Select All, for 1,000 clusters',

@@ -69,7 +69,7 @@ export function rejectPasswords(
   const reasons = groupBy(wrongPasswords, ({ account, isOmitted }) => `${account} ${isOmitted}`).map(
     (rejections) => escapeText(formatRejections(rejections, prompts), 1_400),
   );
-  return { errors, text: formatRejectedInput(reasons) };
+  return { errors, title: 'Password Not Accepted', text: formatRejectedInput(reasons) };
 }
 
 /** Explains in plain text that one account's password is wrong, or is missing, for these clusters. */
@@ -82,7 +82,7 @@ function formatRejections(
   const password = `the ${first.account} password of ${joinItems(clusters, clusters.length)}`;
   const isShared = prompts.some((prompt) => coversPassword(prompt, first) && prompt.clusters.length > 1);
   const remedy = canSplitPasswords(prompts)
-    ? `select "${OWN_PASSWORDS_OPTION}" above`
+    ? `select "${OWN_PASSWORDS_OPTION}"`
     : 'use separate requests or MOVEOUT_PASSWORD_COMMAND';
 
   return compact([

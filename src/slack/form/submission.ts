@@ -5,7 +5,7 @@ import type { ClusterRejection } from '../../domain/request/takeover-prompts.ts'
 import type { RequestSubmission } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import type { ListenerContext } from '../context.ts';
-import { rejectInputs } from '../modals/lifecycle.ts';
+import { REJECTED_TITLE, rejectInputs } from '../modals/lifecycle.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
 import { formatAccessDenied } from '../text/errors.ts';
@@ -88,7 +88,11 @@ function excludeRejectedClusters(form: FormModel, rejections: readonly ClusterRe
   const remaining = excludeMigrations(form, findReason);
   if (remaining.migrations.length === 0) return rejectTarget(form, rejections[0]?.failure);
 
-  return { ...renderForm(remaining), text: formatSubmissionError(toRequestPreview(remaining)) };
+  return {
+    ...renderForm(remaining),
+    title: REJECTED_TITLE,
+    text: formatSubmissionError(toRequestPreview(remaining)),
+  };
 }
 
 function rejectTarget({ ocp }: FormModel, failure: Failure | undefined): ModalResponse {

@@ -1,7 +1,7 @@
 /** Opens and updates modals, and responds to their submissions. */
 
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
-import type { ModalView } from '@slack/types';
+import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
 import { formatActionError, reportError } from '../client/error-reporter.ts';
 import { getPlatformErrorCode, isPermanentSlackError } from '../client/errors.ts';
@@ -93,42 +93,70 @@ function toErrorResponse({ blocks }: ViewOutput, text: string): ModalResponse {
   return { text, errors: blockId === undefined ? undefined : { [blockId]: text } };
 }
 
+/** The title of a modal whose submission was rejected, and so has certainly changed nothing. */
+export const REJECTED_TITLE = 'Not Submitted';
+
 /** Builds the response that rejects these inputs. `errors` is plain text by block ID. */
 export function rejectInputs(errors: Readonly<Record<string, string>>): ModalResponse {
   return {
+    title: REJECTED_TITLE,
     text: formatRejectedInput(Object.values(errors).map((error) => escapeText(error, 1_000))),
     errors,
   };
 }
 
 const NOTICE_BLOCK_ID = 'notice';
+const TOP_NOTICE_BLOCK_ID = 'top-notice';
+/** A modal with more inputs than this is assumed to scroll. */
+const MAX_INPUTS_ON_SCREEN = 2;
 
-/** Shows mrkdwn below a modal's inputs, in place of any earlier notice. That may be out of view, so the title points to it. */
-export function withNotice(view: ModalView, text: string, title = 'Error: See Below'): ModalView {
-  const blocks = view.blocks.filter(({ block_id }) => block_id !== NOTICE_BLOCK_ID);
-  const notice = buildSections(text.split('\n'), { maxBlocks: 1 });
+function renderNotice(text: string, blockId: string): KnownBlock[] {
+  return buildSections(text.split('\n'), { maxBlocks: 1 }).map((block) => ({ ...block, block_id: blockId }));
+}
+
+/** Shows a response in a modal's title and below its inputs, in place of any earlier one. */
+export function withNotice(
+  view: ModalView,
+  { text, title = 'Something Went Wrong' }: ModalResponse,
+): ModalView {
+  const blocks = view.blocks.filter(
+    ({ block_id }) => block_id !== NOTICE_BLOCK_ID && block_id !== TOP_NOTICE_BLOCK_ID,
+  );
+
   return {
     ...view,
     title: { type: 'plain_text', text: title },
-    blocks: [...blocks, ...notice.map((block) => ({ ...block, block_id: NOTICE_BLOCK_ID }))],
+    blocks: [...blocks, ...renderNotice(text, NOTICE_BLOCK_ID)],
   };
+}
+
+/**
+ * Like {@link withNotice}, but a long modal also starts with the notice. An app cannot scroll a modal, and it is
+ * unconfirmed whether Slack's clients keep the scroll position after an update, so either end may be on screen.
+ */
+export function withNoticeAtBothEnds(view: ModalView, response: ModalResponse): ModalView {
+  const updated = withNotice(view, response);
+  const inputs = view.blocks.filter(({ type }) => type === 'input');
+  if (inputs.length <= MAX_INPUTS_ON_SCREEN) return updated;
+
+  return { ...updated, blocks: [...renderNotice(response.text, TOP_NOTICE_BLOCK_ID), ...updated.blocks] };
 }
 
 /**
  * Renders a response as a view. Slack keeps what was typed for as long as the inputs keep their IDs, so nothing
  * is lost, and no secret has to be sent back.
  */
-function renderResponseView(
-  submitted: ViewOutput,
-  { text, view, errors }: ModalResponse,
-  title?: string,
-): ModalView {
-  if (view !== undefined) return view.submit === undefined ? view : withNotice(view, text);
+function renderResponseView(submitted: ViewOutput, response: ModalResponse): ModalView {
+  const { text, view, errors } = response;
+  // A new view already starts with what has changed.
+  if (view !== undefined) return view.submit === undefined ? view : withNotice(view, response);
+
   const { callback_id: callbackId, blocks, submit, close } = submitted;
   const header = { title: 'Moveout', callbackId };
   if (errors === undefined || submit === null || close === null) return renderTextModal(header, text);
+
   const buttons = { submit: submit.text, close: close.text };
-  return withNotice(buildModal({ ...header, ...buttons, blocks }), text, title);
+  return withNoticeAtBothEnds(buildModal({ ...header, ...buttons, blocks }), response);
 }
 
 /** Slack shows field errors only for inputs of the submitted view, so any other reason becomes a notice. */
@@ -202,7 +230,7 @@ async function runSubmission(
 /**
  * Runs `onSubmit` for the modal's owner, and acknowledges the submission within Slack's deadline.
  *
- * If `onSubmit` is too slow, the modal says so below its inputs, and is updated when the result is available.
+ * If `onSubmit` is too slow, the modal says so, and is updated when the result is available.
  */
 export async function handleModalSubmission(
   slack: ListenerContext,
@@ -224,7 +252,10 @@ export async function handleModalSubmission(
     { milliseconds: ACK_DEADLINE_MS, message: false },
   );
   if (!isInTime) {
-    const placeholder = renderResponseView(view, toErrorResponse(view, PENDING_MESSAGE), 'Please Wait…');
+    const placeholder = renderResponseView(view, {
+      ...toErrorResponse(view, PENDING_MESSAGE),
+      title: 'Please Wait…',
+    });
     // The submission continues even if the ack fails, so its result must still unlock the modal and be shown.
     await ackWithPlaceholder(slack, { ack, view }, placeholder).catch((error: unknown) =>
       reportError(slack, 'modal', error, { user: userId }),

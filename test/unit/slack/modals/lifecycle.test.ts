@@ -107,6 +107,25 @@ function respondSlowly(response: ModalResponse | undefined): () => Promise<Modal
   return () => new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1, response));
 }
 
+it('shows a late rejection at both ends of a long form, in place of earlier notices', async () => {
+  const { slack, shown, args } = await createSubmission(0);
+  const inputs = ['key', 'reason', 'phrase'].map((id) => ({ type: 'input', block_id: id }));
+  const blocks = [{ block_id: 'top-notice' }, ...inputs, { block_id: 'notice' }];
+  Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
+  const response = rejectInputs({ key: 'Short.' });
+
+  await Promise.all([
+    handleModalSubmission(slack, args, respondSlowly(response)),
+    vi.advanceTimersByTimeAsync(10_000),
+  ]);
+
+  const notice = { text: { text: response.text } };
+  expect(shown.at(-1)).toMatchObject({
+    title: { text: response.title },
+    blocks: [notice, ...inputs, notice],
+  });
+});
+
 it('accepts another submission after the ack of a slow one has failed', async () => {
   const { slack, args } = await createSubmission(0);
   const ack = failWith(new Error('The socket is closed.'));
