@@ -32,3 +32,25 @@ const knownWarningSchema = z.discriminatedUnion('code', [
 export const clusterWarningSchema = withUnrecognizedCodes(knownWarningSchema);
 /** Something that the requester and the approvers should know about a cluster. It does not block the migration. */
 export type ClusterWarning = Readonly<z.infer<typeof clusterWarningSchema>>;
+
+const IS_SERIOUS: Readonly<Record<ClusterWarning['code'], boolean>> = {
+  unrecognized: true,
+  'suspected-metadata': true,
+  'tenants-unread': true,
+  'shared-storage': true,
+  'service-name-conflict': true,
+  'arbitration-service': true,
+  'hosts-offline': true,
+  'backups-unread': true,
+  'backups-not-reproducible': true,
+  'rollback-needs-credential': true,
+  'shared-host': false,
+  'unknown-hosts-retained': false,
+  'deleted-if-online': false,
+  'standby-tenant': false,
+};
+
+/** Whether a warning means that the cluster may have to stay, or that someone must act before it moves out. */
+export function isSeriousWarning({ code }: ClusterWarning): boolean {
+  return IS_SERIOUS[code];
+}

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { formatFormIntro } from '../../../../src/slack/form/intro.ts';
+import { type FormModel, listFormClusters, toRequestPreview } from '../../../../src/slack/form/model.ts';
+import { buildClusterFacts } from '../../../fixtures/clusters.ts';
+import { buildForm } from '../../../fixtures/forms.ts';
+
+const primary = buildClusterFacts();
+const standby = buildClusterFacts({ id: 2, obClusterId: 1003, type: 'STANDBY' });
+const metadata = buildClusterFacts({ id: 3, name: 'ocp_meta' });
+
+function formatIntro(migrations: FormModel['migrations']): string[] {
+  const form = buildForm(migrations, 'sh');
+  return formatFormIntro(toRequestPreview(form), listFormClusters(form));
+}
+
+it.each([
+  { name: 'an ordinary cluster', migrations: [[primary]], isReady: true },
+  { name: 'a suspected metadata cluster', migrations: [[metadata]], isReady: false },
+  { name: 'a batch with a suspected metadata cluster', migrations: [[primary], [metadata]], isReady: false },
+])('decides whether to call $name ready', ({ migrations, isReady }) => {
+  const [verdict] = formatIntro(migrations);
+
+  expect(verdict?.includes('ready')).toBe(isReady);
+});
+
+it('lists a standby before its primary in the order of a batch', () => {
+  const lines = formatIntro([[standby, primary], [buildClusterFacts({ id: 4, name: 'crm' })]]);
+  const order = lines.find((line) => line.startsWith('In this order'));
+
+  expect(order?.match(/orders:\d+|crm/g)).toEqual(['orders:1003', 'orders:1002', 'crm']);
+});
