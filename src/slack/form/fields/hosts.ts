@@ -131,7 +131,7 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
       hosts.map(toHostOption),
       (address) => !retained.includes(address),
     );
-    const hint = `This only removes them from OCP ${source}'s inventory. The servers keep running.`;
+    const hint = formatCheckboxHint(form, hosts);
     // Slack requires at least one checked box unless the input is optional.
     const optional = isManualTakeover || hosts.every(isOffline);
     return [
@@ -150,6 +150,15 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
     .filter(({ address }) => !retained.includes(address))
     .map((host) => formatHostName(host, hosts));
   return buildSections([countText, formatNames(names, MAX_NAMED_HOSTS)], { maxBlocks: 4 });
+}
+
+/** Says what a checked box does, and which boxes {@link validateHosts} requires. */
+function formatCheckboxHint({ ocp, takeoverRequirements }: FormModel, hosts: readonly Host[]): string {
+  const effect = `This only removes them from OCP ${ocp.name}'s inventory. The servers keep running.`;
+  if (takeoverRequirements === undefined || hosts.every(isOffline)) return effect;
+
+  const required = hosts.some(isOffline) ? 'All online hosts' : 'All hosts';
+  return `${required} must stay checked, so that OCP ${takeoverRequirements.ocp} can take the cluster over. ${effect}`;
 }
 
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */

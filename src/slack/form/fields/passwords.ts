@@ -52,7 +52,7 @@ function formatPasswordHint(prompt: PasswordPrompt, { ocp, passwords }: Takeover
 
   return compact([
     `OCP ${ocp} ${isRequired ? 'needs' : 'probably needs'} it for the takeover.`,
-    account === 'proxyro@sys' && 'Changing it can cut off OBProxies: see docs/runbook.md.',
+    account === 'proxyro@sys' && 'Changing this password can cut off OBProxies.',
   ]).join(' ');
 }
 
@@ -86,7 +86,7 @@ function renderOwnPasswordsChoice({ values }: FormModel, { passwords }: Takeover
   if (!canSplitPasswords(passwords)) {
     return [
       buildSection(
-        `*Each password below must work for all ${clusterCount} clusters.* If their passwords differ, request at most ${MAX_CLUSTERS_WITH_OWN_PASSWORDS} clusters at a time, or have \`MOVEOUT_PASSWORD_COMMAND\` supply them (see docs/SECURITY.md).`,
+        `*Each password below must work for all ${clusterCount} clusters.* If their passwords differ, request at most ${MAX_CLUSTERS_WITH_OWN_PASSWORDS} clusters at a time, or ask Moveout's administrator to supply them with \`MOVEOUT_PASSWORD_COMMAND\`.`,
       ),
     ];
   }
