@@ -68,6 +68,9 @@ it('Only channel members approve, never their own request, and never twice', asy
   const approvers = [grace.id, linus.id, olga.id];
   const secondApp = await startApp({ MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: approvers.join() });
   const form = await openMoveOutForm(secondApp.ada, 'payments');
+  expect(form.view.blocks.find(({ block_id }) => block_id === FIELDS.approvers)).toMatchObject({
+    element: { initial_users: [grace.id, linus.id] },
+  });
   await fillRequestForm(form, { approvers, reason: 'Change 4813' });
   const submitAndListErrors = async () => Object.keys((await form.submit()).errors ?? {});
   expect(await submitAndListErrors()).toEqual([FIELDS.approvers]);

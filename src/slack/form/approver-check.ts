@@ -9,6 +9,25 @@ import type { FormModel } from './model.ts';
 export const APPROVERS_UNKNOWN_MESSAGE =
   'Moveout could not check the approvers with Slack. Try again in a minute, or run /moveout doctor.';
 
+/** Each preselected user costs a lookup while the form opens, and is mentioned in the thread. */
+const MAX_PRESELECTED_APPROVERS = 20;
+
+/** Lists the users in `MOVEOUT_APPROVERS` whom the form preselects: those who can approve this user's request. */
+export async function fetchDefaultApprovers(slack: ListenerContext, requester: string): Promise<string[]> {
+  if (slack.approvers === undefined) return [];
+
+  const { users, groups } = slack.approvers;
+  const candidates = users.filter((id) => id !== requester);
+  if (candidates.length > MAX_PRESELECTED_APPROVERS) return [];
+
+  const denials = await Promise.all(candidates.map((id) => slack.users.checkRole(id, 'approver')));
+  const eligible = candidates.filter((_, index) => denials[index] === undefined);
+
+  // Too few users would be rejected on submission, whereas an empty field notifies the groups.
+  if (groups.length > 0 && eligible.length < slack.requiredApprovals) return [];
+  return eligible;
+}
+
 /**
  * Returns an error message unless every selected user may approve and there are enough approvers in total.
  *

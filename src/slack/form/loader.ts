@@ -26,6 +26,7 @@ import { compact, escapeText, formatCode } from '../text/mrkdwn.ts';
 import { formatTypoHint, listSimilarCommands } from '../text/usage.ts';
 import { filterFollowUps } from '../text/view-context.ts';
 import { renderCloseButton } from '../views/commands/follow-ups.ts';
+import { fetchDefaultApprovers } from './approver-check.ts';
 import { renderClusterPicker, renderFilledPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
 import { getDefaultTargetOcp } from './fields/target-ocp.ts';
@@ -105,6 +106,7 @@ async function loadForm(
   const ocp = engine.ocps.find(({ name }) => name === selection.ocp) ?? { name: selection.ocp };
   const targetOcpNames = engine.ocps.map(({ name }) => name).filter((name) => name !== selection.ocp);
   const target = getDefaultTargetOcp(targetOcpNames, values?.target);
+  const approversToNotify = values?.approvers ?? (await fetchDefaultApprovers(slack, userId));
   const form: FormModel = {
     ...createViewContext(slack),
     schedulePolicy,
@@ -115,7 +117,7 @@ async function loadForm(
     targetOcpNames,
     requiredApprovals,
     approverGroups: approvers?.groups ?? [],
-    values: { start: getDefaultStart(schedulePolicy), ...values, target },
+    values: { start: getDefaultStart(schedulePolicy), ...values, target, approvers: approversToNotify },
     ocp,
   };
   if (target === undefined || target === MANUAL_TAKEOVER) return renderForm(form);

@@ -5,14 +5,15 @@ import type { FormField } from '../model.ts';
 
 export const APPROVERS_BLOCK_ID = 'approvers';
 
-/** The field that selects approvers. If it is left empty, the configured approver groups are asked. */
+/** The field that selects who is notified. If it is left empty, the configured approver groups are asked. */
 export const APPROVERS_FIELD: FormField = {
   id: APPROVERS_BLOCK_ID,
   render: ({ values, approverGroups, requiredApprovals }) => {
     const userIds = (values.approvers ?? []).filter((id) => !id.startsWith('S'));
     const hint = compact([
       requiredApprovals > 1 && `${requiredApprovals} approvals are required.`,
-      approverGroups.length > 0 && 'Leave this empty to notify the default approvers.',
+      'Other approvers in the channel can also approve.',
+      approverGroups.length > 0 && 'If this is empty, the approver groups are notified.',
     ]).join(' ');
     const select = { type: 'multi_users_select' as const, action_id: APPROVERS_BLOCK_ID };
     const initialUsers = userIds.length === 0 ? {} : { initial_users: userIds };
@@ -20,8 +21,8 @@ export const APPROVERS_FIELD: FormField = {
       buildInput(
         {
           id: APPROVERS_BLOCK_ID,
-          label: 'Approvers',
-          hint: hint || undefined,
+          label: 'Approvers to notify',
+          hint,
           optional: approverGroups.length > 0,
         },
         { ...select, ...initialUsers },

@@ -1,5 +1,9 @@
-import { expect, it } from 'vitest';
-import { APPROVERS_UNKNOWN_MESSAGE, validateApprovers } from '../../../../src/slack/form/approver-check.ts';
+import { expect, it, vi } from 'vitest';
+import {
+  APPROVERS_UNKNOWN_MESSAGE,
+  fetchDefaultApprovers,
+  validateApprovers,
+} from '../../../../src/slack/form/approver-check.ts';
 import { buildForm } from '../../../fixtures/forms.ts';
 import { createIdleSlack } from '../../../fixtures/slack.ts';
 
@@ -54,3 +58,18 @@ it.each([[['U0', 'U1', 'U2']], [['S0DBA']], [['U0', 'S0FAILS']]])(
     expect((await validate(approvers, (id) => id !== 'U0', 'unknown')).error).toBe(APPROVERS_UNKNOWN_MESSAGE);
   },
 );
+
+it.each([
+  { name: 'the listed users, but no group', users: ['U1', 'U2'], groups: ['S0DBA'], expected: ['U1', 'U2'] },
+  { name: 'everyone but the requester', users: ['U0ADA', 'U1'], groups: [], expected: ['U1'] },
+  { name: 'only members of the channel', users: ['U0OUTSIDE', 'U1'], groups: [], expected: ['U1'] },
+  { name: 'no one if the approvals need a group', users: ['U1'], groups: ['S0DBA'], expected: [] },
+  { name: 'no one from a long list', users: GROUP, groups: [], expected: [] },
+])('preselects $name', async ({ users, groups, expected }) => {
+  const slack = { ...(await createIdleSlack()), approvers: { users, groups }, requiredApprovals: 2 };
+  vi.mocked(slack.users.checkRole).mockImplementation(async (id) =>
+    id === 'U0OUTSIDE' ? 'not-in-channel' : undefined,
+  );
+
+  expect(await fetchDefaultApprovers(slack, 'U0ADA')).toEqual(expected);
+});
