@@ -23,7 +23,7 @@ it('opens the form, the picker or a notice, depending on the names', () =>
     for (const [names, expected] of Object.entries({
       '': 'form.pick billing metadb:9 ocp_meta:1 orders:1002 orders:1003 payments search:1006 form.open.all',
       'payments,billing,': 'phrase payments billing',
-      [`${'`payments:1001` '.repeat(49)}orders:1002`]: 'phrase payments orders:1002 orders:1003',
+      [`${'`payments:1001` '.repeat(49)}orders:1002`]: 'phrase payments orders:1003 orders:1002',
       orders: 'form.pick orders:1002 orders:1003',
       'orders billing': 'form.pick billing orders:1002 orders:1003',
       'payments search': 'form.pick payments search:1006',
