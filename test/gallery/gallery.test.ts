@@ -62,6 +62,14 @@ describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
     expect(blocks.filter(({ type, text, expand }) => type === 'section' && text && !expand)).toEqual([]);
   });
 
+  it('refers to no file in the repository', () => {
+    const references = samples.flatMap(
+      (sample) => formatSample(sample).match(/\bdocs\/\S+|\b[\w-]+\.md\b/g) ?? [],
+    );
+
+    expect(references).toEqual([]);
+  });
+
   it('gives each sample its own name', () => {
     const names = samples.map(({ name }) => name);
     expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
