@@ -108,10 +108,19 @@ const LABELS: Readonly<Record<CheckResult['kind'], string>> = {
 };
 const LABEL_WIDTH = 9;
 
+/** If nothing has failed, the checks that were never meant to run share one line, without their reasons. */
 function formatReport(results: readonly CheckResult[]): string {
-  const lines = results.flatMap((result) => [
+  const isHealthy = results.every(({ kind }) => kind !== 'failed');
+  const brief = results.filter((result) => isHealthy && result.kind === 'skipped' && result.isExpected);
+  const detailed = results.filter((result) => !brief.includes(result));
+
+  const lines = detailed.flatMap((result) => [
     `${LABELS[result.kind].padEnd(LABEL_WIDTH)}${result.name}`,
     ...(result.message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
   ]);
+  if (brief.length > 0) {
+    lines.push(`${LABELS.skipped.padEnd(LABEL_WIDTH)}${brief.map(({ name }) => name).join(', ')}`);
+  }
+
   return `${lines.join('\n')}\n\n${summarizeChecks(results)}\n`;
 }

@@ -7,7 +7,13 @@ import pTimeout from 'p-timeout';
  */
 export type CheckOutcome =
   | { readonly kind: 'passed'; readonly message?: string | undefined }
-  | { readonly kind: 'warning' | 'skipped'; readonly message: string };
+  | { readonly kind: 'warning'; readonly message: string }
+  | {
+      readonly kind: 'skipped';
+      readonly message: string;
+      /** Set if the check was never meant to run, as opposed to one that got no clear answer. */
+      readonly isExpected?: boolean;
+    };
 
 /** The result of one check. The `message` of a failed check says how to fix the problem. */
 export type CheckResult = { readonly name: string } & (
@@ -34,7 +40,7 @@ const CHECK_TIMEOUT_MS = 8_000;
 
 /** Creates a check that is only listed, with the reason why it cannot run. */
 export function createSkippedCheck(name: string, reason: string): DiagnosticCheck {
-  return { name, run: async () => ({ kind: 'skipped', message: reason }) };
+  return { name, run: async () => ({ kind: 'skipped', message: reason, isExpected: true }) };
 }
 
 /**

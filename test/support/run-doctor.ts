@@ -24,6 +24,6 @@ function parseReport({ code, stdout: output, stderr }: CommandResult) {
     passed: listChecks('ok'),
     warnings: listChecks('warning'),
     failed: listChecks('FAILED'),
-    skipped: listChecks('skipped'),
+    skipped: listChecks('skipped').flatMap((names) => names?.split(', ')),
   };
 }

@@ -192,6 +192,13 @@ it('skips what the demo simulates', async () => {
   });
 });
 
+it('lists what a healthy setup skips in one line', async () => {
+  const { output } = await runDoctorInProcess((await createSetup()).env);
+
+  expect(output.match(/^skipped/gm)).toHaveLength(1);
+  expect(output).toMatch(/^skipped .*\n\nChecks:/m);
+});
+
 it('skips the storage in practice mode, and names a setting that it ignores', async () => {
   const report = await runDoctorInProcess({
     ...(await createSetup()).env,
