@@ -41,8 +41,9 @@ export interface ListenerContext extends SlackContext {
   fetchCardLink(id: string): Promise<string | undefined>;
 }
 
-export function createViewContext({ clock, schedulePolicy, consoles }: SlackContext): ViewContext {
-  return { now: clock.now(), timezone: schedulePolicy.calendar.timezone, consoles };
+export function createViewContext({ clock, schedulePolicy, consoles, engine }: SlackContext): ViewContext {
+  const isDemo = engine.ocps.some((ocp) => ocp.isDemo);
+  return { now: clock.now(), timezone: schedulePolicy.calendar.timezone, consoles, isDemo };
 }
 
 /** Returns a request's spec and current status. */

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
+import { toIdleHostInventory } from '../fixtures/target-inventory.ts';
 import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { serveOcp } from '../support/ocp-harness.ts';
@@ -50,6 +51,7 @@ export async function startChaosHarness(
   const { hz, sh } = await openOcpSimulators({
     folder: directory,
     inventory,
+    toTargetInventory: toIdleHostInventory,
     subtaskDurationMs: 150,
     clock,
     log,

@@ -6,6 +6,7 @@ import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import { startOcpServer } from '../../src/simulators/ocp/server/server.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
+import { toIdleHostInventory } from '../fixtures/target-inventory.ts';
 
 const EXPORT_PATH_TEMPLATE = '/api/v2/profiles/me/credentials/export?clusterId={clusterId}';
 const clock = { now: () => new Date() };
@@ -19,6 +20,7 @@ export async function openInProcessOcps(inventory?: string) {
   const simulators = await openOcpSimulators({
     folder: undefined,
     inventory,
+    toTargetInventory: toIdleHostInventory,
     subtaskDurationMs: 0,
     clock,
     log,

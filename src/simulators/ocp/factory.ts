@@ -8,7 +8,7 @@ import type { Clock, Logger, PasswordProvider } from '../../ports/runtime.ts';
 import { findSysPassword } from './operations/clusters.ts';
 import { createPanelFactory, type OcpPanelFactory } from './panel-source.ts';
 import { type OcpSimulator, openOcpSimulator } from './simulator.ts';
-import { createExampleInventory } from './state/example-inventory.ts';
+import { createExampleInventory, listMisplacedHosts } from './state/example-inventory.ts';
 import { type Inventory, loadInventory } from './state/inventory.ts';
 
 interface OcpSimulatorPairOptions {
@@ -16,13 +16,15 @@ interface OcpSimulatorPairOptions {
   readonly folder: string | undefined;
   /** The MOVEOUT_INVENTORY file, or undefined for the example. It is read only if no state is stored yet. */
   readonly inventory: string | undefined;
+  /** Derives what `sh` starts with from the inventory of `hz`, for tests that need a prepared target. */
+  readonly toTargetInventory?: (source: Inventory) => Inventory;
   /** How long each subtask takes. */
   readonly subtaskDurationMs: number;
   readonly clock: Clock;
   readonly log: Logger;
 }
 
-/** Opens both simulators. `hz` manages the inventory's clusters, and `sh` starts with only idle hosts. */
+/** Opens both simulators. `hz` manages the inventory's clusters, and `sh` starts without any. */
 export async function openOcpSimulators(
   options: OcpSimulatorPairOptions,
 ): Promise<{ hz: OcpSimulator; sh: OcpSimulator }> {
@@ -37,7 +39,7 @@ export async function startOcpSimulators(options: OcpSimulatorPairOptions) {
   const simulators = Object.values(pair);
   for (const simulator of simulators) simulator.start();
   return {
-    ocps: simulators.map(({ ocp }) => ocp),
+    ocps: simulators.map(({ ocp }) => ({ ...ocp, isDemo: true })),
     stop: async () => void (await Promise.all(simulators.map((simulator) => simulator.stop()))),
     createPanel: createDemoPanelFactory(pair, options.inventory),
     readPassword: pair.hz.state().asksForPasswords ? undefined : createInventoryPasswordReader(simulators),
@@ -90,7 +92,10 @@ async function openPersistentSimulator(
       isInventoryRead = true;
       const sourceInventory =
         inventory === undefined ? createExampleInventory() : await loadInventory(inventory);
-      return name === 'hz' ? sourceInventory : toIdleHostInventory(sourceInventory);
+      if (name === 'hz') return sourceInventory;
+      if (options.toTargetInventory !== undefined) return options.toTargetInventory(sourceInventory);
+
+      return { ...createEmptyTargetInventory(), hosts: inventory === undefined ? listMisplacedHosts() : [] };
     },
     // This survives a killed process but not a power failure. Simulated data is not worth a slow fsync.
     adapter: folder === undefined ? new Memory() : new JSONFile<unknown>(file),
@@ -108,17 +113,7 @@ async function openPersistentSimulator(
 
 const TARGET_VERSION = '4.4.1';
 
-/** Clusters of the example whose hosts `sh` does not know. */
-const CLUSTERS_UNKNOWN_TO_TARGET = ['orders:1002', 'orders:1003', 'logistics:1005'];
-
-/**
- * Derives the inventory of a target OCP: no clusters, and most of the source's database hosts as idle
- * hosts.
- */
-export function toIdleHostInventory({ hosts }: Inventory): Inventory {
-  const idleHosts = hosts
-    .filter(({ services }) => services.some(({ type }) => type === 'OB_CLUSTER'))
-    .filter(({ services }) => !services.some(({ name }) => CLUSTERS_UNKNOWN_TO_TARGET.includes(name)))
-    .map(({ goesDown: _goesDown, ...host }) => ({ ...host, status: 'AVAILABLE', services: [] }));
-  return { version: TARGET_VERSION, clusters: [], hosts: idleHosts, credentials: [] };
+/** Creates the inventory of a new target OCP. As the runbook demands, nobody has added the hosts to it. */
+export function createEmptyTargetInventory(): Inventory {
+  return { version: TARGET_VERSION, clusters: [], hosts: [], credentials: [] };
 }

@@ -109,7 +109,8 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
 
 /** Formats the estimate. The end is given only if breaks postpone it, because two rounded values could disagree. */
 export function formatExpectedDuration(view: RequestView): string | undefined {
-  if (view.status.estimate === undefined) return undefined;
+  // The demo takes seconds, which is less than the smallest step of an estimate.
+  if (view.isDemo || view.status.estimate === undefined) return undefined;
   const { durationMs, nights, endsAt, isGuess } = view.status.estimate;
   return compact([
     `*Duration:* About ${formatEstimatedDuration(durationMs)}`,

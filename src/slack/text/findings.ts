@@ -21,7 +21,7 @@ import type { RequestView } from './view-context.ts';
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';
 
 /** Formats all warnings about a request as mrkdwn lines with their icon. Clusters with the same warning share a line. */
-export function formatWarnings({ spec }: RequestView, maxNames?: number): string[] {
+export function formatWarnings({ spec, isDemo }: RequestView, maxNames?: number): string[] {
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
   const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
@@ -29,13 +29,15 @@ export function formatWarnings({ spec }: RequestView, maxNames?: number): string
     const text = formatClusterWarning(group[0].warning, affected);
     return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters, maxNames)}: ${text}`;
   });
-  const emptyTarget = spec.isTargetEmpty && spec.target;
+  // The demo's target is already set up, and its users could neither check nor change that.
+  const emptyTarget = !isDemo && spec.isTargetEmpty && spec.target;
+  const hasUntestedHosts = !isDemo && clusters.some(({ addsHosts }) => addsHosts);
   return compact([
     spec.keepClusterInfo !== true && formatProxyWarning(spec),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
     emptyTarget &&
       `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
-    clusters.some(({ addsHosts }) => addsHosts) &&
+    hasUntestedHosts &&
       `Adding hosts to OCP ${spec.target} is untested (SSH credential, \`ocp.site.url\`, clock check). Adding a spare host tests it.`,
     ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);

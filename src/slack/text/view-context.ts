@@ -9,6 +9,8 @@ export interface ViewContext {
   readonly timezone: string;
   /** Gives every time its full date and no age, for text that is read much later. */
   readonly hasFullDates?: boolean;
+  /** Set if the OCPs are the demo's, which need no setup, have no full console, and migrate in seconds. */
+  readonly isDemo?: boolean | undefined;
   /** The URL of each console's start page, by OCP name. An OCP without one is named, but not linked. */
   readonly consoles?: Readonly<Record<string, string | undefined>>;
 }

@@ -59,6 +59,8 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
   await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
   await dialog.getByText(key).waitFor();
   await type(/^Encryption key/, key);
+  await tabTo(dialog.locator('select', { hasText: 'ops-ssh' }));
+  await page.keyboard.type('ops-ssh');
   await type(/^Reason/, 'Trying it out');
   await press(dialog.locator('.picker summary'));
   await press(dialog.getByLabel('Grace Hopper'), 'Space');

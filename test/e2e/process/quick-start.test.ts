@@ -1,27 +1,61 @@
 /** Follows the README's quick start with the built program. CI also runs this on Windows and macOS. */
 import { expect, it } from 'vitest';
-import { fillRequestForm, openForm } from '../../support/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { SEVERITY_ICONS } from '../../../src/slack/text/icons.ts';
+import { fillRequestForm, openForm, submitMigrationForm } from '../../support/app-harness.ts';
+import { getMessageText } from '../../support/slack/block-text.ts';
+import { clickCardAction, openCardModal, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
+import { FIELDS } from '../../support/slack/ids.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { startCommand } from './command.ts';
 
-it('migrates payments from hz to sh in the demo, without a warning', async () => {
+async function startDemo() {
   const demo = await startCommand('start', { MOVEOUT_OCP_PACE_MS: '0' });
   const url = await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+  return {
+    demo,
+    url,
+    ada: new UserDriver(url, 'U0ADA'),
+    grace: new UserDriver(url, 'U0GRACE'),
+    controls: new SlackSimulatorControls(url),
+  };
+}
+
+it('migrates payments from hz to sh in the demo, without a warning', async () => {
+  const { demo, url, ada, grace, controls } = await startDemo();
   expect((await fetch(`${url}page.js`)).status).toBe(200);
 
-  const ada = new UserDriver(url, 'U0ADA');
   const form = await openForm(ada, 'payments');
   await fillRequestForm(form, { key: 'Demo-Key-2026' });
+  expect(form.text()).not.toContain(SEVERITY_ICONS.warning);
+  await form.select(FIELDS.credential, /^ops-ssh$/);
   await form.submit();
 
   const card = await waitForCardAction(ada, 'approve', 'payments');
-  await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
-  await waitForCardAction(ada, 'summary', card);
+  expect(getMessageText(card)).not.toContain(SEVERITY_ICONS.warning);
+  await clickCardAction(grace, card, 'approve');
+  const finishedCard = await waitForCardAction(ada, 'summary', card);
+  const followUps = await openCardModal(grace, finishedCard, 'close-follow-ups');
+  expect(followUps.text().match(/The demo only needs/g)).toHaveLength(2);
 
-  const { ocps } = await new SlackSimulatorControls(url).fetchOcpPanel();
+  const { ocps } = await controls.fetchOcpPanel();
   const managers = ocps.filter(({ clusters }) => clusters.some(({ key }) => key === 'payments:1001'));
   expect(managers).toMatchObject([{ name: 'sh', clusters: [{ status: 'RUNNING' }] }]);
   expect(demo.stderr()).toBe('');
+});
+
+it('fails the takeover of payments while the demo blocks ICMP', async () => {
+  const { ada, grace, controls } = await startDemo();
+  await controls.runConsoleActions('block-icmp/sh');
+
+  await openForm(ada, 'payments');
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', 'payments');
+  await clickCardAction(grace, card, 'approve');
+  const stalledCard = await waitForCardAction(ada, 'retry', card);
+
+  await controls.runConsoleActions('undo-block-icmp/sh');
+  const retryForm = await openCardModal(grace, stalledCard, 'retry');
+  await retryForm.submit();
+  await waitForCardAction(ada, 'summary', card);
 });

@@ -1,11 +1,11 @@
 /** The clusters, hosts and backup strategies with which a scenario's OCPs begin. */
 
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
-import { toIdleHostInventory } from '../../../src/simulators/ocp/factory.ts';
 import type { SimulatedProxy } from '../../../src/simulators/ocp/operations/proxies.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../../src/simulators/ocp/state/inventory.ts';
 import type { SimulatedCluster, SimulatedHost } from '../../../src/simulators/ocp/state/schemas.ts';
+import { toIdleHostInventory } from '../../fixtures/target-inventory.ts';
 import { MIGRATIONS, type OcpName, type Setup } from '../scenario.ts';
 import { getOwnerKey } from './presence.ts';
 

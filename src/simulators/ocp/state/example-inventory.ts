@@ -116,6 +116,16 @@ export function createExampleInventory(): Inventory {
   };
 }
 
+/** Lists the only hosts that the example's target knows: someone added them by hand, with the wrong IDC. */
+export function listMisplacedHosts(): SimulatedHost[] {
+  return CLUSTER_TEMPLATES.flatMap((template, clusterIndex) =>
+    buildHostsByZone(template, clusterIndex)
+      .flat()
+      .filter(({ idcName }) => idcName === template.mismatchedIdc)
+      .map((host) => ({ ...host, status: 'AVAILABLE', services: [] })),
+  );
+}
+
 function buildHostsByZone(template: ClusterTemplate, clusterIndex: number): SimulatedHost[][] {
   const { name, type, extraServices, failingHostIndex, mismatchedIdc, zoneSizes = [1, 1, 1] } = template;
   // Two clusters of one name still need different host names.

@@ -15,6 +15,7 @@ interface FormAdviceProps extends WelcomeFacts {
 }
 
 const EXAMPLE_KEY = 'Demo-Key-2026';
+const EXAMPLE_SSH_CREDENTIAL = 'ops-ssh';
 const LAST_FIELDS = 'Give any reason, and type "move out" in the last field.';
 
 /** Formats the label of the link that switches to another user. */
@@ -92,6 +93,7 @@ function FormAdvice({ panel, approver, asksForKey }: FormAdviceProps) {
           Use <code>{EXAMPLE_KEY}</code> as the encryption key.{' '}
         </>
       )}
+      {panel.mode !== 'practice' && `Select "${EXAMPLE_SSH_CREDENTIAL}" as the SSH credential. `}
       Choose {approver.real_name} as the approver. {LAST_FIELDS}
     </>
   );
