@@ -33,13 +33,13 @@ export function formatWarnings({ spec, isDemo }: RequestView, maxNames?: number)
   const emptyTarget = !isDemo && spec.isTargetEmpty && spec.target;
   const hasUntestedHosts = !isDemo && clusters.some(({ addsHosts }) => addsHosts);
   return compact([
+    ...findings,
     spec.keepClusterInfo !== true && formatProxyWarning(spec),
     mayMissOffPeak(spec.start, spec.hours?.offPeak) && OFF_PEAK_WARNING,
     emptyTarget &&
       `OCP ${emptyTarget} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
     hasUntestedHosts &&
       `Adding hosts to OCP ${spec.target} is untested (SSH credential, \`ocp.site.url\`, clock check). Adding a spare host tests it.`,
-    ...findings,
   ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
 }
 
