@@ -1,5 +1,6 @@
 /** The dependencies of the engine. */
 
+import type { ProxyCheck } from '../domain/cluster/proxy.ts';
 import type { Memory, MigrationMemory, Timer } from '../domain/planner/memory.ts';
 import type { Timeouts } from '../domain/planner/timeouts.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
@@ -37,6 +38,8 @@ export interface ProxyMemory {
   readonly missingSince: ReadonlyMap<string, number>;
   /** The names of the OBProxies whose check must be repeated, because the source could not be read. */
   readonly unread: readonly string[];
+  /** The results that could not be stored, by name. The status shows them all the same. */
+  readonly unstoredChecks?: Readonly<Record<string, ProxyCheck>>;
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */

@@ -14,11 +14,15 @@ import type { Clocks } from './time.ts';
 
 /** The parts of the engine that a status is derived from. */
 export type StatusSources = Clocks &
-  Pick<EngineContext, 'timeouts' | 'memories' | 'internalErrors' | 'checkMemories' | 'schedulePolicy'>;
+  Pick<
+    EngineContext,
+    'timeouts' | 'memories' | 'internalErrors' | 'checkMemories' | 'proxyMemories' | 'schedulePolicy'
+  >;
 
 export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
   const context = { ...engine.schedulePolicy, now: engine.clock.now() };
-  return deriveRequestStatus(request, collectObservations(engine, request), context);
+  const proxyChecks = { ...request.proxyChecks, ...engine.proxyMemories.get(request.id)?.unstoredChecks };
+  return deriveRequestStatus({ ...request, proxyChecks }, collectObservations(engine, request), context);
 }
 
 /** Returns what monitoring may know about the requests that are not archived. */

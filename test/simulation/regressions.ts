@@ -36,4 +36,8 @@ export const REGRESSIONS = {
       { on: 'takeover-sent', do: 'storage', mode: 'full', seconds: 1_100 },
     ],
   },
+  'shows that an OBProxy has moved out while the disk is full': {
+    setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true }] },
+    steps: [{ on: 'proxies-left', do: 'storage', mode: 'full', seconds: 400 }],
+  },
 } satisfies Record<string, Scenario>;

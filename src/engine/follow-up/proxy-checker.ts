@@ -76,7 +76,7 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   if (watched.length === 0) return undefined;
 
   const memory = engine.proxyMemories.get(request.id);
-  if (memory?.stage !== getStage(request)) return 0;
+  if (memory?.stage !== getStage(request) || memory.unstoredChecks !== undefined) return 0;
 
   const isInDoubt = memory.missingSince.size > 0 || memory.unread.length > 0;
   const isUrgent = isInDoubt || watched.some((proxy) => mayMoveSoon(request, proxy));
@@ -109,7 +109,7 @@ function listWatchedProxies(
 ): readonly ProxySpec[] {
   const { proxies = [] } = request.spec;
   const memory = proxyMemories.get(request.id);
-  if (memory?.stage !== 'ended') return proxies;
+  if (memory?.stage !== 'ended' || memory.unstoredChecks !== undefined) return proxies;
 
   const open = listFollowUps(request).map(({ proxy }) => proxy);
   return proxies.filter(
@@ -129,22 +129,31 @@ async function storeChanges(
   const confirmed: ProxyChange[] = [];
   for (const change of changes) {
     const since = engine.proxyMemories.get(request.id)?.missingSince.get(change.proxy) ?? readAt;
-    if (isUnexpectedLoss(request, change) && readAt - since < engine.timeouts.debounceMs) {
-      missingSince.set(change.proxy, since);
-    } else {
-      confirmed.push(change);
-    }
+    const isLoss = isUnexpectedLoss(request, change);
+    if (isLoss) missingSince.set(change.proxy, since);
+    if (!isLoss || readAt - since >= engine.timeouts.debounceMs) confirmed.push(change);
   }
 
-  // Another check may have stored a newer result meanwhile, which this one would overwrite.
-  await appendEvents(engine, request, {
-    decide: (current) => ({
-      events: confirmed.filter(({ proxy }) =>
-        isDeepStrictEqual(current.proxyChecks[proxy], request.proxyChecks[proxy]),
-      ),
-    }),
-  });
-  engine.proxyMemories.set(request.id, { stage: getStage(request), readAt, missingSince, unread });
+  const memory = { stage: getStage(request), readAt, missingSince, unread };
+  try {
+    // Another check may have stored a newer result meanwhile, which this one would overwrite.
+    await appendEvents(engine, request, {
+      decide: (current) => ({
+        events: confirmed.filter(({ proxy }) =>
+          isDeepStrictEqual(current.proxyChecks[proxy], request.proxyChecks[proxy]),
+        ),
+      }),
+    });
+  } catch (error) {
+    // Users must hear of an OBProxy in no OCP even while the disk is full.
+    const unstoredChecks = Object.fromEntries(confirmed.map(({ proxy, check }) => [proxy, check]));
+    engine.proxyMemories.set(request.id, { ...memory, unstoredChecks });
+    engine.scheduler.enqueuePublish(request.id);
+    throw error;
+  }
+
+  for (const { proxy } of confirmed) missingSince.delete(proxy);
+  engine.proxyMemories.set(request.id, memory);
 }
 
 /** Whether an OBProxy has just vanished from every OCP, other than by the move-out that Moveout asked for. */
