@@ -1,0 +1,90 @@
+/** Counts how many of an OCP's clusters have been migrated, across all requests. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import { getClusterKey, listManagedClusters, type OcpListing } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { isSameCluster } from '../cluster/identity.ts';
+import { looksLikeMetadataCluster } from '../cluster/metadata.ts';
+import { isAboutLocation } from '../follow-up/follow-up-rules.ts';
+import { listFollowUps } from '../follow-up/open-follow-ups.ts';
+import { hasSucceeded, isUnfinished } from '../migration/migration.ts';
+import { isSettled, type MigrationRequest } from '../request/request.ts';
+import { isStaleRecord } from './stale-record.ts';
+
+/** How far the retirement of an OCP is, in clusters. It is unknown while that OCP cannot be read. */
+export type RetirementProgress =
+  | { readonly kind: 'counted'; readonly ocp: string; readonly done: number; readonly total: number }
+  | { readonly kind: 'unknown'; readonly ocp: string };
+
+/** A cluster that a request has taken out of its source, or is going to. */
+interface Departure {
+  readonly cluster: ClusterSpec;
+  readonly hasArrived: boolean;
+}
+
+/**
+ * Counts the clusters that an OCP still lists, and those that requests have taken out of it.
+ *
+ * A cluster that it still lists is never done, whatever its requests say. One that may be its metadata cluster is
+ * left out, because it has to stay.
+ *
+ * @param requests The active and the archived requests, in any order. A request may appear twice.
+ */
+export function countRetirementProgress(
+  ocp: string,
+  requests: readonly MigrationRequest[],
+  listings: readonly OcpListing[],
+): RetirementProgress {
+  const isReadable = listings.some((listing) => listing.ocp === ocp && 'clusters' in listing);
+  if (!isReadable) return { kind: 'unknown', ocp };
+
+  const listed = listManagedClusters(listings);
+  const remaining = listed.filter((cluster) => cluster.ocp === ocp && !isStaleRecord(cluster, listed));
+  const movable = remaining.filter((cluster) => !looksLikeMetadataCluster(cluster));
+
+  // A cluster that went back and left again is in several requests, and the newest one decides.
+  const departures = sortNewestFirst(requests)
+    .filter(({ spec, isApproved }) => isApproved && spec.source === ocp)
+    .flatMap(listDepartures);
+  const departed: Departure[] = [];
+  for (const departure of departures) {
+    const counted = [...remaining, ...departed.map(({ cluster }) => cluster)];
+    if (counted.every((other) => isSameCluster(departure.cluster, other) === false)) {
+      departed.push(departure);
+    }
+  }
+
+  const done = departed.filter(({ hasArrived }) => hasArrived).length;
+  return { kind: 'counted', ocp, done, total: departed.length + movable.length };
+}
+
+/** Lists the sources of the requests that are open or have follow-ups, or else that of the last approved one. */
+export function listCurrentSources(requests: readonly MigrationRequest[]): string[] {
+  const unsettled = requests.filter((request) => !isSettled(request));
+  if (unsettled.length > 0) return [...new Set(unsettled.map(({ spec }) => spec.source))];
+
+  const last = sortNewestFirst(requests).find(({ isApproved }) => isApproved);
+  return last === undefined ? [] : [last.spec.source];
+}
+
+function listDepartures(request: MigrationRequest): Departure[] {
+  const unplacedKeys = listFollowUps(request)
+    .filter((followUp) => isAboutLocation(followUp) || followUp.kind === 'hand-off')
+    .map(({ cluster }) => cluster);
+
+  const departures: Departure[] = [];
+  for (const migration of request.migrations) {
+    for (const cluster of migration.clusterSpecs) {
+      if (isUnfinished(migration) || unplacedKeys.includes(getClusterKey(cluster))) {
+        departures.push({ cluster, hasArrived: false });
+      } else if (hasSucceeded(migration) || migration.outcome === 'handed-off') {
+        departures.push({ cluster, hasArrived: true });
+      }
+    }
+  }
+  return departures;
+}
+
+function sortNewestFirst(requests: readonly MigrationRequest[]): MigrationRequest[] {
+  return sortBy(requests, ({ requestedAt }) => -Date.parse(requestedAt));
+}
