@@ -129,10 +129,10 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: '`/moveout status` shows where a request stands',
-    file: 'slack/listeners/status.ts',
-    search: 'const openRequests = await slack.engine.loadOpenRequests();',
-    replacement: 'const openRequests = [];',
-    failure: /expected 'Moveout found no open requests/,
+    file: 'slack/listeners/overview.ts',
+    search: 'const unsettled = active.filter((request) => !isSettled(request));',
+    replacement: 'const unsettled = [];',
+    failure: /expected '.*' to match \/\^⏳/,
   },
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',

@@ -33,7 +33,7 @@ it('uses the cache for the list and the form, but not for an action, a follow-up
   await clickCardAction(grace, card, 'approve');
   await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'hand-off');
   await waitForCardAction(ada, 'summary', card);
-  await runCommand('status');
+  // This command also checks the follow-ups.
   await runCommand('status hz');
   expect(onCachedRead).not.toHaveBeenCalled();
 });

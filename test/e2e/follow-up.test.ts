@@ -58,11 +58,11 @@ const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text()
 const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
   listActionIds(blocks).includes(BUTTONS.closeFollowUps);
 
-it('offers closing in every list after a restart, and archives the request once nothing is open', async () => {
+it('offers closing in every status after a restart, and archives the request once nothing is open', async () => {
   const app = await startApp();
   const card = await migrate(app, 'billing');
   await app.restart();
-  for (const command of ['list', 'status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`])
+  for (const command of ['status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`])
     expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
   const status = await runSubcommand(app, 'status');
 

@@ -6,32 +6,27 @@ import { formatAccessDenied } from '../../src/slack/text/errors.ts';
 import { formatAdviceLines, formatChecklistLines } from '../../src/slack/text/follow-ups.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/text/usage.ts';
 import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/commands/app-home.ts';
+import { renderClusterList } from '../../src/slack/views/commands/cluster-list.ts';
 import {
   renderAmbiguousStatus,
-  renderClusterList,
-  renderClusterListings,
   renderDoctorReport,
   renderHelp,
-  renderHistory,
   renderRequestControls,
   renderRequestStatus,
-  renderStatusOverview,
   renderUnknownName,
 } from '../../src/slack/views/commands/commands.ts';
-import {
-  type DecommissionReport,
-  renderDecommissionReport,
-} from '../../src/slack/views/commands/decommission.ts';
+import { renderDecommissionReport } from '../../src/slack/views/commands/decommission.ts';
 import { renderFollowUps } from '../../src/slack/views/commands/follow-ups.ts';
-import {
-  formatListEntry,
-  formatListLine,
-  type ListedRequest,
-} from '../../src/slack/views/commands/request-list.ts';
+import { renderHistory } from '../../src/slack/views/commands/history.ts';
+import type { Overview } from '../../src/slack/views/commands/overview.ts';
+import type { DecommissionReport } from '../../src/slack/views/commands/remaining-entries.ts';
+import { formatListEntry, type ListedRequest } from '../../src/slack/views/commands/request-list.ts';
+import { renderStatusOverview } from '../../src/slack/views/commands/status-overview.ts';
 import { formatDailyReminder } from '../../src/slack/views/thread/daily-reminder.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
 import { ADA, PAYMENTS } from '../fixtures/requests.ts';
+import { OVERVIEW_SAMPLES } from './overviews.ts';
 import {
   buildFixture,
   type FixtureName,
@@ -58,7 +53,7 @@ const OPEN_REQUESTS = [
   listed('problem-ocp-unreachable'),
 ];
 const LARGE_REQUESTS = listFixtures(['large']).map(toListed);
-const LARGE_FOLLOW_UPS = LARGE_REQUESTS.filter(({ status }) => status.followUps.length > 0);
+const NO_WORK: Overview = { progress: [], listings: [], requests: [] };
 
 const renderChecklist = (request: ListedRequest) => ({
   blocks: buildSections(formatChecklistLines(request), { maxBlocks: 20 }),
@@ -100,11 +95,14 @@ const EMPTY_OCP: DecommissionReport = {
   unsettledRequests: [],
   strayClusters: [],
   hasSkippedRecords: false,
-  eligibleCount: 0,
+  eligibleKeys: [],
+  progress: { kind: 'counted', ocp: 'hz', done: 0, total: 0 },
+  listings: [],
 };
 const ONE_CLUSTER_LEFT: DecommissionReport = {
   ...EMPTY_OCP,
   verdict: 'one-cluster-left',
+  eligibleKeys: ['orders:1002'],
   remaining: { ...EMPTY_OCP.remaining, clusters: [ORDERS_CLUSTER] },
 };
 const LOST_CLUSTER = { key: PAYMENTS, ocps: [] };
@@ -177,7 +175,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
   },
 }).map(([name, report]) => ({
   name: `status hz: ${name}`,
-  content: renderDecommissionReport(report),
+  content: renderDecommissionReport(report, BUTTON),
   isLimitsOnly: name === 'large',
 }));
 
@@ -210,18 +208,18 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
   ...FOLLOW_UP_SAMPLES,
   ...nameSamples({
     status: renderStatusOverview({
-      openRequests: OPEN_REQUESTS,
-      requestsWithFollowUps: [listed('follow-up-credential-import'), listed('follow-up-backups-off')],
+      ...NO_WORK,
+      requests: [...OPEN_REQUESTS, listed('follow-up-credential-import'), listed('follow-up-backups-off')],
     }),
-    'status: nothing open': renderStatusOverview(
-      { openRequests: [], requestsWithFollowUps: [] },
-      listed('completed'),
-    ),
-    'status (large)': renderStatusOverview({
-      openRequests: LARGE_REQUESTS,
-      requestsWithFollowUps: LARGE_FOLLOW_UPS,
-    }),
+    'status: nothing open': renderStatusOverview(NO_WORK, listed('completed')),
+    'status (large)': renderStatusOverview({ ...NO_WORK, requests: LARGE_REQUESTS }),
   }),
+  ...OVERVIEW_SAMPLES,
+  ...listFixtures().map((fixture) => ({
+    name: `overview entry: ${fixture.title}`,
+    content: renderStatusOverview({ ...NO_WORK, requests: [toListed(fixture)] }),
+    isLimitsOnly: true,
+  })),
   ...listFixtures().map((fixture) => ({
     name: `list entry: ${fixture.title}`,
     content: { blocks: buildSections([formatListEntry(toListed(fixture))], { maxBlocks: 5 }) },
@@ -240,12 +238,10 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
   }),
   ...DECOMMISSION_SAMPLES,
   ...nameSamples({
-    history: renderHistory(FINISHED.map((request) => formatListLine(request))),
-    'history payments': renderHistory(
-      FINISHED.map((request) => formatListLine(request, request.status.clusters[0]?.key)),
-    ),
-    'list HZ ORD': { blocks: renderClusterListings(LISTINGS, 'HZ ORD') },
-    list: renderClusterList([], renderClusterListings(LISTINGS, '')),
+    history: renderHistory(NO_WORK, FINISHED),
+    'history payments': renderHistory(NO_WORK, FINISHED, 'payments'),
+    'list HZ ORD': renderClusterList({ ...NO_WORK, listings: LISTINGS }, 'HZ ORD'),
+    list: renderClusterList({ ...NO_WORK, listings: LISTINGS }),
     doctor: renderDoctorReport([
       { name: 'Slack permissions', kind: 'passed' },
       { name: 'OCP sh', kind: 'passed', message: 'Version 4.3.5, 2 clusters.' },
@@ -273,19 +269,23 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
     'App Home': renderHome(
       {
         hasSkippedRecords: true,
-        approvable: [listed('awaiting-approval')],
-        openRequests: [listed('running', 'batch')],
+        ...NO_WORK,
+        approvableIds: [],
+        requests: [
+          listed('awaiting-approval'),
+          listed('running', 'batch'),
+          listed('follow-up-credential-import'),
+        ],
         recentRequests: [listed('completed')],
-        requestsWithFollowUps: [listed('follow-up-credential-import')],
       },
       BUTTON,
     ),
     'App Home (large)': renderHome(
       {
-        approvable: LARGE_REQUESTS.slice(0, 30),
-        openRequests: LARGE_REQUESTS.slice(0, 30),
+        ...NO_WORK,
+        approvableIds: [],
+        requests: LARGE_REQUESTS,
         recentRequests: LARGE_REQUESTS.slice(0, 5),
-        requestsWithFollowUps: LARGE_FOLLOW_UPS,
       },
       BUTTON,
     ),

@@ -38,13 +38,13 @@ it('finds requests by ID, cluster and OCP, preferring one that has yet to migrat
       'status loyalty': 'ended',
       'status orders:1003': 'orders:1003',
       'status ordrs': 'orders:1002 orders:1003',
-      'status OCP *`HZ`*': 'ended paused back orders:1002 orders:1003 form.open.all',
+      'status OCP *`HZ`*': 'ended paused orders:1002 orders:1003 form.open.all back',
       'status sh': 'paused back',
       history: 'ended',
       'history LOYALTY': 'ended',
       'history billing': 'paused cancel',
       [`history ${paused}`]: 'paused',
-      list: 'ended orders:1002 orders:1003',
+      list: 'ended paused orders:1002 orders:1003 back',
       'list ord': 'orders:1002 orders:1003',
       'list loyalty': 'ended',
     })) {
@@ -176,7 +176,7 @@ it('updates App Home after the submission of a form that it opened, but not of a
     expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
   }));
 
-it("lists 20 requests in the history, and in App Home 30 open ones per list and the user's last five, even behind those of others", () =>
+it("lists 20 requests in the history, and in App Home the user's last five, even behind those of others", () =>
   runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
     await request({ startsInMinutes: 60 });
     await attempt('cancel');
@@ -187,12 +187,44 @@ it("lists 20 requests in the history, and in App Home 30 open ones per list and 
     vi.spyOn(getEngine(), 'loadEndedRequests').mockImplementation(async (limit) => ended.slice(0, limit));
     expect((await slack.ask('history')).match(/MO-/g)).toHaveLength(20);
     expect((await slack.openHome(REQUESTER))?.text().match(/MO-/g)).toHaveLength(5);
+  }));
 
-    const open = Array(80)
-      .fill(own)
-      .fill({ ...own, isApproved: false, approvals: [] }, 40);
-    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue(open);
-    expect((await slack.openHome(APPROVER))?.text().match(/MO-/g)).toHaveLength(60);
+it('counts an archived request in every overview', () =>
+  runTrial({ requests }, async ({ request, waitMinutes, slack, closeFollowUps, getEngine }) => {
+    await request({ migrations: ['payments'] });
+    await waitMinutes(5);
+    await closeFollowUps('credential-import');
+    await closeFollowUps('backup-check');
+    await waitMinutes(5);
+    expect(await getEngine().loadActiveRequests()).toEqual([]);
+
+    for (const command of ['status', 'status hz', 'list', 'history']) {
+      expect(await slack.ask(command), command).toContain('1 of 5');
+    }
+    expect((await slack.openHome(APPROVER))?.text()).toContain('1 of 5');
+  }));
+
+it.each(['hz', 'sh'])('says in every overview that OCP %s cannot be read', (ocp) =>
+  runTrial({ ocp: { [`${ocp} .*clusters`]: refuse } }, async ({ slack }) => {
+    for (const command of ['status', 'status hz', 'list', 'history']) {
+      expect(await slack.ask(command), command).toContain('Not today');
+    }
+    expect((await slack.openHome(APPROVER))?.text()).toContain('Not today');
+  }),
+);
+
+it('resumes a request from App Home', () =>
+  runTrial({}, async ({ request, attempt, slack, getStatus }) => {
+    await request({ startsInMinutes: 60 });
+    await attempt('pause');
+    expect(getStatus().phase).toBe('paused');
+
+    const home = await slack.openHome(APPROVER);
+    await home?.click('card.resume');
+    await slack.settle();
+    await (await slack.findModal(APPROVER))?.submit();
+    await slack.settle();
+    expect(getStatus().phase).toBe('scheduled');
   }));
 
 it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>

@@ -142,7 +142,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     await confirmFollowUps(ada, card, 'backup-check');
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
-    await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅/);
+    await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅ .*can be shut down/m);
 
     expect(new Set(methods)).toEqual(new Set(['GET']));
     expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);

@@ -4,9 +4,9 @@ import { sortBy } from '../../lib/sorting.ts';
 import {
   type ClusterSummary,
   getClusterKey,
-  hasStableStatus,
   isMovedOut,
   listHostedClusters,
+  type OcpListing,
   type Service,
 } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
@@ -14,6 +14,8 @@ import { includesFollowUp } from '../follow-up/follow-up.ts';
 import { holdsAnyLock, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { OcpResources } from './ocp-resources.ts';
+import type { RetirementProgress } from './retirement-progress.ts';
+import { isStaleRecord } from './stale-record.ts';
 
 /**
  * Lists what an OCP still manages.
@@ -27,9 +29,7 @@ export function listRemainingResources(
   formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses' | 'status'>[] = [],
 ) {
   const { proxies, arbitration = [], hosts } = resources;
-  const isStale = (entry: ClusterSummary) =>
-    entry.status === 'TAKINGOVER' &&
-    formerClusters.some((other) => hasStableStatus(other) && isSameCluster(other, entry));
+  const isStale = (entry: ClusterSummary) => isStaleRecord(entry, formerClusters);
   const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
@@ -100,7 +100,7 @@ export function findStrayClusters(
 
 /** Decides whether an OCP can be decommissioned. */
 export function assessDecommission(
-  facts: Omit<DecommissionAssessment, 'verdict'>,
+  facts: Omit<DecommissionAssessment, 'verdict' | 'progress' | 'listings'>,
 ): DecommissionAssessment['verdict'] {
   const { remaining, unsettledRequests, strayClusters, hasSkippedRecords } = facts;
   const { proxies, arbitration, clusters, hidden } = remaining;
@@ -122,6 +122,9 @@ export interface DecommissionAssessment {
   readonly strayClusters: readonly StrayCluster[];
   /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
   readonly hasSkippedRecords: boolean;
-  /** How many clusters a new request could include now. */
-  readonly eligibleCount: number;
+  /** The keys of the clusters that a new request could include now. */
+  readonly eligibleKeys: readonly string[];
+  readonly progress: RetirementProgress;
+  /** What each configured OCP has listed, or why it could not be read. */
+  readonly listings: readonly OcpListing[];
 }

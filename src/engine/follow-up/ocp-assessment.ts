@@ -1,4 +1,4 @@
-import { listManagedClusters } from '../../domain/cluster/cluster.ts';
+import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { listServerAddresses } from '../../domain/cluster/identity.ts';
 import type { DecommissionAssessment } from '../../domain/inventory/decommission.ts';
 import {
@@ -6,11 +6,13 @@ import {
   findStrayClusters,
   listRemainingResources,
 } from '../../domain/inventory/decommission.ts';
+import { countRetirementProgress } from '../../domain/inventory/retirement-progress.ts';
 import { partitionByEligibility } from '../../domain/inventory/selection.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import type { Snapshot } from '../../domain/observation/snapshot.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';
 import { isSettled } from '../../domain/request/request.ts';
+import { naturalCollator } from '../../lib/text.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
@@ -24,10 +26,10 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   // Each OCP gets as much time as in a migration. Without its list, the clusters that it took over would seem lost.
   const ocps = engine.ocps.map(({ name }) => ({ ocp: name }));
   const readLists = (snapshot: Snapshot) => ({
-    listed: listManagedClusters(readEach(ocps, (source) => readListing(snapshot, source))),
+    listings: readEach(ocps, (source) => readListing(snapshot, source)),
     clusters: read(snapshot, { kind: 'clusters', ocp: ocp.name }),
   });
-  const [{ listed, clusters }, resources] = await Promise.all([
+  const [{ listings, clusters }, resources] = await Promise.all([
     evaluate(engine, readLists),
     ocp.fetchResources(),
   ]);
@@ -36,6 +38,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   const formerClusters = ended
     .flatMap(({ spec }) => spec.migrations.flat())
     .map((cluster) => ({ ...cluster, addresses: listServerAddresses(cluster), status: '' }));
+  const listed = listManagedClusters(listings);
   const elsewhere = listed.filter((cluster) => cluster.ocp !== ocp.name);
   const remaining = listRemainingResources(clusters, resources, [...elsewhere, ...formerClusters]);
   const facts = {
@@ -47,7 +50,11 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
     ),
     strayClusters: findStrayClusters(ocp.name, [...active, ...ended], listed),
     hasSkippedRecords: requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
-    eligibleCount: partitionByEligibility(remaining.clusters, active).eligible.flat().length,
+    eligibleKeys: partitionByEligibility(remaining.clusters, active)
+      .eligible.flat()
+      .map(getClusterKey)
+      .sort(naturalCollator.compare),
   };
-  return { ...facts, verdict: assessDecommission(facts) };
+  const progress = countRetirementProgress(ocp.name, [...active, ...ended], listings);
+  return { ...facts, progress, listings, verdict: assessDecommission(facts) };
 }

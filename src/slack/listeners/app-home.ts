@@ -9,10 +9,10 @@ import { encodeSelection } from '../form/model.ts';
 import { OPEN_FORM_ACTION_ID } from '../form/view.ts';
 import { buildButton } from '../text/blocks.ts';
 import { NEW_REQUEST_LABEL, renderHome, renderRestrictedHome } from '../views/commands/app-home.ts';
-import { loadListedRequests, loadRequestsWithFollowUps } from './request-list.ts';
+import { loadOverview } from './overview.ts';
+import { loadListedRequests } from './request-list.ts';
 import { checkViewAccess } from './view-access.ts';
 
-const MAX_OPEN_REQUESTS = 30;
 const MAX_RECENT_REQUESTS = 5;
 
 export async function publishHome(slack: ListenerContext, userId: string): Promise<void> {
@@ -44,23 +44,23 @@ async function loadHome(slack: ListenerContext, userId: string): Promise<HomeVie
   });
   const denial = await checkViewAccess(slack, userId);
   if (denial !== undefined) return renderRestrictedHome(denial, button);
+
   const open = await engine.loadOpenRequests();
   const ended = await engine.loadEndedRequests(100);
+  const overview = await loadOverview(slack);
   const mayApprove = (await slack.users.checkRole(userId, 'approver')) === undefined;
   const isRequester = ({ spec }: MigrationRequest) => spec.requester === userId;
   const awaitsUser = (request: MigrationRequest) =>
     !request.isApproved && mayApprove && !isRequester(request) && !hasApproved(request, userId);
-  const [approvable, openRequests, recentRequests] = await Promise.all([
-    loadListedRequests(slack, open.filter(awaitsUser).slice(0, MAX_OPEN_REQUESTS)),
-    loadListedRequests(slack, open.filter((request) => !awaitsUser(request)).slice(0, MAX_OPEN_REQUESTS)),
-    loadListedRequests(slack, ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS)),
-  ]);
+
   return renderHome(
     {
-      approvable,
-      openRequests,
-      recentRequests,
-      requestsWithFollowUps: await loadRequestsWithFollowUps(slack),
+      ...overview,
+      approvableIds: open.filter(awaitsUser).map(({ id }) => id),
+      recentRequests: await loadListedRequests(
+        slack,
+        ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS),
+      ),
       hasSkippedRecords: engine.hasSkippedRecords(),
     },
     button,

@@ -44,8 +44,7 @@ export async function handleCardClick(
   { body, action }: SlackActionMiddlewareArgs<CardClick>,
 ): Promise<void> {
   const value = parseButtonValue(action.type === 'overflow' ? action.selected_option.value : action.value);
-  // Of a card's buttons, only this one also appears in App Home and in the form.
-  if (value === undefined || (body.view !== undefined && value.action !== 'close-follow-ups')) return;
+  if (value === undefined || !canAppearIn(body.view, value.action)) return;
   await withRequestId(value.id, async () => {
     const request = await slack.engine.requireRequest(value.id);
     const isRedirected =
@@ -54,6 +53,13 @@ export async function handleCardClick(
         : await redirectStaleAlert(slack, body, request, value);
     if (!isRedirected) await runCardAction(slack, body, request, value);
   });
+}
+
+/** Whether Moveout ever shows this button in a view. Without a view, the click was on a message. */
+function canAppearIn(view: CardClick['view'], action: CardAction): boolean {
+  if (view === undefined) return true;
+  if (view.type === 'home') return action !== 'approve' && action !== 'reject';
+  return action === 'close-follow-ups';
 }
 
 export async function handleConfirmationSubmission(

@@ -16,16 +16,11 @@ import { createRequestView } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { buildMessage, buildSection, type MessageContent } from '../text/blocks.ts';
 import type { SubcommandName } from '../text/usage.ts';
-import {
-  renderClusterList,
-  renderClusterListings,
-  renderDoctorReport,
-  renderHelp,
-  renderHistory,
-  SKIPPED_RECORDS_WARNING,
-} from '../views/commands/commands.ts';
-import { renderFollowUps } from '../views/commands/follow-ups.ts';
-import { formatRequestLine, loadRequestsWithFollowUps } from './request-list.ts';
+import { listMatchingClusters, renderClusterList } from '../views/commands/cluster-list.ts';
+import { renderDoctorReport, renderHelp, SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
+import { HISTORY_LIMIT, renderHistory } from '../views/commands/history.ts';
+import { loadOverview } from './overview.ts';
+import { loadListedRequests } from './request-list.ts';
 import {
   explainNoMatch,
   findNamedOcp,
@@ -126,12 +121,13 @@ function warnIfIncomplete(handle: Subcommand['handle']): Subcommand['handle'] {
 
 /** Handles `/moveout list`: lists each OCP's clusters that match the query. */
 async function handleListCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
-  const { engine } = slack;
-  const listings = await engine.fetchListings();
-  const clusterBlocks = renderClusterListings(listings, query);
-  if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
-  const requests = query === '' ? await loadRequestsWithFollowUps(slack) : [];
-  return renderClusterList(renderFollowUps(requests), clusterBlocks);
+  const overview = await loadOverview(slack);
+  const { listings } = overview;
+  const isComplete = listings.every((listing) => 'clusters' in listing);
+  if (query !== '' && isComplete && listMatchingClusters(listings, query).length === 0) {
+    return explainNoMatch(slack, query, listings);
+  }
+  return renderClusterList(overview, query);
 }
 
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
@@ -146,10 +142,9 @@ async function handleHistoryCommand(
     return buildMessage('Summary', await deliverSummary(slack, view, { userId, surface: 'message' }));
   }
 
-  const ended = await slack.engine.loadEndedRequests(20, query === '' ? undefined : query);
+  const ended = await slack.engine.loadEndedRequests(HISTORY_LIMIT.entries, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
-  const lines = await Promise.all(ended.map((request) => formatRequestLine(slack, request, query)));
-  return renderHistory(lines);
+  return renderHistory(await loadOverview(slack), await loadListedRequests(slack, ended), query);
 }
 
 /** Handles `/moveout doctor`: runs the diagnostic checks that the user may see. */

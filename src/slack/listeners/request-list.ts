@@ -1,14 +1,12 @@
 /** Gathers what a list shows about requests. */
 
 import pTimeout from 'p-timeout';
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
-import { findClusterByName } from '../../domain/preflight/cluster-plan.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { reportError } from '../client/error-reporter.ts';
 import { createRequestView, type ListenerContext } from '../context.ts';
-import { formatListLine, type ListedRequest } from '../views/commands/request-list.ts';
+import type { ListedRequest } from '../views/commands/request-list.ts';
 
 /** Returns a request's view together with the link to its card. */
 export async function loadListedRequest(
@@ -23,16 +21,6 @@ export function loadListedRequests(
   requests: readonly MigrationRequest[],
 ): Promise<ListedRequest[]> {
   return Promise.all(requests.map((request) => loadListedRequest(slack, request)));
-}
-
-/** Formats a request on one line. With a `cluster` name or key, shows that cluster's outcome if it has one. */
-export async function formatRequestLine(
-  slack: ListenerContext,
-  request: MigrationRequest,
-  cluster = '',
-): Promise<string> {
-  const match = findClusterByName(request.spec, cluster);
-  return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
 }
 
 export async function loadRequestsWithFollowUps(slack: ListenerContext): Promise<ListedRequest[]> {

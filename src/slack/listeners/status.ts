@@ -9,18 +9,18 @@ import { createViewContext } from '../context.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { renderSelectAllButton } from '../form/view.ts';
 import { buildMessage, type MessageContent } from '../text/blocks.ts';
-import { SEVERITY_ICONS } from '../text/icons.ts';
 import { escapeText } from '../text/mrkdwn.ts';
 import { filterFollowUps } from '../text/view-context.ts';
 import {
   renderAmbiguousStatus,
   renderRequestControls,
   renderRequestStatus,
-  renderStatusOverview,
   renderUnknownName,
 } from '../views/commands/commands.ts';
-import { renderDecommissionReport } from '../views/commands/decommission.ts';
+import { renderDecommissionReport, renderMissingVerdict } from '../views/commands/decommission.ts';
 import { renderFollowUps } from '../views/commands/follow-ups.ts';
+import { renderStatusOverview } from '../views/commands/status-overview.ts';
+import { loadOverview } from './overview.ts';
 import {
   loadListedRequest,
   loadListedRequests,
@@ -31,15 +31,16 @@ import {
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
 export async function handleStatusCommand(slack: ListenerContext, query: string): Promise<MessageContent> {
   await recheckFollowUps(slack);
-  const openRequests = await slack.engine.loadOpenRequests();
-  if (query === '') return loadOverview(slack, openRequests);
+  if (query === '') return loadStatusOverview(slack);
+
   const ocp = findNamedOcp(slack, query);
-  if (ocp !== undefined)
+  if (ocp !== undefined) {
     return handleOcpStatusCommand(slack, ocp.name).catch((error: unknown) =>
-      buildMessage(
-        `${SEVERITY_ICONS.warning} ${escapeText(reportError(slack, 'status command', error), 800)}`,
-      ),
+      explainMissingVerdict(slack, ocp.name, error),
     );
+  }
+
+  const openRequests = await slack.engine.loadOpenRequests();
   const requestById = await loadRequestById(slack, query);
   const matches = requestById ? [requestById] : listRequestsFor(query, openRequests);
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
@@ -71,16 +72,9 @@ export async function handleActionCommand(slack: ListenerContext, query: string)
   return renderRequestControls(await loadListedRequests(slack, await slack.engine.loadOpenRequests()));
 }
 
-async function loadOverview(
-  slack: ListenerContext,
-  open: readonly MigrationRequest[],
-): Promise<MessageContent> {
-  const { engine } = slack;
-  const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
-  const [lastFinished] = await loadListedRequests(slack, ended);
-  const openRequests = await loadListedRequests(slack, open);
-  const requestsWithFollowUps = await loadRequestsWithFollowUps(slack);
-  return renderStatusOverview({ openRequests, requestsWithFollowUps }, lastFinished);
+async function loadStatusOverview(slack: ListenerContext): Promise<MessageContent> {
+  const [lastFinished] = await loadListedRequests(slack, await slack.engine.loadEndedRequests(1));
+  return renderStatusOverview(await loadOverview(slack), lastFinished);
 }
 
 /** Responds for a cluster that is in no open request, with its last request and its follow-ups. */
@@ -117,6 +111,17 @@ async function handleOcpStatusCommand(slack: ListenerContext, ocp: string): Prom
   const assessment = await slack.engine.assessOcp(ocp);
   const unsettledRequests = await loadListedRequests(slack, assessment.unsettledRequests);
   const report = { ...createViewContext(slack), ...assessment, unsettledRequests };
-  const button = report.eligibleCount === 0 ? undefined : renderSelectAllButton(ocp);
-  return renderDecommissionReport(report, button);
+  return renderDecommissionReport(report, renderSelectAllButton(ocp));
+}
+
+/** Says why an OCP could not be assessed, and still shows the requests from and to it. */
+async function explainMissingVerdict(
+  slack: ListenerContext,
+  ocp: string,
+  error: unknown,
+): Promise<MessageContent> {
+  const reason = escapeText(reportError(slack, 'status command', error), 800);
+  const active = await slack.engine.loadActiveRequests();
+  const requests = active.filter(({ spec }) => spec.source === ocp || spec.target === ocp);
+  return renderMissingVerdict(ocp, reason, await loadListedRequests(slack, requests));
 }

@@ -95,12 +95,12 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   // 3. Resolve the follow-ups, here for all requests at once
   const cardsWithBackups = [ordersCard, card];
   for (const requestCard of cardsWithBackups) await confirmFollowUps(ada, requestCard, 'backup-check');
-  await waitForResponse('/moveout status hz', (text) => text.includes('Backup & Recovery'));
+  await waitForResponse('/moveout status hz', (text) => text.includes('missing backups'));
   const backupActions = ['set-up-backups/sh/billing:1010'];
   const actionIds = await controls.listConsoleActions();
   expect(actionIds.filter((id) => id.startsWith('set-up-backups/'))).toEqual(backupActions);
   await controls.runConsoleActions(...backupActions);
-  await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
+  await waitForResponse('/moveout status', (text) => !text.includes('missing backups'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
   for (const requestCard of [firstCard, ordersCard, archiveCard, card]) {
     await confirmCredentialImport(ada, requestCard);

@@ -1,17 +1,10 @@
 /** The responses to the subcommands of `/moveout`. */
 
 import type { KnownBlock } from '@slack/types';
-import {
-  type ClusterSummary,
-  getClusterKey,
-  isMovedOut,
-  matchesClusterName,
-  type OcpListing,
-} from '../../../domain/cluster/cluster.ts';
+import { type ClusterSummary, getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
 import { findHeadlineProblem } from '../../../domain/status/request-status.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
-import { naturalCollator } from '../../../lib/text.ts';
 import {
   buildButton,
   buildButtonRow,
@@ -21,84 +14,21 @@ import {
   formatLink,
   type MessageContent,
 } from '../../text/blocks.ts';
-import { formatClusterPhase, formatFactLines, formatOcpConstant } from '../../text/facts.ts';
-import { formatUnreadableOcps } from '../../text/failures.ts';
+import { formatClusterPhase, formatFactLines } from '../../text/facts.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../text/icons.ts';
-import { formatClusters, formatCount } from '../../text/lists.ts';
+import { formatClusters } from '../../text/lists.ts';
 import { compact, escapeText, formatCode } from '../../text/mrkdwn.ts';
 import { formatTypoHint, SUBCOMMAND_HELP } from '../../text/usage.ts';
 import { renderCardButtons } from '../card/buttons.ts';
 import { renderCard } from '../card/card.ts';
-import { renderFollowUps } from './follow-ups.ts';
-import {
-  formatListEntry,
-  formatListLine,
-  type ListedRequest,
-  needsAttention,
-  sortByUrgency,
-} from './request-list.ts';
+import { formatListEntry, formatListLine, type ListedRequest, sortByUrgency } from './request-list.ts';
 
 /** Precedes every list while stored files cannot be read. */
 export const SKIPPED_RECORDS_WARNING = `${SEVERITY_ICONS.warning} *Requests and follow-ups may be missing below, even for an unmanaged cluster.* Moveout cannot read some of its own files. Ask whoever runs Moveout to run ${formatCode('moveout verify')} in a terminal and follow its advice.`;
 
 /** Renders a bold title and these entries, or nothing if there are none. */
-export function renderTitledList(title: string, entries: readonly string[]): KnownBlock[] {
+function renderTitledList(title: string, entries: readonly string[]): KnownBlock[] {
   return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks: 5 });
-}
-
-/** Renders the requests that need attention, the most urgent first. */
-function renderAttentionList(requests: readonly ListedRequest[]): KnownBlock[] {
-  const entries = sortByUrgency(requests.filter(needsAttention)).map(formatListEntry);
-  if (entries.length === 0) return [];
-  // A blank line separates the entries, because each has several lines.
-  return buildSections(
-    [
-      "*Needs attention* · Click a request's ID to get to its buttons.",
-      ...entries.map((entry) => `\n${entry}`),
-    ],
-    { maxBlocks: 10 },
-  );
-}
-
-/** What `/moveout status` and App Home show. */
-export interface OpenWork {
-  /** In App Home, the requests that the user can approve. They are not among `openRequests`. */
-  readonly approvable?: readonly ListedRequest[];
-  readonly openRequests: readonly ListedRequest[];
-  readonly requestsWithFollowUps: readonly ListedRequest[];
-}
-
-export const NOTHING_OPEN_MESSAGE = 'Moveout found no open requests or follow-ups.';
-
-/** Renders open requests and follow-ups, the most urgent first. Empty if there are none. */
-export function renderOpenWork({
-  approvable = [],
-  openRequests,
-  requestsWithFollowUps,
-}: OpenWork): KnownBlock[] {
-  const routine = openRequests.filter((request) => !needsAttention(request));
-  const running = routine.filter(({ status }) => status.phase === 'running');
-  const waiting = routine.filter(({ status }) => status.phase !== 'running');
-  return [
-    ...renderAttentionList(openRequests),
-    ...renderFollowUps(requestsWithFollowUps),
-    ...renderTitledList(
-      'Awaiting your approval',
-      approvable.map((request) => formatListLine(request)),
-    ),
-    ...renderTitledList('Running', running.map(formatListEntry)),
-    ...renderTitledList('Waiting', waiting.map(formatListEntry)),
-  ];
-}
-
-/** Renders `/moveout status`. `lastFinished` is shown only if nothing is open. */
-export function renderStatusOverview(work: OpenWork, lastFinished?: ListedRequest): MessageContent {
-  const blocks = renderOpenWork(work);
-  if (blocks.length > 0) return { text: 'Open requests and follow-ups', blocks };
-  return buildMessage(
-    NOTHING_OPEN_MESSAGE,
-    compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
-  );
 }
 
 /** Renders the response to a cluster name that several open requests match. */
@@ -171,55 +101,6 @@ export function renderUnknownName(explanation: string, similar: readonly Cluster
     .map(getClusterKey)
     .map((key, index) => buildButton(`Status of ${key}`, `${SHOW_STATUS_ACTION_ID}.${index}`, key));
   return { text: explanation, blocks: [buildSection(explanation), ...buildButtonRow(buttons)] };
-}
-
-/** Renders `/moveout history` from one line per request. */
-export function renderHistory(lines: readonly string[]): MessageContent {
-  if (lines.length === 0) return buildMessage('Moveout found no finished requests.');
-  return buildMessage('*Recently finished requests*', [
-    ...lines,
-    "For a request's summary, run `/moveout history` with its ID.",
-  ]);
-}
-
-/** Renders each OCP's clusters that match `query`, problems first. Empty if there is nothing to show. */
-export function renderClusterListings(listings: readonly OcpListing[], query: string): KnownBlock[] {
-  const lines = listings.flatMap((listing) => formatListing(listing, query.toLowerCase()));
-  return buildSections([...formatUnreadableOcps(listings), ...lines], { maxBlocks: 20 });
-}
-
-function formatListing(listing: OcpListing, query: string): string[] {
-  if ('unreadable' in listing) return [];
-  const matches = (cluster: ClusterSummary) =>
-    !isMovedOut(cluster) && `${cluster.ocp} ${getClusterKey(cluster)}`.toLowerCase().includes(query);
-  const rank = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
-  const lines = listing.clusters
-    .filter(matches)
-    .sort((a, b) => rank(a) - rank(b) || naturalCollator.compare(a.name, b.name))
-    .map(formatClusterLine);
-  return lines.length === 0
-    ? []
-    : [`*OCP ${listing.ocp}* · ${formatCount(lines.length, 'cluster')}`, ...lines];
-}
-
-/** Most clusters are running primaries, so only the exceptions are labeled. */
-function formatClusterLine(cluster: ClusterSummary): string {
-  const name = formatCode(getClusterKey(cluster));
-  return compact([
-    cluster.status === 'RUNNING'
-      ? name
-      : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpConstant(cluster.status)}`,
-    cluster.type !== 'PRIMARY' && formatOcpConstant(cluster.type),
-  ]).join(' · ');
-}
-
-/** Renders `/moveout list` from the blocks of the open follow-ups and of {@link renderClusterListings}. */
-export function renderClusterList(
-  followUps: readonly KnownBlock[],
-  listings: readonly KnownBlock[],
-): MessageContent {
-  const clusters = listings.length > 0 ? listings : [buildSection('No OCP lists any clusters.')];
-  return { text: 'Clusters by OCP', blocks: [...followUps, ...clusters] };
 }
 
 /**

@@ -32,16 +32,24 @@ export interface ListedRequest extends RequestView {
  * @param clusterKey If this cluster's migration has ended, the line is about that cluster alone.
  */
 export function formatListLine(request: ListedRequest, clusterKey?: string): string {
-  const { status, spec, cardLink } = request;
+  const { headline, byline } = describeRequest(request, clusterKey);
+  return [headline, byline, formatLink(request.cardLink, request.status.id)].join(' · ');
+}
+
+/** Returns the parts of {@link formatListLine}. The byline says when the request ended, and who made it. */
+export function describeRequest(
+  request: RequestView,
+  clusterKey?: string,
+): { readonly headline: string; readonly byline: string } {
+  const { status, spec } = request;
   const cluster = status.clusters.find(({ key }) => key === clusterKey);
   const result = cluster && formatClusterResult(cluster, status);
   const endedAt = (result === undefined ? undefined : cluster?.endedAt) ?? status.endedAt;
-  return compact([
-    result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`,
+  const byline = compact([
     endedAt !== undefined && formatTime(endedAt, request),
     `Requested by ${formatMention(spec.requester)}`,
-    formatLink(cardLink, status.id),
   ]).join(' · ');
+  return { headline: result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`, byline };
 }
 
 /** Returns `undefined` if the cluster's migration has not ended. */
@@ -102,9 +110,4 @@ function formatProgress({ status }: RequestView): string[] {
 /** Sorts requests by severity, the most urgent first, and otherwise keeps their order. */
 export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[] {
   return sortBy(requests, ({ status }) => SEVERITY_RANK[status.severity]);
-}
-
-/** Whether a request has a problem, or waits for an operator who did not pause it. */
-export function needsAttention({ status }: RequestView): boolean {
-  return status.severity !== 'none' || status.attentionSince !== undefined;
 }

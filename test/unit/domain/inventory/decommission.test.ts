@@ -18,7 +18,7 @@ const EMPTY = {
   unsettledRequests: [],
   strayClusters: [],
   hasSkippedRecords: false,
-  eligibleCount: 0,
+  eligibleKeys: [],
   remaining: listRemainingResources([], NO_RESOURCES),
 };
 

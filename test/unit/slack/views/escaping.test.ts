@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
+import { renderHistory } from '../../../../src/slack/views/commands/history.ts';
 import { formatListEntry } from '../../../../src/slack/views/commands/request-list.ts';
+import { renderStatusOverview } from '../../../../src/slack/views/commands/status-overview.ts';
 import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
@@ -17,14 +19,19 @@ it('lets no text from a user or an OCP mention anyone', () => {
       ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
       now: original.now,
     };
+    const overview = { progress: [], listings: [], requests: [view] };
     const contents = [
       [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
         render(view),
       ),
+      renderStatusOverview(overview),
+      renderHistory(overview, [view]),
       original.status.actions.map(({ kind }) => renderConfirmation(kind, view)),
     ];
     // Slack does not parse the labels of buttons.
-    const json = JSON.stringify(contents, (_, value) => (value?.type === 'actions' ? undefined : value));
+    const json = JSON.stringify(contents, (_, value) =>
+      ['actions', 'button'].includes(value?.type) ? undefined : value,
+    );
     expect(json.match(/<!here>.{20}|"verbatim":false/), title).toBeNull();
   }
 });

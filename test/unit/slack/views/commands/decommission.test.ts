@@ -7,11 +7,10 @@ import type { MigrationRequest } from '../../../../../src/domain/request/request
 import type { EngineContext } from '../../../../../src/engine/context.ts';
 import { assessOcp } from '../../../../../src/engine/follow-up/ocp-assessment.ts';
 import type { OcpClient } from '../../../../../src/ports/ocp-client.ts';
+import { renderSelectAllButton } from '../../../../../src/slack/form/view.ts';
 import { PHASE_ICONS } from '../../../../../src/slack/text/icons.ts';
-import {
-  type DecommissionReport,
-  renderDecommissionReport,
-} from '../../../../../src/slack/views/commands/decommission.ts';
+import { renderDecommissionReport } from '../../../../../src/slack/views/commands/decommission.ts';
+import type { DecommissionReport } from '../../../../../src/slack/views/commands/remaining-entries.ts';
 import { ORDERS_CLUSTER } from '../../../../fixtures/clusters.ts';
 import { buildRequest } from '../../../../fixtures/requests.ts';
 import { buildFixture } from '../../../../gallery/requests.ts';
@@ -110,7 +109,9 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
 ])('reports whether an OCP can be decommissioned with %s', async (_, scenario, verdict, isSafe) => {
   const report = await loadReport(scenario);
   expect(report.verdict).toBe(verdict);
-  expect(renderDecommissionReport(report).text.startsWith(PHASE_ICONS.completed)).toBe(isSafe);
+  expect(
+    renderDecommissionReport(report, renderSelectAllButton('hz')).text.startsWith(PHASE_ICONS.completed),
+  ).toBe(isSafe);
 });
 
 it.each<[string, OcpScenario]>([
@@ -122,7 +123,9 @@ it.each<[string, OcpScenario]>([
   expect(report.remaining.idleHosts).toMatchObject([
     { name: 'payments-a1', of: { name: 'payments', obClusterId: 1001 } },
   ]);
-  expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/payments-a1\W+payments:1001/);
+  expect(JSON.stringify(renderDecommissionReport(report, renderSelectAllButton('hz')).blocks)).toMatch(
+    /payments-a1\W+payments:1001/,
+  );
 });
 
 it.each([

@@ -1,0 +1,93 @@
+/** The follow-ups in overviews. Their instructions are in the request's thread. */
+
+import type { FollowUpKind } from '../../../domain/events/follow-up-ref.ts';
+import { type FollowUp, includesFollowUp } from '../../../domain/follow-up/follow-up.ts';
+import { listAffectedProxies, omitAwaitedMoveOuts } from '../../../domain/status/proxy-status.ts';
+import {
+  listAffectedClusters,
+  listPlacementFollowUps,
+  type RequestStatus,
+} from '../../../domain/status/status.ts';
+import { groupBy } from '../../../lib/grouping.ts';
+import { getFollowUpIcon } from '../../text/follow-ups.ts';
+import { formatFollowUpState, formatHeadlineNames } from '../../text/headline.ts';
+import { selectPlural } from '../../text/lists.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import { formatRetention, RESTART_RULE } from '../../text/proxies.ts';
+import { renderCloseButton } from './follow-ups.ts';
+import type { OverviewEntry } from './overview.ts';
+import type { ListedRequest } from './request-list.ts';
+
+type SameKindFollowUps = readonly [FollowUp, ...FollowUp[]];
+
+/** The tasks that are safe to start without further instructions. For any other kind, an entry only says what is wrong. */
+const TASKS: Partial<Record<FollowUpKind, string>> = {
+  'backups-off': 'Turn on the missing backups of',
+  'first-backup': 'Start the first backup of',
+  'credential-import': 'Import the credentials of',
+  'backup-check': 'Check the backups of',
+};
+
+/** The kinds whose OBProxy is, or may be, between its move-out and its takeover. */
+const PROXY_OUT_KINDS: readonly FollowUpKind[] = [
+  'obproxy-unmanaged',
+  'obproxy-takeover',
+  'obproxy-out',
+  'obproxy-mismatch',
+];
+
+/** Groups by kind the follow-ups that page, or whose cluster or OBProxy is not safely in one OCP. */
+export function groupUrgentFollowUps(status: RequestStatus): SameKindFollowUps[] {
+  const urgent = status.followUps.filter((followUp) => isUrgent(followUp, status));
+  return groupBy(urgent, ({ kind }) => kind);
+}
+
+function isUrgent(followUp: FollowUp, status: RequestStatus): boolean {
+  return (
+    PROXY_OUT_KINDS.includes(followUp.kind) ||
+    includesFollowUp(status.unapprovedResults, followUp) ||
+    includesFollowUp(listPlacementFollowUps(status), followUp)
+  );
+}
+
+/** Builds the entry of urgent follow-ups. It has no button, because they need a fix and not a confirmation. */
+export function buildUrgentEntry(followUps: SameKindFollowUps, request: ListedRequest): OverviewEntry {
+  const line = formatFollowUpLine(followUps, request.status);
+  if (!PROXY_OUT_KINDS.includes(followUps[0].kind)) return { line, request };
+
+  const details = compact([
+    `*Do not restart ${selectPlural(followUps.length, 'it', 'them')}* before the takeover, or applications lose the database.`,
+    formatRetention(listAffectedProxies(request.status, followUps), request),
+  ]);
+  return { line, request, details, fallbackWarning: RESTART_RULE };
+}
+
+/** Builds one entry for a request's other follow-ups, with a line for each kind; `undefined` if it has none. */
+export function buildChoreEntry(request: ListedRequest): OverviewEntry | undefined {
+  const { status } = request;
+  const chores = omitAwaitedMoveOuts(status).filter((followUp) => !isUrgent(followUp, status));
+  const [line, ...otherLines] = groupBy(chores, ({ kind }) => kind).map((group) =>
+    formatFollowUpLine(group, status),
+  );
+  if (line === undefined) return undefined;
+
+  const details = compact([
+    ...otherLines,
+    formatRetention(listAffectedProxies(status, chores), request),
+    chores.some(({ kind }) => kind === 'obproxy-requested') && RESTART_RULE,
+  ]);
+
+  // The button offers every follow-up of the request, so it appears only if the entry names them all.
+  const button = chores.length === status.followUps.length ? renderCloseButton(status) : undefined;
+  return { line, request, details, button };
+}
+
+function formatFollowUpLine(followUps: SameKindFollowUps, status: RequestStatus): string {
+  const icon = getFollowUpIcon(status, followUps) ?? '☐';
+  const task = TASKS[followUps[0].kind];
+  if (task !== undefined)
+    return `${icon} ${task} ${formatHeadlineNames(listAffectedClusters(status, followUps))}`;
+
+  const state = formatFollowUpState(followUps[0], { ...status, followUps });
+  return `${icon} ${state.charAt(0).toUpperCase()}${state.slice(1)}`;
+}

@@ -1,0 +1,172 @@
+/** Sorts the open requests and follow-ups into the groups of an overview. */
+
+import type { Button, KnownBlock } from '@slack/types';
+import type { ActionKind } from '../../../domain/events/events.ts';
+import { listProblemActions } from '../../../domain/status/advice.ts';
+import {
+  findHeadlineProblem,
+  getFollowUpSeverity,
+  SEVERITY_RANK,
+} from '../../../domain/status/request-status.ts';
+import type { RequestStatus, Severity } from '../../../domain/status/status.ts';
+import { sortBy } from '../../../lib/sorting.ts';
+import { encodeButtonValue, toCardActionId } from '../../ids.ts';
+import { formatActionLabel } from '../../text/actions.ts';
+import { buildButton, buildSection } from '../../text/blocks.ts';
+import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
+import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
+import { formatCount, selectPlural } from '../../text/lists.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import { formatProgressCount } from '../../text/progress-line.ts';
+import { RESTART_RULE } from '../../text/proxies.ts';
+import { buildChoreEntry, buildUrgentEntry, groupUrgentFollowUps } from './follow-up-entries.ts';
+import { type GroupLimit, type OverviewEntry, renderGroup } from './overview.ts';
+import type { ListedRequest } from './request-list.ts';
+
+interface AttentionEntry extends OverviewEntry {
+  readonly severity: Severity;
+}
+
+/** The entries of the open requests and follow-ups, by group. */
+export interface OpenWork {
+  /** The most urgent comes first. */
+  readonly attention: readonly AttentionEntry[];
+  readonly underWay: readonly OverviewEntry[];
+  readonly followUps: readonly OverviewEntry[];
+}
+
+const ATTENTION_LIMIT: GroupLimit = { entries: 8, characters: 2_200 };
+const ROUTINE_LIMIT: GroupLimit = { entries: 5, characters: 1_200 };
+const OVERFLOW_HINT = 'Run `/moveout status` with an ID to see that request.';
+
+/**
+ * Builds the entries of these requests.
+ *
+ * @param approvableIds If given, only these requests need the reader's attention for their approval.
+ */
+export function collectOpenWork(
+  requests: readonly ListedRequest[],
+  approvableIds?: readonly string[],
+): OpenWork {
+  const open = requests.filter(({ status }) => status.endedAt === undefined);
+  const troubled = open.filter(({ status }) => status.problems.length > 0);
+  const calm = open.filter((request) => !troubled.includes(request));
+
+  const awaitsReader = ({ status }: ListedRequest) =>
+    status.phase === 'awaiting-approval' && (approvableIds?.includes(status.id) ?? true);
+  const waiting = [
+    ...calm.filter(({ status }) => status.proxyWait !== undefined),
+    ...calm.filter(awaitsReader),
+    ...calm.filter(({ status }) => status.phase === 'paused'),
+  ];
+  const attention = [
+    ...troubled.map(buildRequestEntry),
+    ...requests.flatMap(listUrgentEntries),
+    ...waiting.map(buildRequestEntry),
+  ];
+
+  const others = calm.filter((request) => !waiting.includes(request));
+  const runningFirst = sortBy(others, ({ status }) => (status.phase === 'running' ? 0 : 1));
+  const worstFirst = sortBy(requests, ({ status }) => SEVERITY_RANK[getFollowUpSeverity(status)]);
+  return {
+    attention: sortBy(attention, ({ severity }) => SEVERITY_RANK[severity]),
+    underWay: runningFirst.map(buildProgressEntry),
+    followUps: compact(worstFirst.map(buildChoreEntry)),
+  };
+}
+
+/** Renders what needs attention. The default limit is that of a message. */
+export function renderAttention({ attention }: OpenWork, limit = ATTENTION_LIMIT): KnownBlock[] {
+  return renderGroup({
+    title: 'Needs attention',
+    hint: "Click a request's ID first, to see what to do.",
+    entries: attention,
+    limit,
+    overflowHint: OVERFLOW_HINT,
+  });
+}
+
+/** Renders the requests that need no one, and the follow-ups that can wait. The default limit is that of a message. */
+export function renderRoutineWork({ underWay, followUps }: OpenWork, limit = ROUTINE_LIMIT): KnownBlock[] {
+  return [
+    ...renderGroup({ title: 'Running or waiting', entries: underWay, limit, overflowHint: OVERFLOW_HINT }),
+    ...renderGroup({ title: 'Follow-ups', entries: followUps, limit, overflowHint: OVERFLOW_HINT }),
+  ];
+}
+
+/** Renders one line that counts the requests that need attention, for a view that does not list them. */
+export function renderAttentionCount(requests: readonly ListedRequest[]): KnownBlock[] {
+  const { attention } = collectOpenWork(requests);
+  const [worst] = attention;
+  if (worst === undefined) return [];
+
+  const count = new Set(attention.map(({ request }) => request)).size;
+  const icon = worst.severity === 'none' ? '' : `${SEVERITY_ICONS[worst.severity]} `;
+  const subject = `${formatCount(count, 'request')} ${selectPlural(count, 'needs', 'need')}`;
+  return [buildSection(`${icon}*${subject} attention.* Run \`/moveout status\`.`)];
+}
+
+function listUrgentEntries(request: ListedRequest): AttentionEntry[] {
+  return groupUrgentFollowUps(request.status).map((followUps) => ({
+    ...buildUrgentEntry(followUps, request),
+    severity: getFollowUpSeverity({ ...request.status, followUps }),
+  }));
+}
+
+function buildRequestEntry(request: ListedRequest): AttentionEntry {
+  const { status } = request;
+  const warning = status.proxyWait === undefined ? undefined : RESTART_RULE;
+  return {
+    line: `${getStatusIcon(status)} ${formatHeadline(request)}`,
+    details: compact([formatOtherProblems(status), warning]),
+    request,
+    button: renderActionButton(status),
+    fallbackWarning: warning,
+    severity: status.severity,
+  };
+}
+
+/** Names the clusters with a problem that the headline does not mention; `undefined` if there are none. */
+function formatOtherProblems(status: RequestStatus): string | undefined {
+  const shownIndex = findHeadlineProblem(status)?.migrationIndex;
+  const indexes = status.problems
+    .map(({ migrationIndex }) => migrationIndex)
+    .filter((index) => index !== shownIndex);
+  const clusters = status.clusters.filter(({ migrationIndex }) => indexes.includes(migrationIndex));
+  if (clusters.length === 0) return undefined;
+
+  return `There is ${shownIndex === undefined ? 'a' : 'also a'} problem with the migration of ${formatHeadlineNames(clusters)}.`;
+}
+
+function buildProgressEntry(request: ListedRequest): OverviewEntry {
+  const { status } = request;
+  const entry = buildRequestEntry(request);
+  if (status.startedAt === undefined || status.progress.total === 1) return entry;
+  return { ...entry, line: `${entry.line} · ${formatProgressCount(status)}` };
+}
+
+function renderActionButton(status: RequestStatus): Button | undefined {
+  const action = findHeadlineAction(status);
+  const offer = status.actions.find(({ kind }) => kind === action);
+  if (offer === undefined) return undefined;
+
+  const value = encodeButtonValue({ action: offer.kind, id: status.id, versionToken: offer.versionToken });
+  return buildButton(formatActionLabel(offer.kind, status), toCardActionId(offer.kind), value);
+}
+
+/** Finds the recommended action, if it concerns what the request's headline names and nothing else. */
+function findHeadlineAction(status: RequestStatus): ActionKind | undefined {
+  const { recommendedAction, problems, pauses, severity } = status;
+  const problem = findHeadlineProblem(status);
+  if (problem === undefined) {
+    // Any other pause asks for checks, which only the card lists.
+    const isPlainPause = severity === 'none' && pauses.every(({ reason }) => reason === 'operator');
+    return isPlainPause && recommendedAction === 'resume' ? 'resume' : undefined;
+  }
+
+  // One click retries all blocked migrations, but the headline names only one of them.
+  const blockedCount = problems.filter(({ state }) => state === 'blocked').length;
+  if (recommendedAction === 'retry-blocked' && blockedCount > 1) return undefined;
+
+  return listProblemActions(problem, status).find((kind) => kind === recommendedAction);
+}

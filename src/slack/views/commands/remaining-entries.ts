@@ -1,0 +1,127 @@
+/** The entries that say what is left in an OCP. */
+
+import type { Button } from '@slack/types';
+import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
+import type { DecommissionAssessment } from '../../../domain/inventory/decommission.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../../domain/inventory/selection.ts';
+import { formatLink } from '../../text/blocks.ts';
+import { formatOcpLink } from '../../text/links.ts';
+import { formatCount, formatNames, formatProxies, joinItems, selectPlural } from '../../text/lists.ts';
+import { compact } from '../../text/mrkdwn.ts';
+import { METADATA_PROXY_ADVICE } from '../../text/next-step.ts';
+import type { ViewContext } from '../../text/view-context.ts';
+import { findPendingRequest } from './cluster-list.ts';
+import type { OverviewEntry } from './overview.ts';
+import type { ListedRequest } from './request-list.ts';
+
+/** An assessment, with what is needed to render it. */
+export interface DecommissionReport extends Omit<DecommissionAssessment, 'unsettledRequests'>, ViewContext {
+  readonly unsettledRequests: readonly ListedRequest[];
+}
+
+const MAX_NAMES = 3;
+
+/**
+ * Lists what is left in an OCP, in the order in which it must move.
+ *
+ * @param selectAllButton Opens the picker with the eligible clusters. It is given a label that counts them.
+ */
+export function listRemainingEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
+  const suspected = report.remaining.clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
+  const entries: OverviewEntry[] = [
+    ...formatPreparations(report).map((line) => ({ line })),
+    ...listClusterEntries(report, selectAllButton),
+    ...formatProxySteps(report, suspected).map((line) => ({ line })),
+  ];
+  if (suspected.length > 0) {
+    entries.push({
+      line: `${formatNames(suspected, MAX_NAMES)} may store OCP ${report.ocp}'s own data, and ${selectPlural(suspected.length, 'is', 'are')} not counted. Leave the cluster that does, and migrate any other.`,
+    });
+  }
+  return entries;
+}
+
+/** Separates the clusters that are in a request, those that can be requested, and the rest. */
+function listClusterEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
+  const { ocp, remaining, eligibleKeys, unsettledRequests } = report;
+  const requestLinks: string[] = [];
+  const unreadyKeys: string[] = [];
+  for (const cluster of remaining.clusters) {
+    const key = getClusterKey(cluster);
+    if (looksLikeMetadataCluster(cluster) || eligibleKeys.includes(key)) continue;
+
+    const request = findPendingRequest(cluster, unsettledRequests);
+    if (request === undefined) {
+      unreadyKeys.push(key);
+    } else {
+      requestLinks.push(formatLink(request.cardLink, request.status.id));
+    }
+  }
+
+  const entries: OverviewEntry[] = [];
+  if (requestLinks.length > 0) {
+    entries.push({
+      line: `${formatSubject(requestLinks.length)} in ${joinItems([...new Set(requestLinks)], MAX_NAMES)}.`,
+    });
+  }
+  if (eligibleKeys.length > 0) {
+    entries.push({
+      line: `${formatSubject(eligibleKeys.length)} in no request yet: ${formatNames(eligibleKeys, MAX_NAMES)}.`,
+      button: {
+        ...selectAllButton,
+        text: { type: 'plain_text', text: formatMigrateLabel(eligibleKeys.length) },
+      },
+    });
+  }
+  if (unreadyKeys.length > 0) {
+    entries.push({
+      line: `${formatSubject(unreadyKeys.length)} not ready for a request: ${formatNames(unreadyKeys, MAX_NAMES)}. Check the follow-ups, and the status in \`/moveout list ${ocp}\`.`,
+    });
+  }
+  return entries;
+}
+
+function formatSubject(clusterCount: number): string {
+  return `${formatCount(clusterCount, 'cluster')} ${selectPlural(clusterCount, 'is', 'are')}`;
+}
+
+function formatMigrateLabel(clusterCount: number): string {
+  if (clusterCount > MAX_CLUSTERS_PER_REQUEST) return `Migrate up to ${MAX_CLUSTERS_PER_REQUEST} Clusters`;
+  return `Migrate ${formatCount(clusterCount, 'Cluster')}`;
+}
+
+/** Formats the steps that come before the migration of the clusters. */
+function formatPreparations(report: DecommissionReport): string[] {
+  const { hidden, arbitration } = report.remaining;
+  const link = formatOcpLink(report.ocp, report);
+  return compact([
+    hidden.length > 0 &&
+      `Check ${formatNames(hidden)} under Hosts in ${link}. Moveout's OCP user cannot see everything that runs on those hosts.`,
+    report.isArbitrationUnknown &&
+      `Check under Arbitration Service in ${link}, which Moveout could not read. Move any service there before the clusters that use it.`,
+    arbitration.length > 0 &&
+      `Under Arbitration Service in ${link}, move ${formatNames(arbitration)} to the new OCP before the clusters that use ${selectPlural(arbitration.length, 'it', 'them')}.`,
+  ]);
+}
+
+/** Formats the steps for the remaining OBProxies. `suspected` has the keys of the suspected metadata clusters. */
+function formatProxySteps({ ocp, remaining }: DecommissionReport, suspected: readonly string[]): string[] {
+  const keys = remaining.clusters.map(getClusterKey);
+  const ofMetadata = remaining.proxies.filter(({ serves }) => serves.some((key) => suspected.includes(key)));
+  const others = remaining.proxies.filter((proxy) => !ofMetadata.includes(proxy));
+  const unknown = others.filter(({ areLinksUnknown }) => areLinksUnknown);
+  const inUse = others.filter(({ serves }) => serves.some((key) => keys.includes(key)));
+  const ready = others.filter((proxy) => !unknown.includes(proxy) && !inUse.includes(proxy));
+
+  return compact([
+    inUse.length > 0 &&
+      `Move ${formatProxies(inUse, MAX_NAMES)} only when Moveout asks for it. Request the migration of the linked clusters first.`,
+    unknown.length > 0 &&
+      `Look up the clusters of ${formatProxies(unknown, MAX_NAMES)} under OBProxy, because OCP ${ocp} did not report them. Request their migration before you move an OBProxy.`,
+    ready.length > 0 &&
+      `Move ${formatProxies(ready, MAX_NAMES)} to the new OCP in a quiet hour, because the takeover can interrupt connections. No linked cluster is left in OCP ${ocp}. *Do not restart an OBProxy between its move-out and its takeover.*`,
+    ofMetadata.length > 0 &&
+      `OCP ${ocp} may reach its own data through ${formatProxies(ofMetadata, MAX_NAMES)}. ${METADATA_PROXY_ADVICE}`,
+  ]);
+}
