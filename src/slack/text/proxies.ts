@@ -169,7 +169,7 @@ export function formatMovedOutProxies(proxies: Proxies, view: RequestView): stri
 }
 
 /** Says why Moveout may have missed a takeover; `undefined` if it cannot have. */
-function formatTakeoverDoubt(proxies: Proxies): string | undefined {
+export function formatTakeoverDoubt(proxies: Proxies): string | undefined {
   const doubtful = proxies.filter(mayHaveUnseenTakeover);
   if (doubtful.length === 0) return undefined;
 

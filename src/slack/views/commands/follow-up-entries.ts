@@ -13,6 +13,7 @@ import { getFollowUpIcon } from '../../text/follow-ups.ts';
 import { formatFollowUpState, formatHeadlineNames } from '../../text/headline.ts';
 import { selectPlural } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
+import { DELETE_WARNING } from '../../text/next-step.ts';
 import { formatRetention, RESTART_RULE } from '../../text/proxies.ts';
 import { renderCloseButton } from './follow-ups.ts';
 import type { OverviewEntry } from './overview.ts';
@@ -53,7 +54,11 @@ function isUrgent(followUp: FollowUp, status: RequestStatus): boolean {
 /** Builds the entry of urgent follow-ups. It has no button, because they need a fix and not a confirmation. */
 export function buildUrgentEntry(followUps: SameKindFollowUps, request: ListedRequest): OverviewEntry {
   const line = formatFollowUpLine(followUps, request.status);
-  if (!PROXY_OUT_KINDS.includes(followUps[0].kind)) return { line, request };
+  const [{ kind }] = followUps;
+  if (kind === 'unmanaged' || kind === 'managed-twice') {
+    return { line, request, details: [DELETE_WARNING], fallbackWarning: DELETE_WARNING };
+  }
+  if (!PROXY_OUT_KINDS.includes(kind)) return { line, request };
 
   const details = compact([
     `*Do not restart ${selectPlural(followUps.length, 'it', 'them')}* before the takeover, or applications lose the database.`,
