@@ -286,11 +286,16 @@ function deriveSeverity(
   if (getFollowUpSeverity(status) === 'critical') return 'critical';
   const mainProblem = findMainProblem(status);
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
+
+  // An OBProxy that follows its clusters is meant to stay in the source until the request has ended.
+  const dueFollowUps = followUps.filter(
+    ({ kind }) => endedAt !== undefined || kind !== 'obproxy-left-behind',
+  );
   const hasWarning =
     problems.length > 0 ||
     listUrgentFollowUps(status).length > 0 ||
     phase === 'incomplete' ||
-    ((phase === 'paused' || endedAt !== undefined) && !followUps.every(isRoutine));
+    ((phase === 'paused' || endedAt !== undefined) && !dueFollowUps.every(isRoutine));
   return hasWarning ? 'warning' : 'none';
 }
 

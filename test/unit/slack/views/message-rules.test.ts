@@ -1,5 +1,6 @@
 /** The rules that hold for the messages of every request, whatever their wording. */
 import { expect, it } from 'vitest';
+import type { Severity } from '../../../../src/domain/status/status.ts';
 import { formatFollowUpGroup, groupFollowUps } from '../../../../src/slack/text/follow-ups.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
@@ -66,4 +67,11 @@ it.each([
   });
 
   expect(faulty.map(({ title }) => title)).toEqual([]);
+});
+
+it.each<{ name: FixtureName; severity: Severity }>([
+  { name: 'canary-with-obproxy', severity: 'none' },
+  { name: 'follow-up-obproxy-left-behind', severity: 'warning' },
+])('warns about an OBProxy in the source only after the request has ended: $name', ({ name, severity }) => {
+  expect(buildFixture(name).view.status.severity).toBe(severity);
 });
