@@ -1,7 +1,13 @@
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ProxySpec } from '../../domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../domain/events/events.ts';
-import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { listProxiesMovingFirst } from '../../domain/preflight/proxy-plan.ts';
+import {
+  type ClusterStatus,
+  listClustersInPhase,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from './dates.ts';
 import { SEVERITY_ICONS } from './icons.ts';
@@ -105,6 +111,24 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
   return target === undefined
     ? `${database} Monitoring stops until a takeover in another OCP. Backups stay off until someone sets them up again.`
     : `${database} Monitoring and backups pause until the takeover.`;
+}
+
+/**
+ * Says when the next migration starts, and names the OBProxies that must move out before it can.
+ *
+ * @param usual The text if there is no such OBProxy.
+ * @param earliest The earliest start if there is one, worded so that the condition can follow it.
+ */
+export function formatStart({ status }: RequestView, usual: string, earliest = usual): string {
+  const [next] = listClustersInPhase(status, 'queued');
+  const keys = listMigrationClusters(status, next?.migrationIndex).map(({ key }) => key);
+  const inSource = status.proxies.filter(({ check }) => check?.isInSource !== false);
+  const awaited = listProxiesMovingFirst(inSource).filter(({ requestedClusters }) =>
+    requestedClusters.some((key) => keys.includes(key)),
+  );
+  if (awaited.length === 0) return usual;
+
+  return `${earliest}, once Moveout has asked for the move-out of ${formatProxies(awaited)} and someone has done it`;
 }
 
 /** Formats the estimate. The end is given only if breaks postpone it, because two rounded values could disagree. */

@@ -37,6 +37,7 @@ import {
   formatManagement,
   formatPerCluster,
   formatProxyPlan,
+  formatStart,
 } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import {
@@ -180,13 +181,17 @@ function listFacts(clusters: readonly ClusterStatus[], unmanagedText?: string): 
 function describeApproval(view: RequestView): CardBody {
   const { spec, status } = view;
   const warnings = formatWarnings(view);
+  const start =
+    status.startsAt === undefined
+      ? formatStart(view, 'As soon as approved', 'After the approval')
+      : formatStart(view, formatTime(status.startsAt, view));
   return {
     subtitle: `> ${escapeText(spec.reason, MAX_REASON_LENGTH)}`,
     // A phone stacks fields and gives each label its own line, so these facts are lines.
     lines: [
       warnings.length === 0 ? '✓ The checks have passed.' : '✓ The checks have passed, with warnings.',
       `*Requested by:* ${formatMention(spec.requester)}`,
-      `*Starts:* ${status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)}`,
+      `*Starts:* ${start}`,
       status.clusters.length > 1 && formatMigrationOrder(view),
       `*Impact:* ${formatImpact(spec)}`,
       formatHostCounts(spec),

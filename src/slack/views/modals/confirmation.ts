@@ -18,7 +18,7 @@ import { formatButtonReference, formatRetriedStep } from '../../text/actions.ts'
 import { formatBackupForecast } from '../../text/backups.ts';
 import { buildCheckbox, buildSections, buildTextInput } from '../../text/blocks.ts';
 import { formatTime } from '../../text/dates.ts';
-import { formatExpectedDuration, formatImpact, formatProxyPlan } from '../../text/facts.ts';
+import { formatExpectedDuration, formatImpact, formatProxyPlan, formatStart } from '../../text/facts.ts';
 import { formatSkippedClusters, formatWarnings } from '../../text/findings.ts';
 import { formatBackupScope } from '../../text/follow-up-names.ts';
 import { formatChecklistLines, formatFollowUpParagraph } from '../../text/follow-ups.ts';
@@ -149,11 +149,11 @@ function describeApproval(view: RequestView): TextParts {
   const missingAfterThis = (status.approval?.missing ?? 1) - 1;
   const immediateStart =
     missingAfterThis > 0
-      ? `After ${formatCount(missingAfterThis, 'more approval')}`
-      : 'As soon as you approve';
+      ? formatStart(view, `After ${formatCount(missingAfterThis, 'more approval')}`)
+      : formatStart(view, 'As soon as you approve', 'After your approval');
   const hostCount = spec.migrations.flat().flatMap(({ hostsToDelete }) => hostsToDelete).length;
   const facts = compact([
-    `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
+    `*Starts:* ${status.startsAt === undefined ? immediateStart : formatStart(view, formatTime(status.startsAt, view))}`,
     formatExpectedDuration(view),
     `*Impact:* ${formatImpact(spec)}`,
     formatProxyPlan(spec),
@@ -180,7 +180,9 @@ function describeResume(view: RequestView): TextParts {
   const queued = listClustersInPhase(status, 'queued');
   const blocked = listClustersInPhase(status, 'blocked');
   const start =
-    status.startsAt === undefined ? 'starts now' : `is scheduled for ${formatTime(status.startsAt, view)}`;
+    status.startsAt === undefined
+      ? formatStart(view, 'starts now', 'starts later')
+      : `is scheduled for ${formatTime(status.startsAt, view)}`;
   return [
     status.pause?.reason === 'downtime' &&
       `⚠️ Moveout may have missed a cancellation. Read the thread or ask ${formatMention(spec.requester)} before you resume.`,
