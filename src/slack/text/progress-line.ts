@@ -67,6 +67,9 @@ function formatTonight({ status: { estimate }, now }: RequestView, activeCount: 
 
 /** A request that waits for a user has no ETA. */
 function formatEta(view: RequestView): string | undefined {
+  // The demo takes seconds, which is less than the smallest step of an estimate.
+  if (view.isDemo) return undefined;
+
   const { estimate, phase } = view.status;
   if (estimate === undefined || estimate.isGuess || (phase !== 'running' && phase !== 'scheduled'))
     return undefined;

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { appendDemoNote } from '../../../../src/slack/text/demo-notes.ts';
 import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
 import { formatWarnings } from '../../../../src/slack/text/findings.ts';
+import { formatProgressLine } from '../../../../src/slack/text/progress-line.ts';
 import type { RequestView } from '../../../../src/slack/text/view-context.ts';
 import { buildFixture } from '../../../gallery/requests.ts';
 
@@ -30,4 +31,11 @@ it.each([
   { kind: 'backups-off', isDemo: true, hasNote: false },
 ] as const)('adds a note to $kind if isDemo is $isDemo: $hasNote', ({ kind, isDemo, hasNote }) => {
   expect(appendDemoNote('Do it.', kind, { ...view, isDemo }) !== 'Do it.').toBe(hasNote);
+});
+
+it('shows an ETA only outside the demo', () => {
+  const running = buildFixture('running', 'batch').view;
+
+  expect(formatProgressLine(running)).toContain('ETA');
+  expect(formatProgressLine({ ...running, isDemo: true })).not.toContain('ETA');
 });
