@@ -36,6 +36,7 @@ test('runs a console action by keyboard, and keeps the focus', async ({ browser 
   await proxyButton.waitFor({ state: 'detached' });
   expect(await hasFocus(page.getByRole('region', { name: 'OCP hz', exact: true }))).toBe(true);
   await locateCluster(page, 'Unmanaged', 'obproxy_history').getByText('archive_2024:1004').waitFor();
+  expect(await locatePanel(page).textContent()).toContain('Unmanaged: 1');
   expect(app.getOcpState().proxyClusters.map(({ name }) => name)).toEqual(['obproxy_orders']);
 });
 

@@ -51,9 +51,7 @@ export function OcpPanel({ snapshot }: { snapshot: OcpPanelSnapshot }) {
       >
         <header>
           <h2>Simulated OCPs</h2>
-          <span>
-            {groups.map(({ title, clusters }) => `${title}: ${countClusters(clusters)}`).join(' · ')}
-          </span>
+          <span>{groups.map((group) => `${group.title}: ${countMembers(group)}`).join(' · ')}</span>
           <button
             type="button"
             class="link"
@@ -97,8 +95,16 @@ function listGroups({ ocps, unmanaged, unmanagedProxies }: OcpPanelSnapshot): Cl
   ];
 }
 
-function countClusters(clusters: readonly PanelCluster[]): number {
-  return clusters.filter((cluster) => describeClusterState(cluster, true).tone !== 'gone').length;
+/** Counts an OCP's clusters, or everything that is unmanaged, which includes OBProxies. */
+function countMembers({
+  isManaged,
+  clusters,
+  proxies,
+}: Pick<ClusterGroup, 'isManaged' | 'clusters' | 'proxies'>): number {
+  const clusterCount = clusters.filter(
+    (cluster) => describeClusterState(cluster, true).tone !== 'gone',
+  ).length;
+  return isManaged ? clusterCount : clusterCount + proxies.length;
 }
 
 /** Describes the state in sentences. Those that are new after an update are announced to screen readers. */
@@ -167,7 +173,7 @@ function Group({ title, description, isManaged, clusters, proxies }: ClusterGrou
       <div class="ocp-title">
         <h3>{title}</h3>
         <small>{description}</small>
-        <b>{countClusters(clusters)}</b>
+        <b>{countMembers({ isManaged, clusters, proxies })}</b>
       </div>
       <ul class="moving-clusters">{clusters.filter(({ task }) => task).map(toRow)}</ul>
       <ul class="resting-clusters" aria-label={`${title} clusters`} tabIndex={isLong ? 0 : -1}>
