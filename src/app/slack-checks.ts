@@ -112,7 +112,7 @@ async function checkScopes(client: WebClient): Promise<CheckOutcome> {
   const missingScopes = REQUIRED_SCOPES.filter((scope) => !grantedScopes.includes(scope));
   if (missingScopes.length === 0) return PASSED;
   throw new CheckFailedError(
-    `The Slack app is missing these scopes: ${missingScopes.join(', ')}. Update it with manifest.yml and reinstall it.`,
+    `The Slack app is missing these scopes: ${missingScopes.join(', ')}. Add them to the bot token scopes at api.slack.com/apps, and reinstall the app.`,
   );
 }
 

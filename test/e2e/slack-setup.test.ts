@@ -68,7 +68,7 @@ describe('the Slack checks', () => {
       'a missing scope',
       (controls) => controls.setManifest(MANIFEST.replace('- files:write', '')),
       'Slack permissions',
-      /files:write.*manifest\.yml/,
+      /files:write.*bot token scopes/,
     ],
     [
       'an archived channel',

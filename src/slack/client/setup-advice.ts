@@ -53,7 +53,7 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
   const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
   return setting === 'SLACK_APP_TOKEN'
     ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps.`
-    : `The Slack app lacks ${scope}. Update it with manifest.yml and reinstall it.`;
+    : `The Slack app lacks ${scope}. Add it to the bot token scopes at api.slack.com/apps, and reinstall the app.`;
 }
 
 /** Matches OpenSSL's codes for a certificate whose issuer is not trusted. */

@@ -82,7 +82,7 @@ function renderClusterOffer(form: FormModel): KnownBlock[] {
 function renderPasswordLimit(form: FormModel): KnownBlock[] {
   if (listAddableClusters(form).length >= listOtherClusters(form).length) return [];
 
-  const text = `Not all of the OBProxy's clusters fit, because you can enter different passwords for at most ${MAX_CLUSTERS_WITH_OWN_PASSWORDS}. Make a second request for the others, or have \`MOVEOUT_PASSWORD_COMMAND\` supply the passwords (see docs/SECURITY.md).`;
+  const text = `Not all of the OBProxy's clusters fit, because you can enter different passwords for at most ${MAX_CLUSTERS_WITH_OWN_PASSWORDS}. Make a second request for the others, or ask Moveout's administrator to supply the passwords with \`MOVEOUT_PASSWORD_COMMAND\`.`;
   return [buildWarning('proxy-password-limit', text)];
 }
 

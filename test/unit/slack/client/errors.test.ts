@@ -60,7 +60,7 @@ it.each([
 it.each([
   ['token_revoked', /SLACK_BOT_TOKEN \(token_revoked.*OAuth.*IP/],
   ['team_access_not_granted', 'Enterprise Grid'],
-  ['missing_scope', 'manifest.yml'],
+  ['missing_scope', 'bot token scopes'],
   ['403', 'HTTP 403'],
   ['500', /^none$/],
   ['UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'NODE_EXTRA_CA_CERTS'],
