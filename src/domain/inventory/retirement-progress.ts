@@ -25,7 +25,7 @@ interface Departure {
 /**
  * Counts the clusters that an OCP still lists, and those that requests have taken out of it.
  *
- * A cluster that it still lists is never done, whatever its requests say. One that may be its metadata cluster is
+ * A cluster that it still lists is not done, unless that is a stale record. One that may be its metadata cluster is
  * left out, because it has to stay.
  *
  * @param requests The active and the archived requests, in any order. A request may appear twice.
@@ -49,7 +49,9 @@ export function countRetirementProgress(
   const departed: Departure[] = [];
   for (const departure of departures) {
     const counted = [...remaining, ...departed.map(({ cluster }) => cluster)];
-    if (counted.every((other) => isSameCluster(departure.cluster, other) === false)) {
+    // An entry without an ID or addresses may be this cluster, which must not be counted twice.
+    const mayBeCounted = counted.some((other) => isSameCluster(departure.cluster, other) !== false);
+    if (!mayBeCounted) {
       departed.push(departure);
     }
   }

@@ -4,9 +4,11 @@ import type { KnownBlock } from '@slack/types';
 import {
   type ClusterSummary,
   getClusterKey,
+  hasStableStatus,
   listManagedClusters,
   type OcpListing,
 } from '../../../domain/cluster/cluster.ts';
+import { looksLikeMetadataCluster } from '../../../domain/cluster/metadata.ts';
 import { isUnmanaged, listClustersInPhase } from '../../../domain/status/status.ts';
 import { groupBy } from '../../../lib/grouping.ts';
 import { sortBy } from '../../../lib/sorting.ts';
@@ -16,7 +18,7 @@ import { formatOcpConstant } from '../../text/facts.ts';
 import { SEVERITY_ICONS } from '../../text/icons.ts';
 import { formatCount } from '../../text/lists.ts';
 import { compact, formatCode } from '../../text/mrkdwn.ts';
-import { renderAttentionCount } from './open-work.ts';
+import { renderAttentionSummary } from './open-work.ts';
 import {
   type GroupLimit,
   type Overview,
@@ -41,7 +43,7 @@ export function listMatchingClusters(listings: readonly OcpListing[], query: str
 /** Renders each OCP's clusters that match `query`. Without one, the clusters that no OCP manages come first. */
 export function renderClusterList(overview: Overview, query = ''): MessageContent {
   const { listings, requests } = overview;
-  const blocks = [renderHeader('Clusters'), ...renderProgress(overview), ...renderAttentionCount(requests)];
+  const blocks = [renderHeader('Clusters'), ...renderProgress(overview), ...renderAttentionSummary(requests)];
   if (query === '') blocks.push(...renderUnmanagedClusters(requests));
 
   const groups = groupBy(listMatchingClusters(listings, query), ({ ocp }) => ocp);
@@ -97,6 +99,8 @@ function buildClusterEntry(cluster: ClusterSummary, requests: readonly ListedReq
       ? name
       : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpConstant(cluster.status)}`,
     cluster.type !== 'PRIMARY' && formatOcpConstant(cluster.type),
+    !hasStableStatus(cluster) && 'cannot be requested now',
+    looksLikeMetadataCluster(cluster) && "not counted, may store OCP's own data",
     // A link on each line would leave room for only a fraction of the clusters.
     findPendingRequest(cluster, requests)?.status.id,
   ]);

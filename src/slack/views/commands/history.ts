@@ -4,7 +4,7 @@ import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { findClusterByName } from '../../../domain/preflight/cluster-plan.ts';
 import { buildSection, type MessageContent } from '../../text/blocks.ts';
 import { compact, escapeText } from '../../text/mrkdwn.ts';
-import { renderAttentionCount } from './open-work.ts';
+import { renderAttentionSummary } from './open-work.ts';
 import {
   type GroupLimit,
   type Overview,
@@ -27,7 +27,7 @@ export function renderHistory(
   const blocks = [
     renderHeader('History'),
     ...renderProgress(overview),
-    ...renderAttentionCount(overview.requests),
+    ...renderAttentionSummary(overview.requests),
     ...renderGroup({
       title: 'Recently finished requests',
       hint: 'For a summary, run `/moveout history` with an ID.',

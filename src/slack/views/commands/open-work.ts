@@ -14,7 +14,7 @@ import { encodeButtonValue, toCardActionId } from '../../ids.ts';
 import { formatActionLabel } from '../../text/actions.ts';
 import { buildButton, buildSection } from '../../text/blocks.ts';
 import { formatHeadline, formatHeadlineNames } from '../../text/headline.ts';
-import { getStatusIcon, SEVERITY_ICONS } from '../../text/icons.ts';
+import { getStatusIcon } from '../../text/icons.ts';
 import { formatCount, selectPlural } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { formatProgressCount } from '../../text/progress-line.ts';
@@ -42,7 +42,7 @@ const OVERFLOW_HINT = 'Run `/moveout status` with an ID to see that request.';
 /**
  * Builds the entries of these requests.
  *
- * @param approvableIds If given, only these requests need the reader's attention for their approval.
+ * @param approvableIds The requests that the reader may approve. Defaults to all of them.
  */
 export function collectOpenWork(
   requests: readonly ListedRequest[],
@@ -54,7 +54,7 @@ export function collectOpenWork(
 
   const awaitsReader = ({ status }: ListedRequest) =>
     status.phase === 'awaiting-approval' && (approvableIds?.includes(status.id) ?? true);
-  const waiting = [
+  const needingAction = [
     ...calm.filter(({ status }) => status.proxyWait !== undefined),
     ...calm.filter(awaitsReader),
     ...calm.filter(({ status }) => status.phase === 'paused'),
@@ -62,10 +62,10 @@ export function collectOpenWork(
   const attention = [
     ...troubled.map(buildRequestEntry),
     ...requests.flatMap(listUrgentEntries),
-    ...waiting.map(buildRequestEntry),
+    ...needingAction.map(buildRequestEntry),
   ];
 
-  const others = calm.filter((request) => !waiting.includes(request));
+  const others = calm.filter((request) => !needingAction.includes(request));
   const runningFirst = sortBy(others, ({ status }) => (status.phase === 'running' ? 0 : 1));
   const worstFirst = sortBy(requests, ({ status }) => SEVERITY_RANK[getFollowUpSeverity(status)]);
   return {
@@ -86,7 +86,7 @@ export function renderAttention({ attention }: OpenWork, limit = ATTENTION_LIMIT
   });
 }
 
-/** Renders the requests that need no one, and the follow-ups that can wait. The default limit is that of a message. */
+/** Renders the requests that need nothing from the reader, and the follow-ups that can wait. The default limit is that of a message. */
 export function renderRoutineWork({ underWay, followUps }: OpenWork, limit = ROUTINE_LIMIT): KnownBlock[] {
   return [
     ...renderGroup({ title: 'Running or waiting', entries: underWay, limit, overflowHint: OVERFLOW_HINT }),
@@ -94,16 +94,19 @@ export function renderRoutineWork({ underWay, followUps }: OpenWork, limit = ROU
   ];
 }
 
-/** Renders one line that counts the requests that need attention, for a view that does not list them. */
-export function renderAttentionCount(requests: readonly ListedRequest[]): KnownBlock[] {
+/** Names the most urgent item and counts the other requests that need attention, for a view that does not list them. */
+export function renderAttentionSummary(requests: readonly ListedRequest[]): KnownBlock[] {
   const { attention } = collectOpenWork(requests);
   const [worst] = attention;
   if (worst === undefined) return [];
 
-  const count = new Set(attention.map(({ request }) => request)).size;
-  const icon = worst.severity === 'none' ? '' : `${SEVERITY_ICONS[worst.severity]} `;
-  const subject = `${formatCount(count, 'request')} ${selectPlural(count, 'needs', 'need')}`;
-  return [buildSection(`${icon}*${subject} attention.* Run \`/moveout status\`.`)];
+  const otherCount = new Set(attention.map(({ request }) => request)).size - 1;
+  const sentences = compact([
+    otherCount > 0 &&
+      `${formatCount(otherCount, 'more request')} ${selectPlural(otherCount, 'needs', 'need')} attention.`,
+    'Run `/moveout status` to see what to do.',
+  ]);
+  return [buildSection(compact([worst.line, worst.fallbackWarning, sentences.join(' ')]).join('\n'))];
 }
 
 function listUrgentEntries(request: ListedRequest): AttentionEntry[] {

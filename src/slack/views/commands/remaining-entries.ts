@@ -10,6 +10,7 @@ import { formatOcpLink } from '../../text/links.ts';
 import { formatCount, formatNames, formatProxies, joinItems, selectPlural } from '../../text/lists.ts';
 import { compact } from '../../text/mrkdwn.ts';
 import { METADATA_PROXY_ADVICE } from '../../text/next-step.ts';
+import { RESTART_RULE } from '../../text/proxies.ts';
 import type { ViewContext } from '../../text/view-context.ts';
 import { findPendingRequest } from './cluster-list.ts';
 import type { OverviewEntry } from './overview.ts';
@@ -36,7 +37,7 @@ export function listRemainingEntries(report: DecommissionReport, selectAllButton
   ];
   if (suspected.length > 0) {
     entries.push({
-      line: `${formatNames(suspected, MAX_NAMES)} may store OCP ${report.ocp}'s own data, and ${selectPlural(suspected.length, 'is', 'are')} not counted. Leave the cluster that does, and migrate any other.`,
+      line: `${formatNames(suspected, MAX_NAMES)} may store OCP ${report.ocp}'s own data, and ${selectPlural(suspected.length, 'is', 'are')} not counted. Ask that OCP's administrator. Only the cluster with that data must stay.`,
     });
   }
   return entries;
@@ -44,7 +45,7 @@ export function listRemainingEntries(report: DecommissionReport, selectAllButton
 
 /** Separates the clusters that are in a request, those that can be requested, and the rest. */
 function listClusterEntries(report: DecommissionReport, selectAllButton: Button): OverviewEntry[] {
-  const { ocp, remaining, eligibleKeys, unsettledRequests } = report;
+  const { remaining, eligibleKeys, unsettledRequests } = report;
   const requestLinks: string[] = [];
   const unreadyKeys: string[] = [];
   for (const cluster of remaining.clusters) {
@@ -76,7 +77,7 @@ function listClusterEntries(report: DecommissionReport, selectAllButton: Button)
   }
   if (unreadyKeys.length > 0) {
     entries.push({
-      line: `${formatSubject(unreadyKeys.length)} not ready for a request: ${formatNames(unreadyKeys, MAX_NAMES)}. Check the follow-ups, and the status in \`/moveout list ${ocp}\`.`,
+      line: `${formatSubject(unreadyKeys.length)} not ready for a request: ${formatNames(unreadyKeys, MAX_NAMES)}. To see why, run \`/moveout\` with a cluster's name.`,
     });
   }
   return entries;
@@ -120,7 +121,7 @@ function formatProxySteps({ ocp, remaining }: DecommissionReport, suspected: rea
     unknown.length > 0 &&
       `Look up the clusters of ${formatProxies(unknown, MAX_NAMES)} under OBProxy, because OCP ${ocp} did not report them. Request their migration before you move an OBProxy.`,
     ready.length > 0 &&
-      `Move ${formatProxies(ready, MAX_NAMES)} to the new OCP in a quiet hour, because the takeover can interrupt connections. No linked cluster is left in OCP ${ocp}. *Do not restart an OBProxy between its move-out and its takeover.*`,
+      `Move ${formatProxies(ready, MAX_NAMES)} to the new OCP in a quiet hour, because the takeover can interrupt connections. No linked cluster is left in OCP ${ocp}. ${RESTART_RULE}`,
     ofMetadata.length > 0 &&
       `OCP ${ocp} may reach its own data through ${formatProxies(ofMetadata, MAX_NAMES)}. ${METADATA_PROXY_ADVICE}`,
   ]);
