@@ -22,7 +22,7 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run test:long -- test/simulation
+      - run: npm run test:long -- test/guarantees/simulation
       - run: npm run simulate -- --seconds 1800
 
   mutate:

@@ -9,7 +9,7 @@ import {
   openMoveOutForm,
   startAppHarness,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
+} from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickAndReadDenial,

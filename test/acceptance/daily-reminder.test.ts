@@ -1,7 +1,7 @@
 /** Acceptance test for the daily reminder about open follow-ups. */
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 

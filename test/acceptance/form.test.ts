@@ -10,8 +10,8 @@ import {
   selectNoTarget,
   startAppHarness,
   submitMigrationForm,
-} from '../support/app-harness.ts';
-import { alterResponse, rejectWith } from '../support/fault-injector.ts';
+} from '../support/app/app-harness.ts';
+import { alterResponse, rejectWith } from '../support/app/fault-injector.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 

@@ -18,8 +18,8 @@ import {
   startAppHarness,
   submitMigrationForm,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
-import { alterResponse, rejectWith } from '../support/fault-injector.ts';
+} from '../support/app/app-harness.ts';
+import { alterResponse, rejectWith } from '../support/app/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,

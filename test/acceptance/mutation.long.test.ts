@@ -9,8 +9,8 @@ import { basename, join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { SHARED } from '../../vitest.config.ts';
-import { watchProcess } from '../support/bot-process.ts';
-import { buildPatchedBot, bundlePatchedTest, type SourcePatch } from '../support/source-patch.ts';
+import { watchProcess } from '../support/process/bot-process.ts';
+import { buildPatchedBot, bundlePatchedTest, type SourcePatch } from '../support/process/source-patch.ts';
 import { MUTATIONS, type Mutation } from './mutations.ts';
 
 const UNMUTATED = 'unmutated';
@@ -54,7 +54,7 @@ async function writeVariant(suite: string, testFile: string, patches: readonly S
 async function buildMutatedBot(name: string, patch: SourcePatch): Promise<SourcePatch> {
   await buildPatchedBot(join(directory, name), patch);
   const replacement = JSON.stringify(join(directory, name, 'dist/main.js'));
-  return { file: 'test/support/bot-process.ts', search: "'dist/main.js'", replacement };
+  return { file: 'test/support/process/bot-process.ts', search: "'dist/main.js'", replacement };
 }
 
 async function writeMutant(mutation: Mutation): Promise<void> {

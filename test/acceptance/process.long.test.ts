@@ -5,13 +5,13 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import { formatOcpTime } from '../../src/simulators/ocp/errors.ts';
 import type { SimulatedTask } from '../../src/simulators/ocp/state/schemas.ts';
-import { startChaosHarness } from '../chaos/environment.ts';
-import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
-import { spawnBot } from '../support/bot-process.ts';
-import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
+import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
+import { openInProcessOcps, serveOcp } from '../support/ocp/ocp-harness.ts';
+import { spawnBot } from '../support/process/bot-process.ts';
+import { startChaosHarness } from '../support/process/chaos-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
-import { waitUntil } from '../support/wait-until.ts';
+import { waitUntil } from '../support/system/wait-until.ts';
 
 /** Counts the stored `operation-accepted` events. */
 async function countAcceptedOperations(dataDir: string): Promise<number> {

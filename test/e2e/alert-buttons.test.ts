@@ -3,8 +3,8 @@
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
-import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
-import { NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
+import { NO_RESPONSE, rejectWith } from '../support/app/fault-injector.ts';
 import {
   clickAndReadDenial,
   clickCardAction,

@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { CHANNEL, captureEphemeralReply, submitMoveOutForm } from '../support/app-harness.ts';
+import { CHANNEL, captureEphemeralReply, submitMoveOutForm } from '../support/app/app-harness.ts';
+import { startApp } from '../support/app/test-app.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
   listCardActions,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { startApp } from '../support/test-app.ts';
 
 it('reposts open cards after the channel changes, and denies access to users outside the new channel', async () => {
   const app = await startApp();

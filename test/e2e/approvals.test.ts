@@ -2,7 +2,7 @@
 
 import { afterAll, expect, it } from 'vitest';
 import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
-import { fillRequestForm, openForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
+import { fillRequestForm, openForm, openMoveOutForm, startAppHarness } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,

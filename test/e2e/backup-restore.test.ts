@@ -2,9 +2,9 @@
 
 import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { createTempDir } from '../support/temp-directory.ts';
+import { createTempDir } from '../support/system/temp-directory.ts';
 
 const atHour = (hour: number) => new Date(`2026-11-02T${hour}:10:00Z`);
 

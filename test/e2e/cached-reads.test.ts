@@ -1,6 +1,6 @@
 /** Lists and forms may show cached OCP responses. Decisions never use them. */
 import { afterAll, expect, it, vi } from 'vitest';
-import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const onCachedRead = vi.fn();

@@ -3,7 +3,7 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();

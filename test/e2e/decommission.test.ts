@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   openForm,
   selectClusters,
@@ -14,7 +13,8 @@ import {
   startAppHarness,
   submitMigrationForm,
   waitForForm,
-} from '../support/app-harness.ts';
+} from '../support/app/app-harness.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,

@@ -13,7 +13,8 @@ import {
   openForm,
   submitMigrationForm,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
+} from '../support/app/app-harness.ts';
+import { serveExampleOcps, startApp } from '../support/app/test-app.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';
 import {
   clickAndReadDenial,
@@ -26,7 +27,6 @@ import {
 } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { serveExampleOcps, startApp } from '../support/test-app.ts';
 
 const CLOSE = 'close-follow-ups';
 

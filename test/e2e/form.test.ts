@@ -13,8 +13,8 @@ import {
   startAppHarness,
   submitMigrationForm,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
-import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
+} from '../support/app/app-harness.ts';
+import { alterResponse, NO_RESPONSE } from '../support/app/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';

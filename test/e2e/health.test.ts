@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { CheckFailedError } from '../../src/ports/errors.ts';
-import { startApp } from '../support/test-app.ts';
+import { startApp } from '../support/app/test-app.ts';
 
 it('is degraded by an OCP, and fails on a revoked token, a recent bug and a lost socket', async () => {
   const listClusters = vi.fn(async () => []);

@@ -4,7 +4,7 @@
  */
 
 import { expect, it } from 'vitest';
-import { startApp } from '../support/test-app.ts';
+import { startApp } from '../support/app/test-app.ts';
 
 it.each([
   ['a command', '/moveout list'],

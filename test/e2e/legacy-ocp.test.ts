@@ -1,9 +1,9 @@
 /** An older OCP that exports credentials only in its console and has no move-out options. */
 
 import { expect, it } from 'vitest';
-import { fillRequestForm, openForm, selectNoTarget, waitForForm } from '../support/app-harness.ts';
+import { fillRequestForm, openForm, selectNoTarget, waitForForm } from '../support/app/app-harness.ts';
+import { startApp } from '../support/app/test-app.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { startApp } from '../support/test-app.ts';
 
 it('requires the user to confirm the manual credential export, and names the OBProxy', async () => {
   const { ada } = await startApp({

@@ -4,8 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ocpSimulatorStateSchema } from '../../src/simulators/ocp/state/state.ts';
-import { buildRehearsalInventory } from '../fixtures/large-inventory.ts';
-import { captureEphemeralReply, openForm, submitMigrationForm } from '../support/app-harness.ts';
+import { captureEphemeralReply, openForm, submitMigrationForm } from '../support/app/app-harness.ts';
+import { startApp, writeInventory } from '../support/app/test-app.ts';
+import { buildRehearsalInventory } from '../support/ocp/large-inventory.ts';
 import {
   clickCardAction,
   confirmCredentialImport,
@@ -13,7 +14,6 @@ import {
   openCardModal,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { startApp, writeInventory } from '../support/test-app.ts';
 
 const INVENTORY = buildRehearsalInventory(40, 7);
 const PATIENT = { timeoutMs: 300_000 };

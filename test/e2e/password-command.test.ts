@@ -2,15 +2,15 @@
 
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app-harness.ts';
+import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { skipWithout } from '../support/system-features.ts';
+import { skipWithout } from '../support/system/system-features.ts';
 
 const app = await startAppHarness({
-  env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/fixtures/password.sh') },
+  env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/e2e/password-command.sh') },
 });
 afterAll(() => app.stop());
 const { ada, grace } = app;

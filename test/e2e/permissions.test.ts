@@ -6,7 +6,7 @@ import {
   captureEphemeralReply,
   startAppHarness,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
+} from '../support/app/app-harness.ts';
 import {
   clickCardAction,
   listCardActions,

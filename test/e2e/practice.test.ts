@@ -1,3 +1,3 @@
-import { definePracticeRunTest } from '../support/practice-suite.ts';
+import { definePracticeRunTest } from './practice-suite.ts';
 
 definePracticeRunTest(3);

@@ -10,10 +10,10 @@ import moveout from '../../package.json' with { type: 'json' };
 import { eventSchema } from '../../src/domain/events/events.ts';
 import { cursorSchema } from '../../src/ports/storage.ts';
 import { FORMAT_VERSION } from '../../src/storage/format-version.ts';
-import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../fixtures/format-4-data.ts';
-import { RELEASE_DATA } from '../fixtures/release-data.ts';
-import { type AppHarness, startAppHarness } from '../support/app-harness.ts';
+import { type AppHarness, startAppHarness } from '../support/app/app-harness.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../support/storage/format-4-data.ts';
+import { RELEASE_DATA } from '../support/storage/release-data.ts';
 
 const versions = await readdir(RELEASE_DATA.directory);
 const readableVersions = versions.filter(

@@ -14,8 +14,8 @@ import {
   openMoveOutForm,
   startAppHarness,
   submitMigrationForm,
-} from '../support/app-harness.ts';
-import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
+} from '../support/app/app-harness.ts';
+import { openInProcessOcps, serveOcp } from '../support/ocp/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 

@@ -4,13 +4,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
-import { callApi, RawSocketClient } from '../simulators/slack/harness.ts';
 import {
   CHANNEL,
   captureEphemeralReply,
   startAppHarness,
   submitMoveOutForm,
-} from '../support/app-harness.ts';
+} from '../support/app/app-harness.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
@@ -19,6 +18,7 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { callApi, RawSocketClient } from '../support/slack/simulator-harness.ts';
 
 const app = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' } });
 afterAll(() => app.stop());

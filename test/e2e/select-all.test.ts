@@ -3,13 +3,13 @@
 import { afterAll, expect, it } from 'vitest';
 import { formatSelectionLimit } from '../../src/slack/form/preselection.ts';
 import { formatClusterWarning } from '../../src/slack/text/findings.ts';
-import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app-harness.ts';
+import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app/app-harness.ts';
+import { startApp } from '../support/app/test-app.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { openFilledPicker, selectAllClusters, submitFilledPicker } from '../support/slack/picker-driver.ts';
-import { startApp } from '../support/test-app.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());

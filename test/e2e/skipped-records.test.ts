@@ -2,9 +2,9 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { SKIPPED_RECORDS_WARNING } from '../../src/slack/views/commands/commands.ts';
-import { captureEphemeralReply, submitMoveOutForm } from '../support/app-harness.ts';
+import { captureEphemeralReply, submitMoveOutForm } from '../support/app/app-harness.ts';
+import { startApp } from '../support/app/test-app.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
-import { startApp } from '../support/test-app.ts';
 
 const [, HEADLINE] = SKIPPED_RECORDS_WARNING.split('*');
 

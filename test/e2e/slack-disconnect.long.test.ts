@@ -1,10 +1,10 @@
 /** The proxy in front of Slack goes down during a migration. */
 
 import { afterAll, expect, it } from 'vitest';
-import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
-import { startHttpProxy } from '../support/http-proxy.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { startHttpProxy } from '../support/system/http-proxy.ts';
 
 const proxy = await startHttpProxy('allow');
 const app = await startAppHarness({ proxy: proxy.url });

@@ -1,7 +1,7 @@
 /** Slack rejects connections or tokens: Moveout reports the failure and recovers. */
 
 import { afterAll, expect, it } from 'vitest';
-import { startAppHarness } from '../support/app-harness.ts';
+import { startAppHarness } from '../support/app/app-harness.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());

@@ -3,9 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
-import { openForm, submitMigrationForm } from '../support/app-harness.ts';
+import { openForm, submitMigrationForm } from '../support/app/app-harness.ts';
+import { startApp, writeInventory } from '../support/app/test-app.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { startApp, writeInventory } from '../support/test-app.ts';
 
 const LOG_STORAGE = {
   logStorageMode: 'INDEPENDENT',

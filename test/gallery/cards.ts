@@ -1,6 +1,11 @@
 /** The card of a request in every state and size. */
 import { renderCard } from '../../src/slack/views/card/card.ts';
-import { buildFixture, type FixtureName, listFixtures, type Size } from './requests.ts';
+import {
+  buildFixture,
+  type FixtureName,
+  listFixtures,
+  type Size,
+} from '../support/views/example-requests.ts';
 import type { Sample } from './sample.ts';
 
 /** The snapshot shows every state with one cluster, and these states in the other sizes. */

@@ -24,9 +24,8 @@ import { formatListEntry, type ListedRequest } from '../../src/slack/views/comma
 import { renderStatusOverview } from '../../src/slack/views/commands/status-overview.ts';
 import { formatDailyReminder } from '../../src/slack/views/thread/daily-reminder.ts';
 import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
-import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { ADA, PAYMENTS } from '../fixtures/requests.ts';
-import { OVERVIEW_SAMPLES } from './overviews.ts';
+import { ORDERS_CLUSTER } from '../support/domain/clusters.ts';
+import { ADA, PAYMENTS } from '../support/domain/requests.ts';
 import {
   buildFixture,
   type FixtureName,
@@ -34,7 +33,8 @@ import {
   listFixtures,
   type RequestFixture,
   type Size,
-} from './requests.ts';
+} from '../support/views/example-requests.ts';
+import { OVERVIEW_SAMPLES } from './overviews.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
 const toListed = ({ view }: RequestFixture): ListedRequest => ({

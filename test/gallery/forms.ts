@@ -24,10 +24,10 @@ import {
 import { REJECTED_TITLE, withNotice, withNoticeAtBothEnds } from '../../src/slack/modals/lifecycle.ts';
 import { formatTargetRejection } from '../../src/slack/text/failures.ts';
 import { renderCloseButton } from '../../src/slack/views/commands/follow-ups.ts';
-import { createTestCalendar } from '../fixtures/calendars.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../fixtures/forms.ts';
-import { buildFixture, type FixtureName } from './requests.ts';
+import { createTestCalendar } from '../support/domain/calendars.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../support/domain/clusters.ts';
+import { buildFixture, type FixtureName } from '../support/views/example-requests.ts';
+import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../support/views/forms.ts';
 import type { Sample } from './sample.ts';
 
 const buildHost = (id: number, ...clusterKeys: string[]) => ({

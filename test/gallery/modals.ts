@@ -23,7 +23,12 @@ import {
   formatSummarySent,
 } from '../../src/slack/views/modals/summary.ts';
 import { formatTask } from '../../src/slack/views/modals/task.ts';
-import { buildFixture, type FixtureName, listFixtures, type RequestFixture } from './requests.ts';
+import {
+  buildFixture,
+  type FixtureName,
+  listFixtures,
+  type RequestFixture,
+} from '../support/views/example-requests.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
 function toConfirmation(

@@ -19,9 +19,9 @@ import { renderHistory } from '../../src/slack/views/commands/history.ts';
 import type { DecommissionReport } from '../../src/slack/views/commands/remaining-entries.ts';
 import type { ListedRequest } from '../../src/slack/views/commands/request-list.ts';
 import { renderStatusOverview } from '../../src/slack/views/commands/status-overview.ts';
-import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { buildClusterSpec } from '../fixtures/requests.ts';
-import { buildFixture, type FixtureName, type RequestFixture } from './requests.ts';
+import { ORDERS_CLUSTER } from '../support/domain/clusters.ts';
+import { buildClusterSpec } from '../support/domain/requests.ts';
+import { buildFixture, type FixtureName, type RequestFixture } from '../support/views/example-requests.ts';
 import type { Sample } from './sample.ts';
 
 /** A request for `count` clusters, whose names begin with `prefix`. */

@@ -25,8 +25,8 @@ import {
   formatOperatorMentions,
   formatPublishFailure,
 } from '../../src/slack/views/thread/timeline.ts';
-import { MemoryThread } from '../support/memory-thread.ts';
-import { buildFixture, listFixtures, type RequestFixture } from './requests.ts';
+import { buildFixture, listFixtures, type RequestFixture } from '../support/views/example-requests.ts';
+import { MemoryThread } from '../support/views/memory-thread.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
 /** The threads that the snapshot has in full. */

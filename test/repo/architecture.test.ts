@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { toPosixPath } from '../support/posix-path.ts';
+import { toPosixPath } from '../support/system/posix-path.ts';
 
 const SRC = resolve('src');
 

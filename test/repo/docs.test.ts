@@ -16,8 +16,8 @@ import {
   listIndentedCode,
   listLocalLinks,
   readDocumentation,
-} from '../support/markdown.ts';
-import { isRealLabel } from '../support/ui-labels.ts';
+} from './markdown.ts';
+import { isRealLabel } from './ui-labels.ts';
 
 const MAX_README_LINES = 125;
 /** Labels in Slack's own pages, which the code cannot confirm. */

@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { MUTATIONS } from '../acceptance/mutations.js';
-import * as simulation from '../simulation/mutations.ts';
+import { MUTATIONS } from '../acceptance/mutations.ts';
+import * as simulation from '../guarantees/simulation/mutations.ts';
 
 it.each([...MUTATIONS, ...simulation.MUTATIONS])(
   'the search string of a mutation occurs exactly once in $file',

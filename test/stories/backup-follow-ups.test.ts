@@ -2,10 +2,16 @@
 
 import { expect, it } from 'vitest';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
-import { REQUESTER } from '../simulation/world/slack.ts';
+import { patch } from '../support/stories/ocp-variation.ts';
+import {
+  expectState,
+  runAfterMigration,
+  runStory,
+  runWithoutBackups,
+  type StoryDriver,
+} from '../support/stories/story.ts';
+import { REQUESTER } from '../support/world/slack.ts';
 import { giveStrategies, PAYMENTS_SCOPES } from './backup-steps.ts';
-import { patch } from './ocp-variation.ts';
-import { expectState, runAfterMigration, runStory, runWithoutBackups, type StoryDriver } from './story.ts';
 
 async function closeWithoutReason(story: StoryDriver, ...kinds: FollowUpKind[]): Promise<void> {
   const followUps = story.getStatus().followUps.filter(({ kind }) => kinds.includes(kind));

@@ -3,7 +3,7 @@
 import { CLUSTER_SCOPE } from '../../src/domain/backup/backup-scope.ts';
 import type { MissingBackup } from '../../src/domain/events/events.ts';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
-import type { StoryDriver } from './story.ts';
+import type { StoryDriver } from '../support/stories/story.ts';
 
 export const PAYMENTS_OWNER = { clusterName: 'payments', obClusterId: 1001 };
 export const PAYMENTS_SCOPES = [CLUSTER_SCOPE, 'checkout', 'ledger'];

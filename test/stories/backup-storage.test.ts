@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
-import { reject, respondWith } from './ocp-variation.ts';
-import { expectState, runStory } from './story.ts';
+import { reject, respondWith } from '../support/stories/ocp-variation.ts';
+import { expectState, runStory } from '../support/stories/story.ts';
 
 it('sends the operator to the console for a storage that no strategy uses, and then continues', () =>
   runStory({ clusters: ['orders'] }, async (story) => {

@@ -1,9 +1,9 @@
 /** A batch whose backups the target does not set up. It cannot reach the backup storage of `loyalty`. */
 
 import { expect, it, vi } from 'vitest';
-import { MINUTE, sleep } from '../simulation/virtual-time.ts';
-import { accepting, patch, respondWith, showTask } from './ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
+import { accepting, patch, respondWith, showTask } from '../support/stories/ocp-variation.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from '../support/stories/story.ts';
+import { MINUTE, sleep } from '../support/system/virtual-time.ts';
 
 it('stalls on a rejected strategy, sends nothing more, and finishes after a repair and Retry Backups', () =>
   runStory({ clusters: ['loyalty', 'payments'] }, async (story) => {

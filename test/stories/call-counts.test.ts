@@ -1,8 +1,8 @@
 /** The numbers of OCP calls that `npm run bench` reports, for batches that are small enough for every day. */
 
 import { expect, it } from 'vitest';
-import { measureBatch } from '../tools/batch-benchmark.ts';
-import { measureMigrations } from '../tools/migration-benchmark.ts';
+import { measureBatch } from '../support/stories/batch-benchmark.ts';
+import { measureMigrations } from '../support/stories/migration-benchmark.ts';
 
 it('migrates a cluster with at most 46 calls, although its strategy has a task', async () => {
   const [cost] = await measureMigrations([0]);

@@ -3,11 +3,8 @@
 import { expect, it } from 'vitest';
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
 import { getMemory } from '../../src/engine/context.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
-import { PAYMENTS } from '../fixtures/requests.ts';
-import { fillForm } from '../simulation/actors/slack-user.ts';
-import { OCP_SCOPES } from '../simulation/scenario.ts';
-import { HOUR, MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
+import { PAYMENTS } from '../support/domain/requests.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
 import {
   breakOcp,
   confirmImportAndBackups,
@@ -17,7 +14,10 @@ import {
   runWithoutBackups,
   skipBackups,
   stallOnRejectedTakeover,
-} from './story.ts';
+} from '../support/stories/story.ts';
+import { HOUR, MINUTE, now, SECOND, sleep } from '../support/system/virtual-time.ts';
+import { fillForm } from '../support/world/actors/slack-user.ts';
+import { OCP_SCOPES } from '../support/world/scenario.ts';
 
 const IMPORT = 'credential-import';
 

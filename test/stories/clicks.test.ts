@@ -6,9 +6,9 @@ import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
 import { NOTHING_SELECTED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { replaceRows } from './ocp-variation.ts';
-import { refuse, skipBackups } from './story.ts';
-import { runTrial, type Trial } from './trial.ts';
+import { replaceRows } from '../support/stories/ocp-variation.ts';
+import { refuse, skipBackups } from '../support/stories/story.ts';
+import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 const requests = [{ migrations: ['payments', 'orders'] }] as const;
 

@@ -2,7 +2,15 @@
 
 import { expect, it } from 'vitest';
 import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
-import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
+import {
+  breakOcp,
+  confirmImportAndBackups,
+  expectState,
+  runStory,
+  type StoryDriver,
+  stallOnRejectedTakeover,
+} from '../support/stories/story.ts';
+import { ADMIN, APPROVER } from '../support/world/slack.ts';
 import {
   addProxy,
   COUPONS,
@@ -14,14 +22,6 @@ import {
   TWO_CLUSTERS,
   takeOverProxy,
 } from './proxy-steps.ts';
-import {
-  breakOcp,
-  confirmImportAndBackups,
-  expectState,
-  runStory,
-  type StoryDriver,
-  stallOnRejectedTakeover,
-} from './story.ts';
 
 function runWithProxy(script: (story: StoryDriver) => Promise<void>): Promise<void> {
   return runStory(TWO_CLUSTERS, async (story) => {

@@ -3,13 +3,13 @@
 import { WebAPIPlatformError } from '@slack/web-api';
 import { assert, expect, it, vi } from 'vitest';
 import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
-import { submitForm } from '../simulation/actors/slack-user.ts';
-import { ADMIN, APPROVER, CHANNEL, REQUESTER } from '../simulation/world/slack.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { refuse } from './story.ts';
-import { runTrial } from './trial.ts';
+import { refuse } from '../support/stories/story.ts';
+import { runTrial } from '../support/stories/trial.ts';
+import { submitForm } from '../support/world/actors/slack-user.ts';
+import { ADMIN, APPROVER, CHANNEL, REQUESTER } from '../support/world/slack.ts';
 
 const requests = [{ migrations: ['payments', 'orders', 'billing', 'loyalty'] }] as const;
 

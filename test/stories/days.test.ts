@@ -2,11 +2,7 @@
 
 import { expect, it, vi } from 'vitest';
 import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
-import { PAYMENTS } from '../fixtures/requests.ts';
-import { fillForm } from '../simulation/actors/slack-user.ts';
-import { HOUR, MINUTE } from '../simulation/virtual-time.ts';
-import { listStrategies } from '../simulation/world/presence.ts';
-import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
+import { PAYMENTS } from '../support/domain/requests.ts';
 import {
   confirmImportAndBackups,
   expectState,
@@ -15,7 +11,11 @@ import {
   runWithoutBackups,
   type StoryDriver,
   stallOnRejectedTakeover,
-} from './story.ts';
+} from '../support/stories/story.ts';
+import { HOUR, MINUTE } from '../support/system/virtual-time.ts';
+import { fillForm } from '../support/world/actors/slack-user.ts';
+import { listStrategies } from '../support/world/presence.ts';
+import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
 async function rollBack(story: StoryDriver): Promise<void> {
   await stallOnRejectedTakeover(story);

@@ -1,10 +1,10 @@
 /** Submissions, approvals and clicks that are repeated, late or simultaneous. */
 
 import { expect, it, vi } from 'vitest';
-import { PAYMENTS } from '../fixtures/requests.ts';
-import { fillForm } from '../simulation/actors/slack-user.ts';
-import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../simulation/world/slack.ts';
-import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './story.ts';
+import { PAYMENTS } from '../support/domain/requests.ts';
+import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { fillForm } from '../support/world/actors/slack-user.ts';
+import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
 it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
   runStory({}, async (story) => {

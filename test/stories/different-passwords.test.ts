@@ -1,10 +1,10 @@
 /** Requests for clusters that each have their own root@sys and proxyro@sys passwords. */
 import { expect, it, vi } from 'vitest';
-import { buildInventory, withOwnPasswords } from '../fixtures/large-inventory.ts';
+import { buildInventory, withOwnPasswords } from '../support/ocp/large-inventory.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { delay } from './ocp-variation.ts';
-import { runTrial, type Trial } from './trial.ts';
+import { delay } from '../support/stories/ocp-variation.ts';
+import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 const NAMES = Array.from({ length: 21 }, (_, index) => `shop${index + 10}`);
 const TWENTY = NAMES.slice(0, 20);

@@ -1,14 +1,14 @@
 /** What `/moveout <clusters>` opens, and how the open form follows the user's choices. */
 import { expect, it, vi } from 'vitest';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
-import { sleep } from '../simulation/virtual-time.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { delay, patchRows, reject, replaceRows, type Variation } from './ocp-variation.ts';
-import { refuse } from './story.ts';
-import { runTrial } from './trial.ts';
+import { delay, patchRows, reject, replaceRows, type Variation } from '../support/stories/ocp-variation.ts';
+import { refuse } from '../support/stories/story.ts';
+import { runTrial } from '../support/stories/trial.ts';
+import { sleep } from '../support/system/virtual-time.ts';
 
 const requests = [{ migrations: ['payments', 'orders', 'billing'] }] as const;
 

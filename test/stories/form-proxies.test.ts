@@ -1,12 +1,12 @@
 /** How the request form plans around an OBProxy. */
 import { expect, it } from 'vitest';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { replaceRows } from './ocp-variation.ts';
-import { refuse } from './story.ts';
-import { runTrial, type Trial } from './trial.ts';
+import { replaceRows } from '../support/stories/ocp-variation.ts';
+import { refuse } from '../support/stories/story.ts';
+import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 /** Builds clusters `c0`, `c1` and so on. OBProxy `odp` runs on a host of `c0`, and by default serves all of them. */
 function buildProxiedInventory(count: number, served?: readonly string[]): Inventory {

@@ -1,11 +1,11 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
 import { assert, describe, expect, it, vi } from 'vitest';
-import { ENCRYPTION_KEY } from '../simulation/actors/slack-user.ts';
-import { listAddresses } from '../simulation/world/inventory.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
-import { delay, type Variation, when } from './ocp-variation.ts';
-import { refuse } from './story.ts';
-import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
+import { delay, type Variation, when } from '../support/stories/ocp-variation.ts';
+import { refuse } from '../support/stories/story.ts';
+import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
+import { ENCRYPTION_KEY } from '../support/world/actors/slack-user.ts';
+import { listAddresses } from '../support/world/inventory.ts';
 
 async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
   const form = await openForm(clusters);

@@ -1,12 +1,12 @@
 /** Slow OCPs, batches and requests that run side by side, within one night. */
 
 import { expect, it } from 'vitest';
-import { type Action, OCP_SCOPES } from '../simulation/scenario.ts';
-import { MINUTE, now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { ADMIN, APPROVER } from '../simulation/world/slack.ts';
-import { measureMigrations } from '../tools/migration-benchmark.ts';
-import { reject, type Variation } from './ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from './story.ts';
+import { measureMigrations } from '../support/stories/migration-benchmark.ts';
+import { reject, type Variation } from '../support/stories/ocp-variation.ts';
+import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from '../support/stories/story.ts';
+import { MINUTE, now, SECOND, sleep } from '../support/system/virtual-time.ts';
+import { type Action, OCP_SCOPES } from '../support/world/scenario.ts';
+import { ADMIN, APPROVER } from '../support/world/slack.ts';
 
 it('alerts no one if calls, prechecks and takeovers are slow, and Moveout restarts', () =>
   runStory(

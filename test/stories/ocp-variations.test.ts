@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ActionKind } from '../../src/domain/events/events.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import { MINUTE, sleep } from '../simulation/virtual-time.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import {
   type ApiData,
@@ -16,8 +15,9 @@ import {
   respondWith,
   type Variation,
   when,
-} from './ocp-variation.ts';
-import { type Conditions, PASSWORD, runTrial, type Trial } from './trial.ts';
+} from '../support/stories/ocp-variation.ts';
+import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
+import { MINUTE, sleep } from '../support/system/virtual-time.ts';
 
 const TASK = 'instances/\\d+';
 const STRATEGY = 'GET .*backupStrategy';

@@ -2,9 +2,9 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import type { Action, Milestone } from '../simulation/scenario.ts';
-import { now, SECOND, sleep } from '../simulation/virtual-time.ts';
-import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from './story.ts';
+import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from '../support/stories/story.ts';
+import { now, SECOND, sleep } from '../support/system/virtual-time.ts';
+import type { Action, Milestone } from '../support/world/scenario.ts';
 
 describe.each([
   ['move-out-sent', 'hz'],

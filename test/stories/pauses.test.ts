@@ -1,7 +1,7 @@
 /** Who can pause a request, and for how long a pause pages. */
 
 import { expect, it } from 'vitest';
-import { expectState, runStory, type StoryDriver } from './story.ts';
+import { expectState, runStory, type StoryDriver } from '../support/stories/story.ts';
 
 /** Lets a weekend pass, in which the request must stay paused without mentioning or paging anyone. */
 async function expectQuietWeekend(story: StoryDriver): Promise<void> {

@@ -1,9 +1,18 @@
 /** An OBProxy that a user must move out before its clusters. */
 
 import { describe, expect, it } from 'vitest';
-import type { RequestSetup } from '../simulation/scenario.ts';
-import { MINUTE } from '../simulation/virtual-time.ts';
-import { getEndpoint, listAddresses } from '../simulation/world/inventory.ts';
+import {
+  breakOcp,
+  expectState,
+  ONE_OF_EACH,
+  refuse,
+  runStory,
+  type StoryDriver,
+  type StorySetup,
+} from '../support/stories/story.ts';
+import { MINUTE } from '../support/system/virtual-time.ts';
+import { getEndpoint, listAddresses } from '../support/world/inventory.ts';
+import type { RequestSetup } from '../support/world/scenario.ts';
 import {
   addProxy,
   COUPONS,
@@ -15,15 +24,6 @@ import {
   TWO_CLUSTERS,
   takeOverProxy,
 } from './proxy-steps.ts';
-import {
-  breakOcp,
-  expectState,
-  ONE_OF_EACH,
-  refuse,
-  runStory,
-  type StoryDriver,
-  type StorySetup,
-} from './story.ts';
 
 const THREE_CLUSTERS: StorySetup = { clusters: ['coupons', 'payments', 'logistics'], sourceVersion: '4.3.3' };
 

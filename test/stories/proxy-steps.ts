@@ -3,9 +3,9 @@
 import { assert } from 'vitest';
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
-import { MIGRATIONS, type RequestSetup } from '../simulation/scenario.ts';
-import { getEndpoint } from '../simulation/world/inventory.ts';
-import type { StoryDriver, StorySetup } from './story.ts';
+import type { StoryDriver, StorySetup } from '../support/stories/story.ts';
+import { getEndpoint } from '../support/world/inventory.ts';
+import { MIGRATIONS, type RequestSetup } from '../support/world/scenario.ts';
 
 export const PROXY = 'odp';
 export const [COUPONS] = MIGRATIONS.coupons;

@@ -1,8 +1,15 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
 import { expect, it } from 'vitest';
-import { object, patchRows, type Variation, when } from './ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory, stallOnRejectedTakeover } from './story.ts';
+import { object, patchRows, type Variation, when } from '../support/stories/ocp-variation.ts';
+import {
+  breakOcp,
+  expectState,
+  ONE_OF_EACH,
+  refuse,
+  runStory,
+  stallOnRejectedTakeover,
+} from '../support/stories/story.ts';
 
 it.each([
   ['hz', 'skip', 'migrated', ['hz moveOut', 'hz skip', 'sh takeOver']],

@@ -1,9 +1,9 @@
 /** When passwords are used, replaced and deleted. Every story checks that none of them leaks. */
 
 import { expect, it, vi } from 'vitest';
-import { PASSWORDS } from '../simulation/world/changes.ts';
-import { reject, respondWith } from './ocp-variation.ts';
-import { expectState, runStory, stallOnRejectedTakeover } from './story.ts';
+import { reject, respondWith } from '../support/stories/ocp-variation.ts';
+import { expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { PASSWORDS } from '../support/world/changes.ts';
 
 it.each([
   ['nothing after an uncertain rejection', 500, 'OBE11101', 'hosts,proxyro@sys,root@sys,strategies'],

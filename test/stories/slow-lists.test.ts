@@ -2,8 +2,14 @@
 import { expect, it } from 'vitest';
 import { createOcpChecks } from '../../src/app/ocp-checks.ts';
 import { groupResults, runChecks } from '../../src/lib/diagnostics.ts';
-import { delay } from './ocp-variation.ts';
-import { breakOcp, expectState, runAfterMigration, runStory, stallOnRejectedTakeover } from './story.ts';
+import { delay } from '../support/stories/ocp-variation.ts';
+import {
+  breakOcp,
+  expectState,
+  runAfterMigration,
+  runStory,
+  stallOnRejectedTakeover,
+} from '../support/stories/story.ts';
 
 const SLOW_TARGET = { 'sh GET .*/ob/clusters': delay(12) };
 

@@ -3,11 +3,11 @@
 import { expect, it } from 'vitest';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { buildInventory } from '../fixtures/large-inventory.ts';
-import { fillForm } from '../simulation/actors/slack-user.ts';
-import { APPROVER, readTopic } from '../simulation/world/slack.ts';
-import { UNTIL_REPAIRED } from './story.ts';
-import { runTrial, type Trial } from './trial.ts';
+import { buildInventory } from '../support/ocp/large-inventory.ts';
+import { UNTIL_REPAIRED } from '../support/stories/story.ts';
+import { runTrial, type Trial } from '../support/stories/trial.ts';
+import { fillForm } from '../support/world/actors/slack-user.ts';
+import { APPROVER, readTopic } from '../support/world/slack.ts';
 
 /** Builds an inventory in which each tenant backs up to a directory of its own, such as `/obbackup/shop0/app0`. */
 function buildTenantInventory(clusterCount: number, tenantCount: number): Inventory {

@@ -1,8 +1,8 @@
 /** What reaches Slack when it rejects content, or Moveout restarts. */
 
 import { expect, it } from 'vitest';
-import { APPROVER, REQUESTER, toResponse } from '../simulation/world/slack.ts';
-import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from './story.ts';
+import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from '../support/stories/story.ts';
+import { APPROVER, REQUESTER, toResponse } from '../support/world/slack.ts';
 
 it('posts nothing again after a restart, and only one reminder while the disk is full', () =>
   runStory({}, async (story) => {

@@ -1,8 +1,8 @@
 /** Every wait for an OCP ends or alerts in time, even across a restart. */
 
 import { expect, it } from 'vitest';
-import { MINUTE } from '../simulation/virtual-time.ts';
-import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from './story.ts';
+import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { MINUTE } from '../support/system/virtual-time.ts';
 
 it('offers the rollback within five minutes of a hanging precheck, and starts it at once', () =>
   runStory({}, async (story) => {

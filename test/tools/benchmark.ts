@@ -9,12 +9,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'esbuild';
-import { spawnBot, type WatchedProcess, watchProcess } from '../support/bot-process.ts';
+import { spawnBot, type WatchedProcess, watchProcess } from '../support/process/bot-process.ts';
+import { startSlackProcess } from '../support/process/slack-process.ts';
+import { NODE_BUNDLE, REQUIRE_SHIM } from '../support/process/source-patch.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
-import { startSlackProcess } from '../support/slack-process.ts';
-import { NODE_BUNDLE, REQUIRE_SHIM } from '../support/source-patch.ts';
-import { reportBatchCosts } from './batch-benchmark.ts';
-import { reportMigrationCosts } from './migration-benchmark.ts';
+import { reportBatchCosts } from '../support/stories/batch-benchmark.ts';
+import { reportMigrationCosts } from '../support/stories/migration-benchmark.ts';
 
 const START_COUNT = 9;
 const COMMAND_COUNT = 50;

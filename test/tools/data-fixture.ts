@@ -3,17 +3,17 @@ import { cp, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import moveout from '../../package.json' with { type: 'json' };
 import { DAY_MS } from '../../src/domain/schedule/calendar.ts';
-import { buildShopInventory } from '../fixtures/large-inventory.ts';
-import { RELEASE_DATA } from '../fixtures/release-data.ts';
-import { startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
-import { rejectWith } from '../support/fault-injector.ts';
+import { startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
+import { rejectWith } from '../support/app/fault-injector.ts';
+import { buildShopInventory } from '../support/ocp/large-inventory.ts';
 import {
   clickCardAction,
   confirmCredentialImport,
   confirmFollowUps,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { waitUntil } from '../support/wait-until.ts';
+import { RELEASE_DATA } from '../support/storage/release-data.ts';
+import { waitUntil } from '../support/system/wait-until.ts';
 
 // A new format needs a fixture before its release: `npm run fixture -- 5.0.0-dev`.
 const [version = moveout.version] = process.argv.slice(2);

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import type { JsonObject } from '../../src/simulators/slack/shared/protocol.ts';
 import { GALLERY } from '../gallery/index.ts';
 import { toPayload } from '../gallery/sample.ts';
-import { type SlackSimulatorHarness, startSlackHarness } from '../simulators/slack/harness.ts';
+import { type SlackSimulatorHarness, startSlackHarness } from '../support/slack/simulator-harness.ts';
 
 const WIDTHS = { phone: 390, desktop: 1_100 };
 /** Tall enough that no sample scrolls. */

@@ -3,7 +3,7 @@
  * `npm run --silent inventory -- [count] [first cluster with an unreachable storage] [--proxy-first]`.
  */
 import { parseArgs } from 'node:util';
-import { buildProxyFirstInventory, buildRehearsalInventory } from '../fixtures/large-inventory.ts';
+import { buildProxyFirstInventory, buildRehearsalInventory } from '../support/ocp/large-inventory.ts';
 
 const { values, positionals } = parseArgs({
   options: { 'proxy-first': { type: 'boolean' } },

@@ -5,9 +5,9 @@
 
 import { parseArgs } from 'node:util';
 import type { Browser } from 'playwright-core';
-import { selectClusters, submitMigrationForm } from '../support/app-harness.ts';
-import { spawnBot } from '../support/bot-process.ts';
-import { launchBrowser } from '../support/browser.ts';
+import { selectClusters, submitMigrationForm } from '../support/app/app-harness.ts';
+import { launchBrowser } from '../support/browser/browser.ts';
+import { spawnBot } from '../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';

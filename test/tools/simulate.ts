@@ -5,11 +5,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { generateScenario, shrinkScenario } from '../simulation/generator.ts';
-import type { Scenario } from '../simulation/scenario.ts';
-import { simulate } from '../simulation/simulation.ts';
-import { isFailure, type Result, sweep } from '../simulation/sweep.ts';
-import { formatTrace, formatViolation } from '../simulation/trace.ts';
+import { generateScenario, shrinkScenario } from '../guarantees/simulation/generator.ts';
+import { simulate } from '../guarantees/simulation/simulation.ts';
+import { isFailure, type Result, sweep } from '../guarantees/simulation/sweep.ts';
+import type { Scenario } from '../support/world/scenario.ts';
+import { formatTrace, formatViolation } from '../support/world/trace.ts';
 
 const DEFAULT_SECONDS = 60;
 const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 500 : 30_000;
@@ -66,7 +66,7 @@ function parseScenario(text: string): Scenario {
 /** Returns the compiler's errors. A mistyped name would otherwise pass for a run without violations. */
 function typeCheckScenario(text: string): string {
   const file = join(mkdtempSync(join(tmpdir(), 'moveout-scenario-')), 'scenario.mts');
-  const type = `import(${JSON.stringify(resolve('test/simulation/scenario.ts'))}).Scenario`;
+  const type = `import(${JSON.stringify(resolve('test/support/world/scenario.ts'))}).Scenario`;
   writeFileSync(file, `export const scenario: ${type} = ${text};`);
   const options = ['--ignoreConfig', '--noEmit', '--allowImportingTsExtensions', '--skipLibCheck'];
   const { stdout } = spawnSync(

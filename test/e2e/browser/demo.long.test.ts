@@ -4,10 +4,10 @@ import { Memory } from 'lowdb';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
-import { buildInventory } from '../../fixtures/large-inventory.ts';
-import { type AppHarness, submitMigrationForm } from '../../support/app-harness.ts';
-import { spawnBot } from '../../support/bot-process.ts';
-import { test } from '../../support/browser-test.ts';
+import { type AppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { rejectWith } from '../../support/app/fault-injector.ts';
+import { startApp, writeInventory } from '../../support/app/test-app.ts';
+import { test } from '../../support/browser/browser-test.ts';
 import {
   hasFocus,
   isInView,
@@ -16,11 +16,11 @@ import {
   openDemoPage,
   tabTo,
   VIEWPORTS,
-} from '../../support/demo-page.ts';
-import { rejectWith } from '../../support/fault-injector.ts';
-import { serveOcp } from '../../support/ocp-harness.ts';
+} from '../../support/browser/demo-page.ts';
+import { buildInventory } from '../../support/ocp/large-inventory.ts';
+import { serveOcp } from '../../support/ocp/ocp-harness.ts';
+import { spawnBot } from '../../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
-import { startApp, writeInventory } from '../../support/test-app.ts';
 
 async function startMigration({ ada, grace }: AppHarness, cluster: string) {
   await ada.runCommand(`/moveout ${cluster}`);

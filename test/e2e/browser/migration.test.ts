@@ -2,12 +2,12 @@
 import { afterAll, expect } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
-import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app-harness.ts';
-import { test } from '../../support/browser-test.ts';
+import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app/app-harness.ts';
+import { test } from '../../support/browser/browser-test.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
 import { waitForCardAction, waitForConfirmation } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
-import { waitUntil } from '../../support/wait-until.ts';
+import { waitUntil } from '../../support/system/wait-until.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());

@@ -1,10 +1,9 @@
 /** The demo's welcome and OCP panel, in a browser. */
 
 import { afterAll, expect } from 'vitest';
-import { buildInventory } from '../../fixtures/large-inventory.ts';
-import { callApi } from '../../simulators/slack/harness.ts';
-import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../../support/app-harness.ts';
-import { test } from '../../support/browser-test.ts';
+import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { startApp, writeInventory } from '../../support/app/test-app.ts';
+import { test } from '../../support/browser/browser-test.ts';
 import {
   hasFocus,
   isInView,
@@ -12,9 +11,10 @@ import {
   locatePanel,
   openDemoPage,
   tabTo,
-} from '../../support/demo-page.ts';
+} from '../../support/browser/demo-page.ts';
+import { buildInventory } from '../../support/ocp/large-inventory.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
-import { startApp, writeInventory } from '../../support/test-app.ts';
+import { callApi } from '../../support/slack/simulator-harness.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());

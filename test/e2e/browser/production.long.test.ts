@@ -7,15 +7,15 @@ import { expect } from 'vitest';
 import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
-import { buildProxyFirstInventory, buildRehearsalInventory } from '../../fixtures/large-inventory.ts';
-import { type AppHarness, CHANNEL, ENCRYPTION_KEY } from '../../support/app-harness.ts';
-import { test } from '../../support/browser-test.ts';
-import { locateCluster, openDemoPage } from '../../support/demo-page.ts';
+import { type AppHarness, CHANNEL, ENCRYPTION_KEY } from '../../support/app/app-harness.ts';
+import { startApp, writeInventory } from '../../support/app/test-app.ts';
+import { test } from '../../support/browser/browser-test.ts';
+import { locateCluster, openDemoPage } from '../../support/browser/demo-page.ts';
+import { buildProxyFirstInventory, buildRehearsalInventory } from '../../support/ocp/large-inventory.ts';
 import { waitForCardAction } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
-import { startApp, writeInventory } from '../../support/test-app.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 const PATIENT = { timeoutMs: 300_000, intervalMs: 250 };
 /** A busy machine must not cause a stall. */

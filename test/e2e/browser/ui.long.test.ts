@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, expect } from 'vitest';
-import { actions, button, many, plain } from '../../simulators/slack/block-kit-builders.ts';
-import { startSlackHarness } from '../../simulators/slack/harness.ts';
-import { test as browserTest } from '../../support/browser-test.ts';
-import { waitUntil } from '../../support/wait-until.ts';
+import { test as browserTest } from '../../support/browser/browser-test.ts';
+import { actions, button, many, plain } from '../../support/slack/block-kit-builders.ts';
+import { startSlackHarness } from '../../support/slack/simulator-harness.ts';
+import { waitUntil } from '../../support/system/wait-until.ts';
 
 const harness = await startSlackHarness({ pageDir: 'dist/page' });
 afterAll(() => harness.stop());

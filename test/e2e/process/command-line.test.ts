@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
-import { runInProcess } from '../../support/run-program.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { runInProcess } from '../../support/app/run-program.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { startCommand } from './command.ts';
 
 it('is executable, and prints its version', (context) => {

@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { watchProcess } from '../../support/bot-process.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { watchProcess } from '../../support/process/bot-process.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 /** A workspace for tests of the storage. Nothing listens at its address. */
 export const OFFLINE_SLACK = {

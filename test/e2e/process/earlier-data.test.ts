@@ -3,9 +3,9 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { RELEASE_DATA } from '../../fixtures/release-data.ts';
-import { snapshotDirectory } from '../../support/directory-snapshot.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { RELEASE_DATA } from '../../support/storage/release-data.ts';
+import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const REFUSAL = /an earlier version.*Finish any open requests with the previous version.*empty storage/;

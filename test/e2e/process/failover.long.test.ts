@@ -2,11 +2,11 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { CHANNEL } from '../../support/app-harness.ts';
-import type { WatchedProcess } from '../../support/bot-process.ts';
-import { startSlackProcess } from '../../support/slack-process.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { CHANNEL } from '../../support/app/app-harness.ts';
+import type { WatchedProcess } from '../../support/process/bot-process.ts';
+import { startSlackProcess } from '../../support/process/slack-process.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { startCommand } from './command.ts';
 
 it('keeps a second process on standby until the leader exits', async (context) => {

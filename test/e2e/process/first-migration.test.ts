@@ -4,12 +4,12 @@ import { createLogger } from '../../../src/observability/logger.ts';
 import { openOcpSimulators } from '../../../src/simulators/ocp/factory.ts';
 import { startOcpServer } from '../../../src/simulators/ocp/server/server.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
-import { CHANNEL, fillRequestForm, openForm } from '../../support/app-harness.ts';
+import { CHANNEL, fillRequestForm, openForm } from '../../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
-import { BUSY_MACHINE_ACK_MS } from '../../support/wait-until.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
+import { BUSY_MACHINE_ACK_MS } from '../../support/system/wait-until.ts';
 import { startCommand } from './command.ts';
 
 it('migrates over HTTP with default settings, to a target that knows none of the hosts', async () => {

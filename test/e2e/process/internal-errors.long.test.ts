@@ -3,11 +3,11 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { submitMoveOutForm } from '../../support/app-harness.ts';
-import { findFreePort } from '../../support/free-port.ts';
+import { submitMoveOutForm } from '../../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { skipWithout } from '../../support/system-features.ts';
+import { findFreePort } from '../../support/system/free-port.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;

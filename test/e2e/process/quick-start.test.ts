@@ -1,7 +1,7 @@
 /** Follows the README's quick start with the built program. CI also runs this on Windows and macOS. */
 import { expect, it } from 'vitest';
 import { SEVERITY_ICONS } from '../../../src/slack/text/icons.ts';
-import { fillRequestForm, openForm, submitMigrationForm } from '../../support/app-harness.ts';
+import { fillRequestForm, openForm, submitMigrationForm } from '../../support/app/app-harness.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
 import { clickCardAction, openCardModal, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../../support/slack/control-client.ts';

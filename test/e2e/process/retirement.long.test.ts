@@ -1,7 +1,7 @@
 /** Follows docs/runbook.md in the demo, as `npm start` runs it. The comments name the runbook's steps. */
 import { afterAll, expect, it } from 'vitest';
-import { captureEphemeralReply, openForm, submitMigrationForm } from '../../support/app-harness.ts';
-import { spawnBot } from '../../support/bot-process.ts';
+import { captureEphemeralReply, openForm, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { spawnBot } from '../../support/process/bot-process.ts';
 import {
   clickCardAction,
   confirmCredentialImport,
@@ -12,7 +12,7 @@ import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 import { selectAllClusters } from '../../support/slack/picker-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { waitUntil } from '../../support/wait-until.ts';
+import { waitUntil } from '../../support/system/wait-until.ts';
 
 /** The runbook tells its reader to wait for these words, so this test depends on them too. */
 const [NOT_YET, READY] = ['cannot be shut down', 'can be shut down'];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseEnvFile } from '../../../src/config/env-file.ts';
-import { runDoctorInProcess } from '../../support/run-doctor.ts';
-import { skipWithout } from '../../support/system-features.ts';
+import { runDoctorInProcess } from '../../support/app/run-doctor.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
 import { startCommand } from './command.ts';
 
 it('prints settings that pass doctor in practice mode, and names OCP_PORT if that is in use', async () => {

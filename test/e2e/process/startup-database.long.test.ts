@@ -1,8 +1,8 @@
 /** What `moveout start` and `moveout doctor` say about mistakes in the setup of a real database. */
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { type DatabaseServer, MARIADB, startDatabase } from '../../support/database-server.ts';
-import { runDoctor } from '../../support/run-doctor.ts';
+import { runDoctor } from '../../support/app/run-doctor.ts';
+import { type DatabaseServer, MARIADB, startDatabase } from '../../support/storage/database-server.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const PASSWORD = 'Sesame-Open-42';

@@ -4,13 +4,13 @@ import { cp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
-import { submitMoveOutForm } from '../../support/app-harness.ts';
-import { spawnBot } from '../../support/bot-process.ts';
+import { submitMoveOutForm } from '../../support/app/app-harness.ts';
+import { startStubOcpServer } from '../../support/ocp/stub-server.ts';
+import { spawnBot } from '../../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { startStubOcpServer } from '../../support/stub-server.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
-import { skipWithout } from '../../support/system-features.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
 it.each([

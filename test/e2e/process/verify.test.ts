@@ -10,9 +10,9 @@ import { createSecretStore } from '../../../src/secrets/secret-store.ts';
 import { withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
-import { buildApprovedEvent, buildRequestedEvent } from '../../fixtures/requests.ts';
-import { openAsLeader } from '../../integration/storage/backends/backend-contract.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { buildApprovedEvent, buildRequestedEvent } from '../../support/domain/requests.ts';
+import { openAsLeader } from '../../support/storage/backend-contract.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 function runVerify(cwd: string, args: readonly string[], keyFile = '', slack = {}): Promise<string> {

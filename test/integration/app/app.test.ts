@@ -7,10 +7,10 @@ import { loadConfig } from '../../../src/config/config.ts';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
-import { ADA, buildClusterSpec, buildRequest } from '../../fixtures/requests.ts';
-import { findFreePort } from '../../support/free-port.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { ADA, buildClusterSpec, buildRequest } from '../../support/domain/requests.ts';
+import { findFreePort } from '../../support/system/free-port.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 async function prepareApp(env = {}) {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });

@@ -6,9 +6,9 @@ import { loadConfig } from '../../../src/config/config.ts';
 import type { Environment } from '../../../src/config/env.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { OperationalError } from '../../../src/ports/errors.ts';
-import { findFreePort } from '../../support/free-port.ts';
-import { replyWithError, startStubOcpServer } from '../../support/stub-server.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { replyWithError, startStubOcpServer } from '../../support/ocp/stub-server.ts';
+import { findFreePort } from '../../support/system/free-port.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 /** Starts Moveout, and returns the expected error that stops it before it contacts Slack. */
 async function captureStartupError(env: Environment, storageLocation: string) {

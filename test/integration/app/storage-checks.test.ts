@@ -5,8 +5,8 @@ import { expect, it } from 'vitest';
 import { createStorageChecks } from '../../../src/app/storage-checks.ts';
 import { type CheckResult, runChecks } from '../../../src/lib/diagnostics.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
-import { replaceBuiltin } from '../../support/builtin-mock.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { replaceBuiltin } from '../../support/system/builtin-mock.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 const { R_OK, W_OK } = fs.constants;
 

@@ -3,7 +3,7 @@ import { connectStorage, createStorage } from '../../../src/app/storage.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesystem-lease.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 const connect = (directory: string, botToken = 'xoxb-1') => connectStorage(directory, 'key', botToken);
 const SILENT = createLogger('error', vi.fn());

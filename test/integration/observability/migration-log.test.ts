@@ -1,6 +1,6 @@
 /** What the log says about a migration. */
 import { expect, it, vi } from 'vitest';
-import { breakOcp, expectState, runStory } from '../../stories/story.ts';
+import { breakOcp, expectState, runStory } from '../../support/stories/story.ts';
 
 it('shows the observation behind each transition, without a warning or a secret', () =>
   runStory({}, async (story) => {

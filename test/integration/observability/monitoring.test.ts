@@ -8,8 +8,8 @@ import { assertNoStalledRequests, startMonitoring } from '../../../src/app/healt
 import type { Clock } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
-import { runStory, type StoryDriver, stallOnRejectedTakeover } from '../../stories/story.ts';
-import { createGate, watchTimeouts } from '../../support/timeout-control.ts';
+import { runStory, type StoryDriver, stallOnRejectedTakeover } from '../../support/stories/story.ts';
+import { createGate, watchTimeouts } from '../../support/system/timeout-control.ts';
 
 const OUTAGE = new StorageUnavailableError('Down.');
 let monitor: Awaited<ReturnType<typeof startMonitoring>>;

@@ -5,7 +5,7 @@ import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it } from 'vitest';
 import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
-import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
+import { openOcpsOverHttp } from '../../support/ocp/ocp-harness.ts';
 
 // Each test uses its own clusters.
 const { hz, sh, simulators, stop } = await openOcpsOverHttp();

@@ -1,6 +1,6 @@
 /** OCP's text may contain secrets that Moveout has never seen, such as the password of OCP's monitoring user. */
 import { describe, expect, it } from 'vitest';
-import { captureOcpError, replyWithData, replyWithError, stubOcp } from '../../support/stub-server.ts';
+import { captureOcpError, replyWithData, replyWithError, stubOcp } from '../../support/ocp/stub-server.ts';
 
 const PARAMS = {
   address: '10.0.0.1',

@@ -3,7 +3,7 @@
 import assert from 'node:assert';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
-import { buildSettings, S3_KEY } from '../../fixtures/ocp-strategy.ts';
+import { buildSettings, S3_KEY } from '../../support/ocp/ocp-strategy.ts';
 import {
   denyAccess,
   replyInTurn,
@@ -11,7 +11,7 @@ import {
   replyWithPage,
   type StubRoutes,
   startStubOcpServer,
-} from '../../support/stub-server.ts';
+} from '../../support/ocp/stub-server.ts';
 
 const SHOP = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING' };
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
-import { watchTimeouts } from '../../support/timeout-control.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
+import { watchTimeouts } from '../../support/system/timeout-control.ts';
 
 beforeEach((context) => skipWithout(context, 'executable scripts'));
 afterEach(() => vi.unstubAllEnvs());

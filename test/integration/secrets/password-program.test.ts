@@ -5,8 +5,8 @@ import { expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
-import { watchTimeouts } from '../../support/timeout-control.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
+import { watchTimeouts } from '../../support/system/timeout-control.ts';
 
 const TIMEOUT_MS = 123_000;
 

@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import { createSecretStore, reencryptSecrets } from '../../../src/secrets/secret-store.ts';
-import { createMemoryBackend } from '../../support/memory-backend.ts';
+import { createMemoryBackend } from '../../support/storage/memory-backend.ts';
 
 const SECRET = 'Correct-Horse-42';
 

@@ -2,9 +2,9 @@ import { SocketModeReceiver } from '@slack/bolt';
 import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import { createBoltApp } from '../../../src/slack/app.ts';
 import { createBoltLogger, toBotIdentity } from '../../../src/slack/client/web-client.ts';
-import { HOUR, runInVirtualTime, sleep } from '../../simulation/virtual-time.ts';
-import { toResponse } from '../../simulation/world/slack.ts';
-import { startHttpProxy } from '../../support/http-proxy.ts';
+import { startHttpProxy } from '../../support/system/http-proxy.ts';
+import { HOUR, runInVirtualTime, sleep } from '../../support/system/virtual-time.ts';
+import { toResponse } from '../../support/world/slack.ts';
 
 /** Starts an app that always gets this response when it asks Slack for a connection. */
 function connect(status: number, body = {}, options = {}) {

@@ -7,9 +7,9 @@ import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
 import { signAllRecords, withSignatures } from '../../../src/storage/backends/signing.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
-import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../../fixtures/format-4-data.ts';
-import { RELEASE_DATA } from '../../fixtures/release-data.ts';
-import { openAsLeader, openTestStorage } from './backends/backend-contract.ts';
+import { openAsLeader, openTestStorage } from '../../support/storage/backend-contract.ts';
+import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../../support/storage/format-4-data.ts';
+import { RELEASE_DATA } from '../../support/storage/release-data.ts';
 
 const KEY = readFileSync(RELEASE_DATA.env.MOVEOUT_KEY_FILE, 'utf8').trim();
 /** The tests use only a few requests, because each one adds a write to crash at. */

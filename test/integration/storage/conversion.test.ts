@@ -1,4 +1,4 @@
-import { createTempDir } from '../../support/temp-directory.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 import { describeConversionContract } from './conversion-contract.ts';
 
 describeConversionContract(createTempDir);

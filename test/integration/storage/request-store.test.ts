@@ -11,8 +11,8 @@ import {
   buildApprovedEvent,
   buildCanceledEvent,
   buildRequestedEvent,
-} from '../../fixtures/requests.ts';
-import { createMemoryBackend } from '../../support/memory-backend.ts';
+} from '../../support/domain/requests.ts';
+import { createMemoryBackend } from '../../support/storage/memory-backend.ts';
 
 const [A, B, C, D] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC', 'MO-DDDDDD'] as const;
 const ACTIVE = 'active/MO-AAAAAA.json';

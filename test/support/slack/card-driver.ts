@@ -3,7 +3,7 @@ import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
 import { type CardAction, parseButtonValue, toCardActionId } from '../../../src/slack/ids.ts';
 import { FOLLOW_UPS_CLOSED } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
-import type { WaitOptions } from '../wait-until.ts';
+import type { WaitOptions } from '../system/wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { listButtons } from './button-finder.ts';
 import { FIELDS } from './ids.ts';

@@ -1,5 +1,5 @@
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
-import type { WaitOptions } from '../wait-until.ts';
+import type { WaitOptions } from '../system/wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { waitForCardAction } from './card-driver.ts';
 import type { UserDriver } from './user-driver.ts';

@@ -14,7 +14,7 @@ import {
   type StatefulElement,
   toElementState,
 } from '../../../src/simulators/slack/shared/state-values.ts';
-import { type WaitOptions, waitUntil } from '../wait-until.ts';
+import { type WaitOptions, waitUntil } from '../system/wait-until.ts';
 import { flattenBlocks, getVisibleText } from './block-text.ts';
 import { type ButtonMatcher, buildClick, listActionIds } from './button-finder.ts';
 import type { ControlApiClient } from './control-http.ts';

@@ -7,7 +7,7 @@ import type {
   WorkspaceSnapshot,
 } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildStateValues } from '../../../src/simulators/slack/shared/state-values.ts';
-import { type WaitOptions, waitUntil } from '../wait-until.ts';
+import { type WaitOptions, waitUntil } from '../system/wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { type ButtonMatcher, buildClick } from './button-finder.ts';
 import { ControlApiClient } from './control-http.ts';

@@ -9,9 +9,9 @@ import { type CheckResult, runChecks, summarizeChecks } from '../../../src/lib/d
 import { createLogger } from '../../../src/observability/logger.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { type OcpClient, OcpError } from '../../../src/ports/ocp-client.ts';
-import { replaceBuiltin } from '../../support/builtin-mock.ts';
-import { createMemoryBackend } from '../../support/memory-backend.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { createMemoryBackend } from '../../support/storage/memory-backend.ts';
+import { replaceBuiltin } from '../../support/system/builtin-mock.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 afterEach(() => vi.useRealTimers());
 

@@ -8,7 +8,7 @@ import {
   replyWithPage,
   type StubHandler,
   startStubOcpServer,
-} from '../../support/stub-server.ts';
+} from '../../support/ocp/stub-server.ts';
 
 const CLUSTERS = '/api/v2/ob/clusters';
 const SHOP = { id: 6, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'RUNNING', obVersion: '4.2' };

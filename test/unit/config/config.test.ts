@@ -5,8 +5,8 @@ import { expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { ConfigError } from '../../../src/config/env.ts';
 import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
-import { skipWithout } from '../../support/system-features.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { skipWithout } from '../../support/system/system-features.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 const WORKSPACE = `SLACK_BOT_TOKEN=xoxb-hidden SLACK_APP_TOKEN=xapp-hidden MOVEOUT_CHANNEL=C1 OCP_NAMES=hz,hz-2
   OCP_HZ_URL=https://hz/ocp OCP_HZ_ACCESS_KEY_ID=AKID OCP_HZ_ACCESS_KEY_SECRET=hidden-half

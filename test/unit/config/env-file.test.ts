@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ConfigError, getChildProcessEnv } from '../../../src/config/env.ts';
 import { formatEnvLine, loadEnvFile, parseEnvFile } from '../../../src/config/env-file.ts';
-import { createTempDir } from '../../support/temp-directory.ts';
+import { createTempDir } from '../../support/system/temp-directory.ts';
 
 const parse = (text: string) =>
   Object.fromEntries(parseEnvFile('.env', text).map(({ name, value }) => [name, value]));

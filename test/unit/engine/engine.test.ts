@@ -4,16 +4,16 @@ import { getMigration, hasEnded } from '../../../src/domain/request/request.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { fetchTaskReport } from '../../../src/engine/observation/task-reader.ts';
 import { getActivity } from '../../../src/engine/status-reader.ts';
-import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
-import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../fixtures/engine.ts';
-import { buildTask } from '../../fixtures/planner.ts';
+import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../support/app/idle-engine.ts';
+import { ORDERS_CLUSTER } from '../../support/domain/clusters.ts';
+import { buildTask } from '../../support/domain/planner.ts';
 import {
   buildRequest,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
   TWO_MIGRATIONS,
-} from '../../fixtures/requests.ts';
+} from '../../support/domain/requests.ts';
 
 const secondStarted = { type: 'started' as const, clusters: [], migration: 1 };
 const running = inFirstMigration({ type: 'started', clusters: [PAYMENTS] }, ...MOVE_OUT_EVENTS.slice(0, 2));

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { RequestNotBuiltError } from '../../../src/ports/ocp-client.ts';
-import { createIdleEngine, DISK_FULL, failWith, NO_RESPONSE } from '../../fixtures/engine.ts';
-import { atMinute } from '../../fixtures/requests.ts';
+import { createIdleEngine, DISK_FULL, failWith, NO_RESPONSE } from '../../support/app/idle-engine.ts';
+import { atMinute } from '../../support/domain/requests.ts';
 
 const bug = new TypeError('A bug.');
 

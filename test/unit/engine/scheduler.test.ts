@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createScheduler, runEveryHour } from '../../../src/engine/scheduler.ts';
-import { DISK_FULL, NO_RESPONSE } from '../../fixtures/engine.ts';
+import { DISK_FULL, NO_RESPONSE } from '../../support/app/idle-engine.ts';
 
 const DAY = 86_400_000;
 const wait = vi.advanceTimersByTimeAsync;

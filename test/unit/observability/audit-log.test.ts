@@ -12,7 +12,7 @@ import {
   GRACE,
   PAYMENTS,
   TWO_MIGRATIONS,
-} from '../../fixtures/requests.ts';
+} from '../../support/domain/requests.ts';
 
 it('logs each decision among several new events once', () => {
   const events = buildEventLog([{ type: 'approved' }, { type: 'paused' }], TWO_MIGRATIONS);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { selectFollowUps } from '../../../src/slack/listeners/decisions.ts';
 import { buildOption } from '../../../src/slack/text/blocks.ts';
 import { KINDS_BLOCK_ID, PROXIES_BLOCK_ID } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
-import { buildFixture } from '../../gallery/requests.ts';
+import { buildFixture } from '../../support/views/example-requests.ts';
 
 function choose(...values: string[]) {
   return {

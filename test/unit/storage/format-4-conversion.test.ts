@@ -10,7 +10,7 @@ import {
 } from '../../../src/domain/request/request.ts';
 import { listUnapprovedResults } from '../../../src/domain/request/unapproved-results.ts';
 import { convertFormat4 } from '../../../src/storage/format-4-conversion.ts';
-import { BACKUP_REQUESTS, loadFormat4Record, OBPROXY_REQUESTS } from '../../fixtures/format-4-data.ts';
+import { BACKUP_REQUESTS, loadFormat4Record, OBPROXY_REQUESTS } from '../../support/storage/format-4-data.ts';
 
 const REQUESTS = { ...BACKUP_REQUESTS, ...OBPROXY_REQUESTS };
 const LATER = '2026-12-28T10:00:00.000Z';

@@ -3,7 +3,7 @@ import timers from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { createLease, type LeaseCallbacks, type LeaseStore } from '../../../src/storage/lease.ts';
-import { replaceBuiltin } from '../../support/builtin-mock.ts';
+import { replaceBuiltin } from '../../support/system/builtin-mock.ts';
 
 const OUTAGE = new StorageUnavailableError('The database is down.');
 const getSeconds = () => Number(vi.getMockedSystemTime()) / 1_000;

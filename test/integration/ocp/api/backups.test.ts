@@ -1,6 +1,6 @@
 /** Reading and creating backup strategies in OCPs that are old, respond unexpectedly or reject the call. */
 import { expect, it } from 'vitest';
-import { buildSettings, parseStrategy, S3_KEY } from '../../../fixtures/ocp-strategy.ts';
+import { buildSettings, parseStrategy, S3_KEY } from '../../../support/ocp/ocp-strategy.ts';
 import {
   captureOcpError,
   denyAccess,
@@ -12,7 +12,7 @@ import {
   type StubReply,
   type StubRoutes,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const INFO = '/api/v2/info';
 const TENANTS = '/api/v2/ob/clusters/5/tenants';

@@ -10,7 +10,7 @@ import {
   type StubReply,
   type StubRoutes,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const CLUSTERS = '/api/v2/ob/clusters';
 const SERVERS = '/api/v2/ob/clusters/5/servers';

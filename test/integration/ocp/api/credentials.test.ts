@@ -8,7 +8,7 @@ import {
   replyWithJson,
   replyWithText,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const KEY = 'Correct-horse-7';
 const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };

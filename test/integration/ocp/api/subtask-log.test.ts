@@ -1,7 +1,7 @@
 /** Which part of a subtask's log is quoted as the reason for its failure. */
 import { expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
-import { replyWithData, stubOcp } from '../../../support/stub-server.ts';
+import { replyWithData, stubOcp } from '../../../support/ocp/stub-server.ts';
 
 const PREFIX = '2026-01-02 03:04:05.678  WARN 57 --- [pool-1,8ae3] c.o.o.Some$Task : ';
 const FAILED = `${PREFIX}Execute task failed, subtask=Overview{id=2, name=Check passwords}`;

@@ -7,7 +7,7 @@ import {
   replyWithData,
   replyWithError,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const PARAMS = {
   address: '10.0.0.1',

@@ -7,7 +7,7 @@ import {
   replyWithJson,
   replyWithPage,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 async function fetchTask(fields: object) {
   const { ocp } = await stubOcp(replyWithData({ id: 1, ...fields }));

@@ -6,7 +6,7 @@ import {
   replyWithError,
   type StubReply,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const login = { kind: 'user', username: 'moveout', password: 'Hunter-22' } as const;
 

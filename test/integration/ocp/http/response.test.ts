@@ -9,7 +9,7 @@ import {
   replyWithText,
   type StubHandler,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
 
 const USER = { kind: 'user', username: 'ops', password: 'p4ss  "wörd"/+&' } as const;
 const ACCESS_KEY = { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' } as const;

@@ -6,9 +6,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import tls from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { signRequest } from '../../../../src/ocp/http/auth.ts';
-import { replaceBuiltin } from '../../../support/builtin-mock.ts';
-import { type ProxyMode, startHttpProxy } from '../../../support/http-proxy.ts';
-import { toPosixPath } from '../../../support/posix-path.ts';
 import {
   captureOcpError,
   dropConnection,
@@ -19,7 +16,10 @@ import {
   type StubHandler,
   startStubOcpServer,
   stubOcp,
-} from '../../../support/stub-server.ts';
+} from '../../../support/ocp/stub-server.ts';
+import { replaceBuiltin } from '../../../support/system/builtin-mock.ts';
+import { type ProxyMode, startHttpProxy } from '../../../support/system/http-proxy.ts';
+import { toPosixPath } from '../../../support/system/posix-path.ts';
 
 const NOT_SENT = { outcome: 'not-sent', retryAfterMs: 2_000 };
 const [key, cert, expired] = ['key', 'cert', 'expired-cert'].map((name) =>

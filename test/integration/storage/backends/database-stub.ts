@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { findFreePort } from '../../../support/free-port.ts';
+import { findFreePort } from '../../../support/system/free-port.ts';
 
 /** The payloads of a response's packets, in Latin-1. Without any, the server hangs up. */
 export type QueryReply = readonly string[];

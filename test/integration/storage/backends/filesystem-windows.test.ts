@@ -3,9 +3,9 @@ import fs from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
 import { createFilesystemLeaseStore } from '../../../../src/storage/backends/filesystem-lease.ts';
-import { replaceBuiltin } from '../../../support/builtin-mock.ts';
-import { createTempDir } from '../../../support/temp-directory.ts';
-import { openAsLeader } from './backend-contract.ts';
+import { openAsLeader } from '../../../support/storage/backend-contract.ts';
+import { replaceBuiltin } from '../../../support/system/builtin-mock.ts';
+import { createTempDir } from '../../../support/system/temp-directory.ts';
 
 function buildSystemError(code: string, syscall: string): Error {
   return Object.assign(new Error(code), { code, syscall, errno: -1 });

@@ -7,10 +7,10 @@ import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
 import { createFilesystemLeaseStore } from '../../../../src/storage/backends/filesystem-lease.ts';
 import { openRequestStore } from '../../../../src/storage/request-store.ts';
-import { replaceBuiltin } from '../../../support/builtin-mock.ts';
-import { skipWithout } from '../../../support/system-features.ts';
-import { createTempDir } from '../../../support/temp-directory.ts';
-import { describeStorageContract, openAsLeader } from './backend-contract.ts';
+import { describeStorageContract, openAsLeader } from '../../../support/storage/backend-contract.ts';
+import { replaceBuiltin } from '../../../support/system/builtin-mock.ts';
+import { skipWithout } from '../../../support/system/system-features.ts';
+import { createTempDir } from '../../../support/system/temp-directory.ts';
 
 let directory: string;
 beforeEach(async () => {

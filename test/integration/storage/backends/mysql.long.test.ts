@@ -1,15 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getErrorCode } from '../../../../src/ports/errors.ts';
-import { startDatabaseProxy } from '../../../support/database-proxy.ts';
+import {
+  describeStorageContract,
+  openAsLeader,
+  openTestStorage,
+} from '../../../support/storage/backend-contract.ts';
+import { startDatabaseProxy } from '../../../support/storage/database-proxy.ts';
 import {
   type DatabaseServer,
   MARIADB,
   MYSQL,
   OCEANBASE,
   startDatabase,
-} from '../../../support/database-server.ts';
+} from '../../../support/storage/database-server.ts';
 import { describeConversionContract } from '../conversion-contract.ts';
-import { describeStorageContract, openAsLeader, openTestStorage } from './backend-contract.ts';
 
 describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
   if (!database.isInstalled) return it.skip('is skipped because the database is not installed');

@@ -5,8 +5,8 @@ import { getErrorCode } from '../../../../src/ports/errors.ts';
 import { StorageUnavailableError } from '../../../../src/storage/backends/backend.ts';
 import { hasData } from '../../../../src/storage/format-version.ts';
 import { openStorage } from '../../../../src/storage/storage.ts';
-import { watchTimeouts } from '../../../support/timeout-control.ts';
-import { CALLBACKS, openTestStorage } from './backend-contract.ts';
+import { CALLBACKS, openTestStorage } from '../../../support/storage/backend-contract.ts';
+import { watchTimeouts } from '../../../support/system/timeout-control.ts';
 import {
   encodeError,
   encodeRows,

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { signAllRecords, withSignatures } from '../../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../../src/storage/heartbeat-store.ts';
-import { createMemoryBackend } from '../../../support/memory-backend.ts';
+import { createMemoryBackend } from '../../../support/storage/memory-backend.ts';
 
 const TEXT = '{"format":3}';
 

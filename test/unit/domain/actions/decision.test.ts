@@ -16,8 +16,8 @@ import type { Actor } from '../../../../src/domain/actions/permissions.ts';
 import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/events/events.ts';
 import { followUpRefSchema } from '../../../../src/domain/events/follow-up-ref.ts';
 import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
-import { located } from '../../../fixtures/migration-states.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
+import { located } from '../../../support/domain/migration-states.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
 import {
   ADA,
   buildApprovedEvent,
@@ -25,8 +25,8 @@ import {
   EXAMPLE_SPEC,
   GRACE,
   PAYMENTS,
-} from '../../../fixtures/requests.ts';
-import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
+} from '../../../support/domain/requests.ts';
+import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const play = (script: string) => playScript(script).request;
 const unapproved = buildRequest([]);

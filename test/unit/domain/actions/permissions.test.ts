@@ -7,7 +7,7 @@ import {
   splitUsersAndGroups,
   type UserRole,
 } from '../../../../src/domain/actions/permissions.ts';
-import { ADA } from '../../../fixtures/requests.ts';
+import { ADA } from '../../../support/domain/requests.ts';
 
 /** An Enterprise Grid user. */
 const GRACE = 'W0GRACE';

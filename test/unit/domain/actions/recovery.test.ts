@@ -26,10 +26,10 @@ import {
   UNMANAGED,
   WAITING,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { buildRequest, inFirstMigration } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+} from '../../../support/domain/migration-states.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { buildRequest, inFirstMigration } from '../../../support/domain/requests.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
   ['nothing has left the source', WAITING, {}, ['retry']],

@@ -12,8 +12,8 @@ import {
   ON,
   REJECTED,
   TASK_RUNNING,
-} from '../../../fixtures/backups.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/backups.ts';
+import { atMinute } from '../../../support/domain/requests.ts';
 
 const ENTRY = { ocp: 'sh', id: 5 };
 const EARLIER = atMinute(0).toISOString();

@@ -1,5 +1,5 @@
 import { mergeStrategies } from '../../../../src/domain/backup/previous-strategy.ts';
-import { splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 // Columns: the scopes that were read, those that are unreadable, and whether the cluster has left and returned.
 testRule(

@@ -19,7 +19,7 @@ import {
   TASK_ID,
   TASK_RUNNING,
   TENANT_STRATEGY,
-} from '../../../fixtures/backups.ts';
+} from '../../../support/domain/backups.ts';
 
 interface StateCase {
   title: string;

@@ -4,9 +4,9 @@ import {
   parseClusterKey,
 } from '../../../../src/domain/cluster/cluster.ts';
 import { isSameCluster } from '../../../../src/domain/cluster/identity.ts';
-import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
-import { parseClusters } from '../../../fixtures/inventory.ts';
-import { splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
+import { parseClusters } from '../../../support/domain/inventory.ts';
+import { splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 testRule(
   'matches input to the cluster Shop:1001',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findSlowSince, type Subtask } from '../../../../src/domain/cluster/task.ts';
-import { buildTask } from '../../../fixtures/planner.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
+import { buildTask } from '../../../support/domain/planner.ts';
+import { atMinute } from '../../../support/domain/requests.ts';
 
 const at = (minute: number) => atMinute(minute).toISOString();
 

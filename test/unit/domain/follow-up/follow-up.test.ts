@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { isSettled } from '../../../../src/domain/request/request.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 const listOpen = (script: string) =>
   listFollowUps(playScript(script).request).map(({ cluster, ...followUp }) => followUp);

@@ -14,7 +14,7 @@ import {
   listServersIn,
   MOVE_OUT_REQUESTED,
   PROXY,
-} from '../../../fixtures/example-proxy.ts';
+} from '../../../support/domain/proxies.ts';
 import {
   buildRequest,
   inFirstMigration,
@@ -22,7 +22,7 @@ import {
   PAYMENTS,
   TAKEOVER_EVENTS,
   TWO_MIGRATIONS,
-} from '../../../fixtures/requests.ts';
+} from '../../../support/domain/requests.ts';
 
 interface Situation {
   /** What has happened since the approval. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type OcpListing, UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
 import { classifyHost, omitUnreadableThirdOcps } from '../../../../src/domain/hosts/classification.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 
 const DELETE = { kind: 'delete' };
 const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: { message: 'OCP bj returned 503.' } };

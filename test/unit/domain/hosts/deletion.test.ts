@@ -6,7 +6,7 @@ import {
   type RemainingHost,
   toDeletionRequests,
 } from '../../../../src/domain/hosts/deletion.ts';
-import { buildHost } from '../../../fixtures/migration-states.ts';
+import { buildHost } from '../../../support/domain/migration-states.ts';
 
 const ONLINE = buildHost('online');
 const OFFLINE = buildHost('offline');

@@ -5,11 +5,11 @@ import {
   findStrayClusters,
   listRemainingResources,
 } from '../../../../src/domain/inventory/decommission.ts';
-import { parseClusters, parseResources } from '../../../fixtures/inventory.ts';
-import { CLUSTER } from '../../../fixtures/planner.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute, buildRequest } from '../../../fixtures/requests.ts';
-import { splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { parseClusters, parseResources } from '../../../support/domain/inventory.ts';
+import { CLUSTER } from '../../../support/domain/planner.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { atMinute, buildRequest } from '../../../support/domain/requests.ts';
+import { splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const NO_RESOURCES = parseResources('', '');
 const EMPTY = {

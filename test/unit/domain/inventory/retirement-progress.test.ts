@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
 import { countRetirementProgress } from '../../../../src/domain/inventory/retirement-progress.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
-import { buildFixture, type FixtureName } from '../../../gallery/requests.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { atMinute } from '../../../support/domain/requests.ts';
+import { buildFixture, type FixtureName } from '../../../support/views/example-requests.ts';
 
 const PAYMENTS = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
 

@@ -6,10 +6,10 @@ import {
   partitionByEligibility,
   selectFirstBatch,
 } from '../../../../src/domain/inventory/selection.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { parseClusters, parseResources } from '../../../fixtures/inventory.ts';
-import { buildClusterSpec, buildRequest } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { parseClusters, parseResources } from '../../../support/domain/inventory.ts';
+import { buildClusterSpec, buildRequest } from '../../../support/domain/requests.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 const formatNames = (migration: ClusterSummary[]) => migration.map(({ name }) => name).join('+');
 const group = (clusters: ClusterSummary[]) => groupWithStandbys(clusters, clusters);

@@ -7,9 +7,9 @@ import {
   retainHostsInUse,
   retainUnknownHosts,
 } from '../../../../src/domain/migration/approved-hosts.ts';
-import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
-import { buildHost, withDeletion } from '../../../fixtures/migration-states.ts';
-import { buildClusterSpec } from '../../../fixtures/requests.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildHost, withDeletion } from '../../../support/domain/migration-states.ts';
+import { buildClusterSpec } from '../../../support/domain/requests.ts';
 
 const CHECKED = buildExampleHost(1);
 const UNCHECKED = buildExampleHost(2);

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import type { MigrationHistory } from '../../../../src/domain/migration/history.ts';
-import { choose, stall } from '../../../fixtures/migration-states.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
+import { choose, stall } from '../../../support/domain/migration-states.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
 import {
   atMinute,
   buildRequest,
@@ -12,7 +12,7 @@ import {
   MOVE_OUT_OPERATION,
   PAYMENTS,
   TAKEOVER_EVENTS,
-} from '../../../fixtures/requests.ts';
+} from '../../../support/domain/requests.ts';
 
 const minute = (minutes: number) => atMinute(minutes).toISOString();
 const STARTED: MigrationEvent = { type: 'started', clusters: [PAYMENTS] };

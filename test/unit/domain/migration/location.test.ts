@@ -29,8 +29,8 @@ import {
   UNMANAGED,
   WAITING,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/migration-states.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 const SILENT = undefined;
 

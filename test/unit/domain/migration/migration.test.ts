@@ -19,7 +19,7 @@ import {
   UNMANAGED,
   WAITING,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
+} from '../../../support/domain/migration-states.ts';
 
 it.each<[string, Migration, boolean]>([
   ['precede the first move-out', WAITING, true],

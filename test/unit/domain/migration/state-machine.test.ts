@@ -35,8 +35,8 @@ import {
   WAITING,
   withDeletion,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/migration-states.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 /** Unless the observation says otherwise, the clusters are in their recorded locations. */
 type TransitionRow = [

@@ -18,8 +18,8 @@ import {
   UNMANAGED,
   WAITING,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/migration-states.ts';
+import { atMinute } from '../../../support/domain/requests.ts';
 
 it.each<[string, Migration, Partial<Observation>, boolean]>([
   ['trusts a running task', UNMANAGED, { task: buildTask('running') }, true],

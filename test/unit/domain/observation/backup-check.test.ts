@@ -15,8 +15,8 @@ import {
   TASK_ID,
   TASK_RUNNING,
   TENANT_STRATEGY,
-} from '../../../fixtures/backups.ts';
-import { answer, buildTask, CLUSTER, managing, type OcpState } from '../../../fixtures/planner.ts';
+} from '../../../support/domain/backups.ts';
+import { answer, buildTask, CLUSTER, managing, type OcpState } from '../../../support/domain/planner.ts';
 
 interface CheckCase {
   sh?: OcpState;

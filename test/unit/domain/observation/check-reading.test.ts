@@ -1,7 +1,7 @@
 import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/check-reading.ts';
 import { getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
-import { TENANT_STRATEGY } from '../../../fixtures/backups.ts';
+import { TENANT_STRATEGY } from '../../../support/domain/backups.ts';
 import {
   answer,
   DOWN,
@@ -12,10 +12,10 @@ import {
   type OcpState,
   OFFLINE_HOST,
   takingOver,
-} from '../../../fixtures/planner.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { buildClusterSpec } from '../../../fixtures/requests.ts';
-import { combine, testRule } from '../../../fixtures/rule-table.ts';
+} from '../../../support/domain/planner.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { buildClusterSpec } from '../../../support/domain/requests.ts';
+import { combine, testRule } from '../../../support/domain/rule-table.ts';
 
 const SOURCES = ['hz', 'sh', 'bj'].map((ocp) => ({ ocp }));
 const clusterSpec = buildClusterSpec({

@@ -10,10 +10,10 @@ import {
   resolveNewHostParams,
   selectPrecheckHosts,
 } from '../../../../src/domain/observation/precheck.ts';
-import { buildExampleHost } from '../../../fixtures/clusters.ts';
-import { parseClusters } from '../../../fixtures/inventory.ts';
-import { buildClusterSpec } from '../../../fixtures/requests.ts';
-import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { buildExampleHost } from '../../../support/domain/clusters.ts';
+import { parseClusters } from '../../../support/domain/inventory.ts';
+import { buildClusterSpec } from '../../../support/domain/requests.ts';
+import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const cluster = buildClusterSpec({
   obClusterId: 1,

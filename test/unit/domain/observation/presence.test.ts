@@ -21,9 +21,9 @@ import {
   movingOut,
   type OcpState,
   OFFLINE_HOST,
-} from '../../../fixtures/planner.ts';
-import { buildClusterSpec } from '../../../fixtures/requests.ts';
-import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
+} from '../../../support/domain/planner.ts';
+import { buildClusterSpec } from '../../../support/domain/requests.ts';
+import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const HZ = { ocp: 'hz', id: 1 };
 const NAMESAKE = { ...CLUSTER, id: 2, addresses: ['10.99.0.1'] };

@@ -6,6 +6,7 @@ import {
   type QueryResult,
   type ReadResult,
 } from '../../../../src/domain/observation/snapshot.ts';
+import { CLUSTER, FAILURE, HOST } from '../../../support/domain/planner.ts';
 import {
   BACK_IN_SOURCE,
   IN_NO_OCP,
@@ -13,8 +14,7 @@ import {
   IN_TARGET,
   listServersIn,
   PROXY,
-} from '../../../fixtures/example-proxy.ts';
-import { CLUSTER, FAILURE, HOST } from '../../../fixtures/planner.ts';
+} from '../../../support/domain/proxies.ts';
 
 const LIST_KINDS = ['proxies', 'clusters', 'hosts'] as const;
 

@@ -6,7 +6,7 @@ import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import type { Presence } from '../../../../src/domain/observation/presence.ts';
 import { isSightingUnresolved, updateSightings } from '../../../../src/domain/observation/sightings.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import {
   IN_TARGET,
   MOVING_OUT,
@@ -16,9 +16,9 @@ import {
   UNMANAGED,
   WAITING,
   withoutTarget,
-} from '../../../fixtures/migration-states.ts';
-import { buildTask } from '../../../fixtures/planner.ts';
-import { PAYMENTS } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/migration-states.ts';
+import { buildTask } from '../../../support/domain/planner.ts';
+import { PAYMENTS } from '../../../support/domain/requests.ts';
 
 const entry = ORDERS_CLUSTER;
 const MANAGED: Presence = { kind: 'managed', entry };

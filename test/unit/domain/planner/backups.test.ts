@@ -1,8 +1,13 @@
 import { describe } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
-import { CLUSTER_STRATEGY, OTHER_STRATEGY, REJECTED, TENANT_STRATEGY } from '../../../fixtures/backups.ts';
-import { choose } from '../../../fixtures/migration-states.ts';
+import {
+  CLUSTER_STRATEGY,
+  OTHER_STRATEGY,
+  REJECTED,
+  TENANT_STRATEGY,
+} from '../../../support/domain/backups.ts';
+import { choose } from '../../../support/domain/migration-states.ts';
 import {
   accepted,
   approving,
@@ -19,8 +24,8 @@ import {
   testPlans,
   UNANSWERED,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { atMinute, buildClusterSpec, PAYMENTS } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { atMinute, buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
 const FINISHES = 'backups-recreated';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildExampleHost } from '../../../fixtures/clusters.ts';
+import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import {
   approving,
   DOWN,
@@ -21,9 +21,9 @@ import {
   stalls,
   testPlans,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { buildRequest, MOVE_OUT_EVENTS } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { buildRequest, MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
 
 describe('the deletion of hosts', () => {
   const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };

@@ -4,7 +4,7 @@ import type { ActionKind } from '../../../../src/domain/events/events.ts';
 import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
-import { choose } from '../../../fixtures/migration-states.ts';
+import { choose } from '../../../support/domain/migration-states.ts';
 import {
   APPROVED,
   answer,
@@ -40,8 +40,8 @@ import {
   takingOver,
   testPlans,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { atMinute, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { atMinute, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 describe('an open operation', () => {
   const MOVE_OUT_DONE = withEvents(MOVING_OUT, { type: 'operation-succeeded' });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { choose } from '../../../fixtures/migration-states.ts';
+import { choose } from '../../../support/domain/migration-states.ts';
 import {
   APPROVED,
   accepted,
@@ -38,8 +38,8 @@ import {
   testPlans,
   UNANSWERED,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 describe('a move-out', () => {
   testPlans([

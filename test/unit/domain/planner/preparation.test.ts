@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
-import { buildExampleHost } from '../../../fixtures/clusters.ts';
+import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import {
   APPROVED,
   accepted,
@@ -30,8 +30,8 @@ import {
   testPlans,
   UNANSWERED,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { atMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { atMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 describe('a migration that has not started', () => {
   const SCHEDULED: PlannerCase = {

@@ -1,5 +1,5 @@
 import { describe, expect } from 'vitest';
-import { choose } from '../../../fixtures/migration-states.ts';
+import { choose } from '../../../support/domain/migration-states.ts';
 import {
   accepted,
   buildTask,
@@ -25,8 +25,8 @@ import {
   testPlans,
   UNANSWERED,
   withEvents,
-} from '../../../fixtures/planner.ts';
-import { TAKEOVER_OPERATION } from '../../../fixtures/requests.ts';
+} from '../../../support/domain/planner.ts';
+import { TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 const SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: HOST.address };
 const subtasks = [SUBTASK, { ...SUBTASK, id: 2, status: 'SUCCESSFUL' }];

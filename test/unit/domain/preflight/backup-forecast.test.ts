@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseBackupScope } from '../../../../src/domain/backup/backup-scope.ts';
 import { forecastBackups, listManualScopes } from '../../../../src/domain/preflight/backup-forecast.ts';
-import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 it.each([
   { traits: 'to V4.3.5', forecast: 'none', manual: [] },

@@ -7,11 +7,11 @@ import {
   listLinkedProxies,
   shouldKeepClusterInfo,
 } from '../../../../src/domain/preflight/cluster-plan.ts';
-import { buildSpecWithTraits } from '../../../fixtures/cluster-traits.ts';
-import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { REPLICA_SPEC } from '../../../fixtures/planner.ts';
-import { buildClusterSpec, EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
-import { combine, splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
+import { buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { REPLICA_SPEC } from '../../../support/domain/planner.ts';
+import { buildClusterSpec, EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
+import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 testRule(
   'deletes only checked hosts that nothing else uses',

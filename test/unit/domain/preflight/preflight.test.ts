@@ -1,15 +1,15 @@
 /**
  * Each row has the form `traits | findings`, and describes the cluster `orders:1002` in OCP hz.
  *
- * - The traits are keys of `TRAITS` in test/fixtures/cluster-traits.ts. Without any, the cluster is healthy and has
+ * - The traits are keys of `TRAITS` in test/support/domain/cluster-traits.ts. Without any, the cluster is healthy and has
  *   no target.
  * - A finding is written as `level code (field=value)`. An empty cell means that all checks pass.
  *
  * For a new check, add a trait that triggers it and a row such as `arbitration | warning arbitration-service ()`.
  */
 import { type Finding, runPreflight } from '../../../../src/domain/preflight/preflight.ts';
-import { buildFactsAndPlan } from '../../../fixtures/cluster-traits.ts';
-import { labelFields, testRule } from '../../../fixtures/rule-table.ts';
+import { buildFactsAndPlan } from '../../../support/domain/cluster-traits.ts';
+import { labelFields, testRule } from '../../../support/domain/rule-table.ts';
 
 function formatFinding(finding: Finding): string {
   if (finding.level === 'warning') {

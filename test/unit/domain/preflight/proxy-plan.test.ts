@@ -6,9 +6,9 @@ import {
   findProxyGroup,
   planProxies,
 } from '../../../../src/domain/preflight/proxy-plan.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { listServersIn, PROXY } from '../../../fixtures/example-proxy.ts';
-import { PAYMENTS } from '../../../fixtures/requests.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { listServersIn, PROXY } from '../../../support/domain/proxies.ts';
+import { PAYMENTS } from '../../../support/domain/requests.ts';
 
 const ORDERS = 'orders:1002';
 const LISTED: ListedProxy = {

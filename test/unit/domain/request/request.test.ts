@@ -1,4 +1,4 @@
-/** Folding a request from its events. test/model-check explores every path of a migration. */
+/** Folding a request from its events. test/guarantees/model-check explores every path of a migration. */
 
 import { expect, it } from 'vitest';
 import type { EventBody } from '../../../../src/domain/events/events.ts';
@@ -8,14 +8,14 @@ import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
 import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
 import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
 import {
   buildEventLog,
   buildRequest,
   buildRequestedEvent,
   EXAMPLE_SPEC,
-} from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+} from '../../../support/domain/requests.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 it('ignores an obsolete field in a stored spec', () => {
   const requested = buildRequestedEvent();

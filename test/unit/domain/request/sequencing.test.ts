@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { IN_SOURCE, MOVE_OUT_REQUESTED, PROXY } from '../../../fixtures/example-proxy.ts';
-import { stalled, UNMANAGED, WAITING } from '../../../fixtures/migration-states.ts';
-import { atMinute, buildRequest, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+import { stalled, UNMANAGED, WAITING } from '../../../support/domain/migration-states.ts';
+import { IN_SOURCE, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
+import { atMinute, buildRequest, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 describe('the group whose OBProxy is out', () => {
   const sequence = { isApproved: true, currentGroup: [1], migrations: [WAITING, WAITING] };

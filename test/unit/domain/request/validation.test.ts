@@ -3,7 +3,7 @@ import {
   validateConfirmationPhrase,
   validateEncryptionKey,
 } from '../../../../src/domain/request/validation.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 testRule('validates the key', validateEncryptionKey, [
   'Abcdefghij1 | wrong-length 11',

@@ -7,8 +7,8 @@ import {
   parseFreeze,
   parseOffPeak,
 } from '../../../../src/domain/schedule/calendar.ts';
-import { createTestCalendar } from '../../../fixtures/calendars.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 // Columns: hours, freezes, time zone and the current time in UTC. 2026-11-09 is a Monday.
 testRule(

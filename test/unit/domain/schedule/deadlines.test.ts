@@ -1,7 +1,7 @@
 import { findNextDeadline, isPastStartDeadline } from '../../../../src/domain/schedule/deadlines.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { atMinute } from '../../../support/domain/requests.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 // An overdue deadline that changes nothing would make the request due on every tick.
 testRule(

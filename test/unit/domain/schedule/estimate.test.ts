@@ -1,9 +1,9 @@
 import { getMigration } from '../../../../src/domain/request/request.ts';
 import { estimateSchedule } from '../../../../src/domain/schedule/estimate.ts';
-import { createTestCalendar } from '../../../fixtures/calendars.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute, UNRESTRICTED_SCHEDULE } from '../../../fixtures/requests.ts';
-import { splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { atMinute, UNRESTRICTED_SCHEDULE } from '../../../support/domain/requests.ts';
+import { splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 testRule(
   'estimates the duration, the end and each night at 10:10, given the off-peak hours',

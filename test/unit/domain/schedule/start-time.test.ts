@@ -7,9 +7,9 @@ import {
   getStartTime,
   mayMissOffPeak,
 } from '../../../../src/domain/schedule/start-time.ts';
-import { createTestCalendar } from '../../../fixtures/calendars.ts';
-import { EXAMPLE_SPEC } from '../../../fixtures/requests.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 /** Parses a day and time in December 2026. */
 const parseTime = (text: string) => new Date(`2026-12-${text}:00Z`);

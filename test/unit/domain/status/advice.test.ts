@@ -10,9 +10,9 @@ import type { Problem } from '../../../../src/domain/status/problem.ts';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
 import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
 import type { RequestStatus } from '../../../../src/domain/status/status.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
-import { listFixtures } from '../../../gallery/requests.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
+import { listFixtures } from '../../../support/views/example-requests.ts';
 
 const forEachProblem = (judge: (problem: Problem, status: RequestStatus) => unknown) => (script: string) => {
   const { status } = playScript(script);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { parseClusterKey } from '../../../../src/domain/cluster/cluster.ts';
 import { getClusterLabel, listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { atMinute, PAYMENTS } from '../../../fixtures/requests.ts';
-import { labelFields, splitList, testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { atMinute, PAYMENTS } from '../../../support/domain/requests.ts';
+import { labelFields, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 // Columns: a title, a script for `playScript`, and the status of each cluster, with a standby before its primary.
 // The database was RUNNING at the request, and STOPPED when an operation was sent.

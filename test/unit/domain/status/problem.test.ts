@@ -1,5 +1,5 @@
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 const listProblems = (script: string) => playScript(script).status.problems;
 

@@ -1,5 +1,5 @@
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 testRule(
   'marks a step as done only once it was observed',

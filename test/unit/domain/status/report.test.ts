@@ -1,6 +1,6 @@
 import { countUnmanagedClusters, createStatusReport } from '../../../../src/domain/status/report.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 const createReport = (script: string) => createStatusReport([playScript(script).status], false);
 

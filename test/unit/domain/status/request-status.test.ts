@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
 import { hasBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
-import { createTestCalendar } from '../../../fixtures/calendars.ts';
-import { playScript } from '../../../fixtures/request-script.ts';
-import { testRule } from '../../../fixtures/rule-table.ts';
+import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { playScript } from '../../../support/domain/request-script.ts';
+import { testRule } from '../../../support/domain/rule-table.ts';
 
 testRule(
   'derives the phase, the severity, the start of alerts and the recommended action',

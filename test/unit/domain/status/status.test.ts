@@ -9,13 +9,6 @@ import type { MigrationObservation } from '../../../../src/domain/status/observa
 import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
 import type { RequestStatus } from '../../../../src/domain/status/status.ts';
 import {
-  atMinute,
-  buildClusterSpec,
-  buildRequest,
-  inFirstMigration,
-  UNRESTRICTED_SCHEDULE,
-} from '../../../fixtures/requests.ts';
-import {
   createInitialState,
   generateEnvironmentTransitions,
   generateOperatorActions,
@@ -23,7 +16,14 @@ import {
   type ModelState,
   normalizeState,
   observeDebounced,
-} from '../../../model-check/model.ts';
+} from '../../../guarantees/model-check/model.ts';
+import {
+  atMinute,
+  buildClusterSpec,
+  buildRequest,
+  inFirstMigration,
+  UNRESTRICTED_SCHEDULE,
+} from '../../../support/domain/requests.ts';
 
 const PRIMARY = buildClusterSpec();
 const STANDBY = buildClusterSpec({ id: 2, obClusterId: 1002, type: 'STANDBY' });

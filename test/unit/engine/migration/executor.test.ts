@@ -5,9 +5,20 @@ import { executeCommands } from '../../../../src/engine/migration/executor.ts';
 import { startSnapshot } from '../../../../src/engine/observation/snapshot-reader.ts';
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { APPROVAL, CANCELED, createIdleEngine, DISK_FULL, failWith } from '../../../fixtures/engine.ts';
-import { buildClusterSpec, buildRequest, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+import {
+  APPROVAL,
+  CANCELED,
+  createIdleEngine,
+  DISK_FULL,
+  failWith,
+} from '../../../support/app/idle-engine.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import {
+  buildClusterSpec,
+  buildRequest,
+  PAYMENTS,
+  TWO_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
 
 const skip: Command = {
   kind: 'send',

@@ -2,8 +2,14 @@ import { assert, expect, it, vi } from 'vitest';
 import { failureSchema } from '../../../../src/domain/failure/failure.ts';
 import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
-import { APPROVAL, createIdleEngine, DISK_FULL, failWith, LOYALTY } from '../../../fixtures/engine.ts';
-import { inFirstMigration, PAYMENTS, TWO_MIGRATIONS } from '../../../fixtures/requests.ts';
+import {
+  APPROVAL,
+  createIdleEngine,
+  DISK_FULL,
+  failWith,
+  LOYALTY,
+} from '../../../support/app/idle-engine.ts';
+import { inFirstMigration, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 it("logs a delay when its OCP or cause changes, but not an OCP's normal lag", async () => {
   const { engine, request, log } = await createIdleEngine([APPROVAL]);

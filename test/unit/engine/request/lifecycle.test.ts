@@ -10,7 +10,13 @@ import { reconcileRequest } from '../../../../src/engine/request/request-reconci
 import { submitRequest } from '../../../../src/engine/request/submission.ts';
 import { ignoreOperationalError, WriteOutcomeUnknownError } from '../../../../src/ports/errors.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
-import { APPROVAL, CANCELED, createIdleEngine, DISK_FULL, failWith } from '../../../fixtures/engine.ts';
+import {
+  APPROVAL,
+  CANCELED,
+  createIdleEngine,
+  DISK_FULL,
+  failWith,
+} from '../../../support/app/idle-engine.ts';
 import {
   ADA,
   atMinute,
@@ -20,7 +26,7 @@ import {
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
-} from '../../../fixtures/requests.ts';
+} from '../../../support/domain/requests.ts';
 
 const UNACKNOWLEDGED = new WriteOutcomeUnknownError(undefined);
 

@@ -16,14 +16,14 @@ import {
   DISK_FULL,
   failWith,
   LOYALTY,
-} from '../../../fixtures/engine.ts';
+} from '../../../support/app/idle-engine.ts';
 import {
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
   TAKEOVER_EVENTS,
   TWO_MIGRATIONS,
-} from '../../../fixtures/requests.ts';
+} from '../../../support/domain/requests.ts';
 
 const ALL = {
   key: 'Correct-Horse-7-Battery',

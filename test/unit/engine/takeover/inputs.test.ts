@@ -11,9 +11,14 @@ import { checkSecrets } from '../../../../src/engine/takeover/secret-check.ts';
 import type { SecretCheck } from '../../../../src/ports/engine.ts';
 import { PreconditionError } from '../../../../src/ports/errors.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
-import { buildExampleHost, ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { createIdleEngine, LOYALTY } from '../../../fixtures/engine.ts';
-import { buildClusterSpec, EXAMPLE_SPEC, inFirstMigration, PAYMENTS } from '../../../fixtures/requests.ts';
+import { createIdleEngine, LOYALTY } from '../../../support/app/idle-engine.ts';
+import { buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import {
+  buildClusterSpec,
+  EXAMPLE_SPEC,
+  inFirstMigration,
+  PAYMENTS,
+} from '../../../support/domain/requests.ts';
 
 const warning = { code: 'service-name-conflict' as const, ocp: 'sh', serviceNames: ['pay'] };
 const clusterSpecs = ['payments', 'loyalty'].map((name) =>

@@ -7,9 +7,9 @@ import { precheckWithStoredSecrets } from '../../../../src/engine/takeover/prech
 import { PreconditionError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { createIdleEngine, failWith, LOYALTY, NO_RESPONSE } from '../../../fixtures/engine.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../fixtures/requests.ts';
+import { createIdleEngine, failWith, LOYALTY, NO_RESPONSE } from '../../../support/app/idle-engine.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
 const cluster = buildClusterSpec({ hostsToDelete: [...ORDERS_CLUSTER.hosts] });
 const object = (objection: Failure) => ({ valid: false, objections: [objection], unknownHosts: [] });

@@ -1,7 +1,7 @@
 /** How backup strategies are summarized and compared. */
 import { expect, it } from 'vitest';
 import { stripStorageKeys, withListedStorage } from '../../../../src/ocp/api/backup-strategy.ts';
-import { parseStrategy, S3_KEY } from '../../../fixtures/ocp-strategy.ts';
+import { parseStrategy, S3_KEY } from '../../../support/ocp/ocp-strategy.ts';
 
 const STRATEGY = parseStrategy();
 

@@ -1,7 +1,7 @@
 import { WebAPIHTTPError, WebAPIRateLimitedError, WebClient } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
 import { createMessageQueue } from '../../../../src/slack/client/rate-limiter.ts';
-import { now, runInVirtualTime } from '../../../simulation/virtual-time.ts';
+import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
 
 /** Creates a queue whose first call fails with `error`. `sent` has the time at which each message was rendered. */
 function createQueue(error?: Error) {

@@ -9,8 +9,8 @@ import {
   updateView,
 } from '../../../../src/slack/client/web-client.ts';
 import { buildModal } from '../../../../src/slack/text/blocks.ts';
-import { now, runInVirtualTime } from '../../../simulation/virtual-time.ts';
-import { toResponse } from '../../../simulation/world/slack.ts';
+import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
+import { toResponse } from '../../../support/world/slack.ts';
 
 /** Slack rejects the first calls with these codes. An `Error` occurs while the response is read. */
 function connect(...errors: (string | Error)[]) {

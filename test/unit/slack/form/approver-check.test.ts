@@ -4,8 +4,8 @@ import {
   fetchDefaultApprovers,
   validateApprovers,
 } from '../../../../src/slack/form/approver-check.ts';
-import { buildForm } from '../../../fixtures/forms.ts';
-import { createIdleSlack } from '../../../fixtures/slack.ts';
+import { createIdleSlack } from '../../../support/app/idle-slack.ts';
+import { buildForm } from '../../../support/views/forms.ts';
 
 const GROUP = ['U0ADA', ...Array.from({ length: 59 }, (_, index) => `U${index}`)];
 

@@ -5,8 +5,8 @@ import {
   parsePickedClusters,
   renderFilledPicker,
 } from '../../../../src/slack/form/cluster-picker.ts';
-import { ORDERS_CLUSTER } from '../../../fixtures/clusters.ts';
-import { enter } from '../../../fixtures/forms.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { enter } from '../../../support/views/forms.ts';
 
 // The preselected names run from c970 to c1019, so their natural order is not alphabetical.
 const migrations = Array.from({ length: 400 }, (_, id) => [{ ...ORDERS_CLUSTER, name: `c${id + 620}` }]);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { formatFormIntro } from '../../../../src/slack/form/intro.ts';
 import { type FormModel, listFormClusters, toRequestPreview } from '../../../../src/slack/form/model.ts';
-import { buildClusterFacts } from '../../../fixtures/clusters.ts';
-import { buildForm } from '../../../fixtures/forms.ts';
+import { buildClusterFacts } from '../../../support/domain/clusters.ts';
+import { buildForm } from '../../../support/views/forms.ts';
 
 const primary = buildClusterFacts();
 const standby = buildClusterFacts({ id: 2, obClusterId: 1003, type: 'STANDBY' });

@@ -7,9 +7,9 @@ import {
   toRequestSpec,
 } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
-import { createTestCalendar } from '../../../fixtures/calendars.ts';
-import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
-import { buildForm } from '../../../fixtures/forms.ts';
+import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildForm } from '../../../support/views/forms.ts';
 
 const orders = buildClusterFacts({ proxyClusters: ['odp'] });
 const migrations = [[orders], [buildClusterFacts({ name: 'crm', hosts: [] })]];

@@ -1,9 +1,9 @@
 import { afterEach, assert, beforeEach, expect, it, vi } from 'vitest';
 import { createPasswordAttemptLimiter } from '../../../../src/slack/form/password-attempts.ts';
 import { checkCredentials } from '../../../../src/slack/form/password-check.ts';
-import { buildClusterFacts } from '../../../fixtures/clusters.ts';
-import { buildForm } from '../../../fixtures/forms.ts';
-import { createIdleSlack } from '../../../fixtures/slack.ts';
+import { createIdleSlack } from '../../../support/app/idle-slack.ts';
+import { buildClusterFacts } from '../../../support/domain/clusters.ts';
+import { buildForm } from '../../../support/views/forms.ts';
 
 const MINUTE_MS = 60_000;
 

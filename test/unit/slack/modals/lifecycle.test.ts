@@ -8,8 +8,8 @@ import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts'
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import type { ModalResponse } from '../../../../src/slack/modals/modal-sessions.ts';
 import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
-import { failWith } from '../../../fixtures/engine.ts';
-import { createIdleSlack } from '../../../fixtures/slack.ts';
+import { failWith } from '../../../support/app/idle-engine.ts';
+import { createIdleSlack } from '../../../support/app/idle-slack.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -2,7 +2,7 @@ import { WebClient } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';
 import { createCredentialDelivery } from '../../../../src/slack/publisher/direct-messages.ts';
-import { buildClusterSpec, buildRequest } from '../../../fixtures/requests.ts';
+import { buildClusterSpec, buildRequest } from '../../../support/domain/requests.ts';
 
 const file = { name: 'payments.zip', bytes: new Uint8Array() };
 

@@ -1,10 +1,15 @@
 import { beforeEach, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
-import { IN_NO_OCP, PROXY } from '../../../fixtures/example-proxy.ts';
-import { ADA, EXAMPLE_SPEC, GRACE } from '../../../fixtures/requests.ts';
-import { askForMoveOut, buildProxy, seeProxiesGone, seeProxyTakeover } from '../../../gallery/proxies.ts';
-import { Story } from '../../../gallery/story.ts';
-import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/memory-thread.ts';
+import { IN_NO_OCP, PROXY } from '../../../support/domain/proxies.ts';
+import { Story } from '../../../support/domain/request-builder.ts';
+import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
+import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/views/memory-thread.ts';
+import {
+  askForMoveOut,
+  buildProxy,
+  seeProxiesGone,
+  seeProxyTakeover,
+} from '../../../support/views/proxy-steps.ts';
 
 const MOVE_OUT = { topic: 'proxy-move-out', users: [ADA] };
 const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };

@@ -5,10 +5,10 @@ import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
-import type { Story } from '../../../gallery/story.ts';
-import { runStory, type StoryDriver } from '../../../stories/story.ts';
-import { ADMIN, createSnapshotView } from '../../../support/memory-thread.ts';
-import { playThread, startThreadStory } from '../../../support/thread-script.ts';
+import type { Story } from '../../../support/domain/request-builder.ts';
+import { runStory, type StoryDriver } from '../../../support/stories/story.ts';
+import { ADMIN, createSnapshotView } from '../../../support/views/memory-thread.ts';
+import { playThread, startThreadStory } from '../../../support/views/thread-script.ts';
 
 /**
  * Returns a function that publishes the story under a condition, and lists what Slack has accepted.

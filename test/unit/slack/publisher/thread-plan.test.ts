@@ -1,13 +1,13 @@
 /** What a thread gets, and when. Only the stored cursor survives between two syncs, as in a restart. */
 import { describe, expect, it } from 'vitest';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
-import { MemoryThread } from '../../../support/memory-thread.ts';
+import { MemoryThread } from '../../../support/views/memory-thread.ts';
 import {
   describeReply,
   playThread,
   type ScriptRow,
   startThreadStory,
-} from '../../../support/thread-script.ts';
+} from '../../../support/views/thread-script.ts';
 
 /** Plays each script on an approved request. After each line, `observe` reduces the thread to what the line expects. */
 function testScripts(observe: (thread: MemoryThread, now: Date) => string[], rows: ScriptRow[]) {

@@ -5,7 +5,7 @@ import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
 import { formatWarnings } from '../../../../src/slack/text/findings.ts';
 import { formatProgressLine } from '../../../../src/slack/text/progress-line.ts';
 import type { RequestView } from '../../../../src/slack/text/view-context.ts';
-import { buildFixture } from '../../../gallery/requests.ts';
+import { buildFixture } from '../../../support/views/example-requests.ts';
 
 const { view } = buildFixture('awaiting-approval', 'single');
 

@@ -9,8 +9,8 @@ import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts'
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { renderConfirmation } from '../../../../src/slack/views/modals/confirmation.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
-import { buildClusterFacts, buildExampleHost } from '../../../fixtures/clusters.ts';
-import { buildForm } from '../../../fixtures/forms.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildForm } from '../../../support/views/forms.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
 

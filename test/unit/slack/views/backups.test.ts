@@ -6,8 +6,8 @@ import { formatProblem } from '../../../../src/slack/text/problems.ts';
 import { renderClosingInputs } from '../../../../src/slack/views/modals/follow-up-confirmation.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
 import { formatProgressMessage } from '../../../../src/slack/views/thread/progress-message.ts';
-import { buildFixture, type FixtureName } from '../../../gallery/requests.ts';
-import { MemoryThread } from '../../../support/memory-thread.ts';
+import { buildFixture, type FixtureName } from '../../../support/views/example-requests.ts';
+import { MemoryThread } from '../../../support/views/memory-thread.ts';
 
 it.each<{ name: FixtureName; canRetryHelp: boolean }>([
   { name: 'problem-backups-failed', canRetryHelp: true },

@@ -7,7 +7,7 @@ import { renderConfirmation } from '../../../../src/slack/views/modals/confirmat
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
 import { formatFinalMessage } from '../../../../src/slack/views/thread/timeline.ts';
-import { listFixtures } from '../../../gallery/requests.ts';
+import { listFixtures } from '../../../support/views/example-requests.ts';
 
 /** Matches a word in each name, address, reason and error that comes from a user or an OCP. */
 const EXTERNAL_WORD =

@@ -6,7 +6,12 @@ import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { formatProgressMessage } from '../../../../src/slack/views/thread/progress-message.ts';
 import { formatChecklist, formatFinalMessage } from '../../../../src/slack/views/thread/timeline.ts';
-import { buildFixture, type FixtureName, listFixtures, type Size } from '../../../gallery/requests.ts';
+import {
+  buildFixture,
+  type FixtureName,
+  listFixtures,
+  type Size,
+} from '../../../support/views/example-requests.ts';
 
 const fixtures = listFixtures(['single', 'batch']);
 

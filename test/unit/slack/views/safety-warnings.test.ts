@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { formatFollowUpBriefs, formatFollowUpItems } from '../../../../src/slack/text/follow-ups.ts';
 import { DELETE_WARNING } from '../../../../src/slack/text/next-step.ts';
 import { collectOpenWork, renderAttention } from '../../../../src/slack/views/commands/open-work.ts';
-import { buildFixture, type FixtureName, listFixtures } from '../../../gallery/requests.ts';
+import { buildFixture, type FixtureName, listFixtures } from '../../../support/views/example-requests.ts';
 
 const ended = listFixtures(['single']).filter(({ view }) => view.status.endedAt !== undefined);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
-import { buildFixture } from '../../../gallery/requests.ts';
+import { buildFixture } from '../../../support/views/example-requests.ts';
 
 it('makes the start depend only on the OBProxy that moves out first', () => {
   const card = JSON.stringify(renderCard(buildFixture('obproxy-approval').view));

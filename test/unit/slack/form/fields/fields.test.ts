@@ -7,8 +7,8 @@ import {
 import { renderRecoveryFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
 import { isHostRetained } from '../../../../../src/slack/form/model.ts';
-import { buildClusterFacts, buildExampleHost } from '../../../../fixtures/clusters.ts';
-import { buildForm, buildFormOffering, buildHosts, CHOICES, enter } from '../../../../fixtures/forms.ts';
+import { buildClusterFacts, buildExampleHost } from '../../../../support/domain/clusters.ts';
+import { buildForm, buildFormOffering, buildHosts, CHOICES, enter } from '../../../../support/views/forms.ts';
 
 const form = buildFormOffering({ credentials: CHOICES, types: CHOICES });
 const VALID_INPUTS = {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { applyViewState, validateFields } from '../../../../../src/slack/form/fields/fields.ts';
 import { START_TIME_FIELD } from '../../../../../src/slack/form/fields/start-time.ts';
-import { createTestCalendar } from '../../../../fixtures/calendars.ts';
-import { buildForm, enter } from '../../../../fixtures/forms.ts';
+import { createTestCalendar } from '../../../../support/domain/calendars.ts';
+import { buildForm, enter } from '../../../../support/views/forms.ts';
 
 const NIGHTS = 'Mon-Sun 22:00-05:00';
 const inDecember = (time: string) => new Date(`2026-12-${time}Z`);

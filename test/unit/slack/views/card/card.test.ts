@@ -4,10 +4,10 @@ import { encodeButtonValue, parseButtonValue } from '../../../../../src/slack/id
 import { renderCardButtons } from '../../../../../src/slack/views/card/buttons.ts';
 import { renderCard } from '../../../../../src/slack/views/card/card.ts';
 import { renderCloseButton } from '../../../../../src/slack/views/commands/follow-ups.ts';
-import { PAYMENTS } from '../../../../fixtures/requests.ts';
-import { buildFixture, listFixtures } from '../../../../gallery/requests.ts';
-import { createSnapshotView } from '../../../../support/memory-thread.ts';
-import { startThreadStory } from '../../../../support/thread-script.ts';
+import { PAYMENTS } from '../../../../support/domain/requests.ts';
+import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
+import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
+import { startThreadStory } from '../../../../support/views/thread-script.ts';
 
 it('offers every available action that a full menu cannot drop with its version token, and only the recommended one in green', () => {
   for (const {

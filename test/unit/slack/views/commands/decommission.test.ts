@@ -11,9 +11,9 @@ import { renderSelectAllButton } from '../../../../../src/slack/form/view.ts';
 import { PHASE_ICONS } from '../../../../../src/slack/text/icons.ts';
 import { renderDecommissionReport } from '../../../../../src/slack/views/commands/decommission.ts';
 import type { DecommissionReport } from '../../../../../src/slack/views/commands/remaining-entries.ts';
-import { ORDERS_CLUSTER } from '../../../../fixtures/clusters.ts';
-import { buildRequest } from '../../../../fixtures/requests.ts';
-import { buildFixture } from '../../../../gallery/requests.ts';
+import { ORDERS_CLUSTER } from '../../../../support/domain/clusters.ts';
+import { buildRequest } from '../../../../support/domain/requests.ts';
+import { buildFixture } from '../../../../support/views/example-requests.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { listMovedOutProxies } from '../../../../../src/domain/status/proxy-status.ts';
 import { collectOpenWork, renderAttention } from '../../../../../src/slack/views/commands/open-work.ts';
-import { buildFixture, type FixtureName, listFixtures } from '../../../../gallery/requests.ts';
+import { buildFixture, type FixtureName, listFixtures } from '../../../../support/views/example-requests.ts';
 
 it('puts stalls first, then paging follow-ups, OBProxy move-outs, approvals and pauses', () => {
   const states: FixtureName[] = [

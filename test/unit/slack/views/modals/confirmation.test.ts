@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { needsOcpCheck } from '../../../../../src/domain/actions/actions.ts';
 import { formatActionLabel, formatSubmitLabel } from '../../../../../src/slack/text/actions.ts';
 import { renderConfirmation } from '../../../../../src/slack/views/modals/confirmation.ts';
-import { PAYMENTS } from '../../../../fixtures/requests.ts';
-import { buildFixture, listFixtures } from '../../../../gallery/requests.ts';
-import { createSnapshotView } from '../../../../support/memory-thread.ts';
-import { startThreadStory } from '../../../../support/thread-script.ts';
+import { PAYMENTS } from '../../../../support/domain/requests.ts';
+import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
+import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
+import { startThreadStory } from '../../../../support/views/thread-script.ts';
 
 it.each([
   ['retry', 'problem-rejected', true],

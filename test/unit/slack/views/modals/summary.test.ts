@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { formatSummary } from '../../../../../src/slack/views/modals/summary.ts';
-import type { Story } from '../../../../gallery/story.ts';
-import { createSnapshotView } from '../../../../support/memory-thread.ts';
-import { startThreadStory } from '../../../../support/thread-script.ts';
+import type { Story } from '../../../../support/domain/request-builder.ts';
+import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
+import { startThreadStory } from '../../../../support/views/thread-script.ts';
 
 const summarize = (story: Story) => formatSummary(createSnapshotView(story.request, story));
 

@@ -1,0 +1,25 @@
+/** The compiler checks that every phase, pause, problem and follow-up has a scenario. This checks that each leads there. */
+import { expect, it } from 'vitest';
+import type { RequestStatus } from '../../src/domain/status/status.ts';
+import {
+  FOLLOW_UP_SCENARIOS,
+  listFixtures,
+  PAUSE_SCENARIOS,
+  PHASE_SCENARIOS,
+  PROBLEM_SCENARIOS,
+} from '../support/views/example-requests.ts';
+
+const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
+  phase,
+  `pause-${pause?.reason}`,
+  ...problems.map(({ code }) => `problem-${code}`),
+  ...followUps.map(({ kind }) => `follow-up-${kind}`),
+];
+
+it('reaches the state that a fixture is named after, in every size', () => {
+  const named = { ...PHASE_SCENARIOS, ...PAUSE_SCENARIOS, ...PROBLEM_SCENARIOS, ...FOLLOW_UP_SCENARIOS };
+  const misnamed = listFixtures().filter(
+    ({ name, view }) => name in named && !listStates(view.status).includes(name),
+  );
+  expect(misnamed.map(({ title }) => title)).toEqual([]);
+});

@@ -1,0 +1,127 @@
+/** States of the example migration, written out so that they do not depend on the code that folds events. */
+
+import type {
+  ClusterLocation,
+  ClusterLocations,
+  MigrationEvent,
+  RecoveryAction,
+  StallReason,
+} from '../../../src/domain/events/events.ts';
+import {
+  type HostDeletion,
+  NO_HOST_DELETION,
+  type RemainingHost,
+} from '../../../src/domain/hosts/deletion.ts';
+import { EMPTY_HISTORY } from '../../../src/domain/migration/history.ts';
+import type { ObservedTask } from '../../../src/domain/migration/location.ts';
+import type { Migration } from '../../../src/domain/migration/migration.ts';
+import { buildClusterSpec, MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from './requests.ts';
+
+export const STANDBY = 'payments:1002';
+
+/** The location of `payments`, and of its standby if it has one. */
+export function located(primary: ClusterLocation, standby?: ClusterLocation): ClusterLocations {
+  return { [PAYMENTS]: primary, ...(standby && { [STANDBY]: standby }) };
+}
+
+export const WAITING: Migration = {
+  clusters: [PAYMENTS],
+  clusterSpecs: [buildClusterSpec()],
+  approvedDestination: 'target',
+  destination: 'target',
+  knownLocations: located('source'),
+  operation: { kind: 'none' },
+  hostDeletion: NO_HOST_DELETION,
+  history: EMPTY_HISTORY,
+};
+export const RESENDING: Migration = { ...WAITING, operation: { kind: 'none', isResend: true } };
+export const MOVE_OUT_SENT: Migration = {
+  ...WAITING,
+  operation: { kind: 'sent', intent: MOVE_OUT_OPERATION },
+};
+export const MOVING_OUT: Migration = {
+  ...WAITING,
+  operation: { kind: 'task', id: 8, intent: MOVE_OUT_OPERATION },
+};
+export const MOVE_OUT_SUCCEEDED: Migration = {
+  ...WAITING,
+  operation: { kind: 'succeeded', intent: MOVE_OUT_OPERATION },
+};
+/** The move-out is confirmed, and the source has not been seen without the hosts yet. */
+export const UNMANAGED: Migration = { ...WAITING, knownLocations: located('none') };
+export const TAKEOVER_SENT: Migration = {
+  ...UNMANAGED,
+  operation: { kind: 'sent', intent: TAKEOVER_OPERATION },
+};
+export const TAKING_OVER: Migration = {
+  ...UNMANAGED,
+  operation: { kind: 'task', id: 8, intent: TAKEOVER_OPERATION },
+};
+export const TAKEOVER_SUCCEEDED: Migration = {
+  ...UNMANAGED,
+  operation: { kind: 'succeeded', intent: TAKEOVER_OPERATION },
+};
+export const IN_TARGET: Migration = { ...WAITING, knownLocations: located('target') };
+
+export const stalled = (migration: Migration, stallReason: StallReason): Migration => ({
+  ...migration,
+  stallReason,
+});
+export const rollingBack = (migration: Migration): Migration => ({ ...migration, destination: 'source' });
+export const withoutTarget = (migration: Migration): Migration => ({
+  ...migration,
+  approvedDestination: 'none',
+  destination: 'none',
+});
+
+/** A primary and its standby, between two operations and with no hosts to wait for. */
+export const pair = (primary: ClusterLocation, standby: ClusterLocation): Migration => ({
+  ...withDeletion({ cleared: { [PAYMENTS]: 'overridden', [STANDBY]: 'overridden' } }),
+  clusters: [STANDBY, PAYMENTS],
+  knownLocations: located(primary, standby),
+});
+
+/** An unmanaged cluster whose host deletion has come this far. */
+export function withDeletion(progress: Partial<HostDeletion>): Migration {
+  return { ...UNMANAGED, hostDeletion: { ...NO_HOST_DELETION, ...progress } };
+}
+
+export const cleared = (clearance: HostDeletion['cleared'][string]) =>
+  withDeletion({ cleared: { [PAYMENTS]: clearance } });
+
+/** Adds an operator's choice for the failed task, which has not been sent to OCP yet. */
+export function pending(
+  migration: Migration,
+  pendingAction: 'retry' | 'roll-back',
+  skip?: number[],
+): Migration {
+  const choice = { pendingAction, ...(skip && { skip }) };
+  return { ...migration, operation: { ...migration.operation, ...choice } };
+}
+
+export const HOST = { cluster: PAYMENTS, name: 'payments-a1' };
+
+export function buildHost(
+  status: RemainingHost['status'],
+  disposition: RemainingHost['disposition'] = { kind: 'delete' },
+): RemainingHost {
+  return { ...HOST, id: 11, status, disposition };
+}
+
+export const buildTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATION): ObservedTask => ({
+  id: 8,
+  intent,
+  kind,
+});
+
+type EventFields<Type> = Partial<Extract<MigrationEvent, { type: Type }>>;
+
+export const stall = (reason: StallReason, details?: EventFields<'stalled'>): MigrationEvent => ({
+  type: 'stalled',
+  reason,
+  ...details,
+});
+
+export function choose(action: RecoveryAction, details?: EventFields<'recovery-chosen'>): MigrationEvent {
+  return { type: 'recovery-chosen', action, locations: {}, clusters: [PAYMENTS], ...details };
+}

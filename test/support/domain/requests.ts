@@ -1,0 +1,148 @@
+/** Builds requests directly from events, without running the engine. */
+
+import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
+import type {
+  ActionKind,
+  EventBody,
+  MigrationEvent,
+  Operation,
+  RequestEvent,
+  RequestSpec,
+} from '../../../src/domain/events/events.ts';
+import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { RequestStore } from '../../../src/ports/storage.ts';
+
+export const ADA = 'U0ADA';
+export const GRACE = 'U0GRACE';
+export const PAYMENTS = 'payments:1001';
+
+const START_TIME_MS = Date.parse('2026-11-02T10:00:00Z');
+export const atMinute = (minutes: number): Date => new Date(START_TIME_MS + minutes * 60_000);
+
+/** Builds the spec of the example cluster `payments`. */
+export function buildClusterSpec(overrides: Partial<ClusterSpec> = {}): ClusterSpec {
+  return {
+    id: 1,
+    name: 'payments',
+    obClusterId: 1001,
+    type: 'PRIMARY',
+    status: 'RUNNING',
+    hostsToDelete: [
+      { id: 11, name: 'payments-a1', address: '10.0.1.1', zone: 'zone1', sqlPort: 2881, sshPort: 22 },
+    ],
+    retainedHosts: [],
+    warnings: [],
+    backups: {
+      strategies: [{ scope: 'the cluster', summary: 'full on Tuesday, NFS /obbackup/pay' }],
+      recreated: ['the cluster'],
+    },
+    ...overrides,
+  };
+}
+
+export const EXAMPLE_SPEC: RequestSpec = {
+  requester: ADA,
+  reason: 'Change 4812',
+  approvers: [GRACE],
+  requiredApprovals: 1,
+  start: { kind: 'on-approval' },
+  source: 'hz',
+  target: 'sh',
+  migrations: [[buildClusterSpec()]],
+  excluded: [],
+};
+export const TWO_MIGRATIONS: Partial<RequestSpec> = {
+  migrations: [[buildClusterSpec()], [buildClusterSpec({ id: 2, name: 'loyalty' })]],
+};
+
+/** A schedule policy in UTC with no off-peak hours and no change freeze. */
+export const UNRESTRICTED_SCHEDULE = { calendar: { timezone: 'UTC', freeze: [] } };
+
+export const MOVE_OUT_OPERATION: Operation = { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' };
+export const TAKEOVER_OPERATION: Operation = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
+
+export const MOVE_OUT_EVENTS: readonly MigrationEvent[] = [
+  { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
+  { type: 'operation-accepted', taskId: 8 },
+  { type: 'operation-succeeded' },
+  { type: 'operation-confirmed' },
+];
+export const TAKEOVER_EVENTS: readonly MigrationEvent[] = [
+  { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
+  { type: 'operation-accepted', taskId: 9 },
+  { type: 'operation-succeeded' },
+  { type: 'operation-confirmed' },
+];
+
+export const inFirstMigration = (...events: readonly MigrationEvent[]): EventBody[] =>
+  events.map((event) => ({ ...event, migration: 0 }));
+
+/** Completes an event as the engine does. A user's event names the action that caused it. */
+export function buildEvent(body: EventBody, actor: string, at: string): RequestEvent {
+  const action = actor === 'moveout' ? undefined : findCausingAction(body);
+  return { ...(action && { action }), at, ...body, actor };
+}
+
+function findCausingAction(body: EventBody): ActionKind | undefined {
+  if (body.type === 'approved') return 'approve';
+  if (body.type === 'paused') return 'pause';
+  if (body.type === 'resumed') return 'resume';
+  if (body.type === 'follow-ups-closed') return 'close-follow-ups';
+  if (body.type === 'closed')
+    return ({ rejected: 'reject', canceled: 'cancel', expired: undefined } as const)[body.outcome];
+  return body.type === 'ended' && body.outcome === 'handed-off' ? 'hand-off' : undefined;
+}
+
+/**
+ * Builds an event log with one minute between events. Ada is the requester, and Grace performs all other user
+ * actions.
+ */
+export function buildEventLog(
+  bodies: readonly EventBody[],
+  overrides: Partial<RequestSpec> = {},
+): RequestEvent[] {
+  const requested: EventBody = { type: 'requested', spec: { ...EXAMPLE_SPEC, ...overrides } };
+  const getActor = (body: EventBody) =>
+    'migration' in body && body.type !== 'recovery-chosen' ? 'moveout' : GRACE;
+  return [requested, ...bodies].map((body, minutes) =>
+    buildEvent(body, minutes === 0 ? ADA : getActor(body), atMinute(minutes).toISOString()),
+  );
+}
+
+/** Builds the example request as it stands after the given events. */
+export function buildRequest(
+  bodies: readonly EventBody[],
+  overrides?: Partial<RequestSpec>,
+): MigrationRequest {
+  return foldRequest('MO-7K3F2A', buildEventLog(bodies, overrides));
+}
+
+/** Builds the event with which Ada requests the migration of one cluster. */
+export function buildRequestedEvent(overrides: Partial<ClusterSpec> = {}): RequestEvent {
+  const spec = { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec(overrides)]] };
+  return { type: 'requested', at: atMinute(0).toISOString(), actor: ADA, spec };
+}
+
+/** Builds the event with which Grace approves the example request. */
+export function buildApprovedEvent(): RequestEvent {
+  return buildEvent({ type: 'approved' }, GRACE, atMinute(1).toISOString());
+}
+
+/** Builds the event with which Ada cancels the example request. */
+export function buildCanceledEvent(): RequestEvent {
+  return buildEvent({ type: 'closed', outcome: 'canceled' }, ADA, atMinute(2).toISOString());
+}
+
+/** Appends events to the current version of a stored request. */
+export async function appendToRequest(
+  requestStore: RequestStore,
+  id: string,
+  events: readonly RequestEvent[],
+) {
+  const { request } = (await requestStore.read(id)) ?? {};
+  if (request === undefined) throw new Error(`There is no request ${id}.`);
+  return requestStore.append(request, events);
+}
+
+/** The addresses of the consoles that views link to. */
+export const CONSOLES = { hz: 'https://hz.example', sh: 'https://sh.example' };

@@ -1,0 +1,83 @@
+/** A thread in memory, for running the timeline without Slack or the engine. */
+
+import type { RequestEvent } from '../../../src/domain/events/events.ts';
+import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { RequestObservations } from '../../../src/domain/status/observations.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
+import { type Cursor, cursorSchema } from '../../../src/ports/storage.ts';
+import type { EditResult, Thread } from '../../../src/slack/publisher/thread.ts';
+import { syncThread } from '../../../src/slack/publisher/thread.ts';
+import { planThread } from '../../../src/slack/publisher/thread-plan.ts';
+import type { Reply } from '../../../src/slack/views/thread/reply.ts';
+import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../domain/requests.ts';
+
+/** The administrator whom reminders mention. */
+export const ADMIN = 'U0ADMIN';
+
+const USER_NAMES = new Map([
+  ['U0ADA', 'Ada Lovelace'],
+  ['U0GRACE', 'Grace Hopper'],
+]);
+
+/** The events and observations of a request at one time. */
+export interface RequestSnapshot {
+  readonly events: readonly RequestEvent[];
+  readonly observations: RequestObservations;
+  readonly now: string;
+}
+
+/** Returns a request's view at the time of a snapshot. */
+export function createSnapshotView(request: MigrationRequest, snapshot: Omit<RequestSnapshot, 'events'>) {
+  const now = new Date(snapshot.now);
+  const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
+  const status = deriveRequestStatus(request, snapshot.observations, context);
+  return { now, timezone: 'UTC', consoles: CONSOLES, spec: request.spec, status };
+}
+
+/** Holds only the replies and the cursor as it would be stored, so every sync is like one after a restart. */
+export class MemoryThread implements Thread {
+  readonly replies: Reply[] = [];
+  /** The replies as they were posted, before any edit. */
+  readonly posts: Reply[] = [];
+  editResult: EditResult = 'updated';
+  #cursor: Cursor = { postedSeq: 0 };
+
+  get texts(): string[] {
+    return this.replies.map(({ text }) => text);
+  }
+
+  getCursor(): Cursor {
+    return this.#cursor;
+  }
+
+  async save(changes: Partial<Cursor>): Promise<void> {
+    this.#cursor = cursorSchema.parse(JSON.parse(JSON.stringify({ ...this.#cursor, ...changes })));
+  }
+
+  async post(reply: Reply): Promise<string> {
+    this.posts.push(reply);
+    return String(this.replies.push(reply) - 1);
+  }
+
+  async edit(ts: string, reply: Reply): Promise<EditResult> {
+    if (this.editResult === 'updated') this.replies[Number(ts)] = reply;
+    return this.editResult;
+  }
+
+  /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */
+  async sync(snapshot: RequestSnapshot): Promise<string[]> {
+    const { events } = snapshot;
+    const request = foldRequest('MO-3QF0T1', events);
+    const createView = (state: MigrationRequest) => ({
+      ...createSnapshotView(state, snapshot),
+      userNames: USER_NAMES,
+    });
+    const previousCount = this.replies.length;
+    const entries = planThread({ request, events }, this.#cursor, {
+      createView,
+      admins: [ADMIN],
+    });
+    await syncThread(this, entries);
+    return this.posts.slice(previousCount).map(({ text }) => text);
+  }
+}
