@@ -7,7 +7,7 @@ import { loadConfig } from '../../../src/config/config.ts';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
-import { ADA, buildClusterSpec, buildRequest } from '../../support/domain/requests.ts';
+import { ADA, buildClusterSpec, foldEventBodies } from '../../support/domain/requests.ts';
 import { findFreePort } from '../../support/system/free-port.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
@@ -39,7 +39,7 @@ it('calls no OCP and sends no file without the lease, but still looks up users',
   await options.storage.lease.release();
   await expect(context.ocps[1]?.listClusters()).rejects.toThrow('storage');
   const file = { name: 'payments.zip', bytes: Buffer.from('zip') };
-  await expect(context.delivery.deliver(buildRequest([]), buildClusterSpec(), file, '')).rejects.toThrow(
+  await expect(context.delivery.deliver(foldEventBodies([]), buildClusterSpec(), file, '')).rejects.toThrow(
     'storage',
   );
   expect(await context.users.checkRole(ADA, 'requester')).toBeUndefined();

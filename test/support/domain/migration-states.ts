@@ -15,6 +15,7 @@ import {
 import { EMPTY_HISTORY } from '../../../src/domain/migration/history.ts';
 import type { ObservedTask } from '../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../src/domain/migration/migration.ts';
+import type { EventFields } from './request-builder.ts';
 import { buildClusterSpec, MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from './requests.ts';
 
 export const STANDBY = 'payments:1002';
@@ -114,14 +115,15 @@ export const buildTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATIO
   kind,
 });
 
-type EventFields<Type> = Partial<Extract<MigrationEvent, { type: Type }>>;
-
-export const stall = (reason: StallReason, details?: EventFields<'stalled'>): MigrationEvent => ({
+export const stall = (reason: StallReason, details?: Partial<EventFields<'stalled'>>): MigrationEvent => ({
   type: 'stalled',
   reason,
   ...details,
 });
 
-export function choose(action: RecoveryAction, details?: EventFields<'recovery-chosen'>): MigrationEvent {
+export function choose(
+  action: RecoveryAction,
+  details?: Partial<EventFields<'recovery-chosen'>>,
+): MigrationEvent {
   return { type: 'recovery-chosen', action, locations: {}, clusters: [PAYMENTS], ...details };
 }

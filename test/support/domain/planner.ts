@@ -19,7 +19,7 @@ import { buildExampleHost, ORDERS_CLUSTER } from './clusters.ts';
 import {
   atMinute,
   buildClusterSpec,
-  buildRequest,
+  foldEventBodies,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   MOVE_OUT_OPERATION,
@@ -111,7 +111,7 @@ export function buildContext(
   const { events = [], spec, isPaused, response, atSecond = 0, readSeconds = 0 } = situation;
   const { isRefreshed, ocps = ['hz', 'sh', 'bj'] } = situation;
   const pause = isPaused ? [{ type: 'paused' } as const] : [];
-  const request = buildRequest([{ type: 'approved' }, ...pause, ...inFirstMigration(...events)], spec);
+  const request = foldEventBodies([{ type: 'approved' }, ...pause, ...inFirstMigration(...events)], spec);
   const sent = previous.commands?.find((command) => command.kind === 'send');
   if (response && !sent) throw new Error('There is no write to respond to.');
   const wallClock = atMinute(30 + atSecond / 60);
@@ -136,7 +136,7 @@ export function answer(
   query: Query,
 ): ReadResult<unknown> {
   if (query.kind === 'saved-strategies') return { value: savedStrategies };
-  if (query.kind === 'active-requests') return { value: [buildRequest([]), ...otherRequests] };
+  if (query.kind === 'active-requests') return { value: [foldEventBodies([]), ...otherRequests] };
   const state = { hz, sh, bj }[query.ocp] ?? {};
   if (state.failing?.includes(query.kind)) return { failure: FAILURE };
   const objection =

@@ -1,196 +1,257 @@
-/** Writes the event log and the observations of a gallery request, step by step. */
+/**
+ * The one way for a test to get a request into a state without running the engine: tell its history, step by step.
+ *
+ * ```ts
+ * const { status } = buildRequest().approve().atMinute(5).moveOut().stall({ reason: 'unreachable' });
+ * ```
+ *
+ * By default, Ada has asked at minute 0 (10:00 UTC) to migrate `payments` from OCP hz to OCP sh, and Grace makes every
+ * decision. The clock stands still until the test moves it.
+ */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ClusterCheck } from '../../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type {
   ClusterLocation,
+  ClusterLocations,
   EventBody,
   LifecycleEvent,
   MigrationEvent,
+  MigrationOutcome,
   Operation,
   RecoveryAction,
   RequestEvent,
   RequestSpec,
 } from '../../../src/domain/events/events.ts';
 import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
+import type { Failure } from '../../../src/domain/failure/failure.ts';
 import { listFollowUps } from '../../../src/domain/follow-up/open-follow-ups.ts';
-import { applyEvent, foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
-import type { MigrationObservation, RequestObservations } from '../../../src/domain/status/observations.ts';
-import { ADA, buildEvent, GRACE } from './requests.ts';
+import type { Migration } from '../../../src/domain/migration/migration.ts';
+import {
+  applyEvent,
+  foldRequest,
+  getMigration,
+  type MigrationRequest,
+} from '../../../src/domain/request/request.ts';
+import { HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
+import type {
+  MigrationObservation,
+  RequestObservations,
+  StatusContext,
+} from '../../../src/domain/status/observations.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
+import type { RequestStatus } from '../../../src/domain/status/status.ts';
+import { atMinute, buildEvent, EXAMPLE_SPEC, GRACE, REQUEST_ID, UNRESTRICTED_SCHEDULE } from './requests.ts';
 
-const REQUEST_ID = 'MO-3QF0T1';
-const START_TIME_MS = Date.parse('2026-11-02T21:00:00Z');
-const STEP_MS = 40_000;
+/** The fields of one type of migration event. */
+export type EventFields<Type extends MigrationEvent['type']> = Omit<
+  Extract<MigrationEvent, { type: Type }>,
+  'type'
+>;
 
-/** Builds one request. The methods that concern a migration apply to the current one. */
-export class Story {
+export interface BuilderOptions {
+  readonly id?: string;
+  /** When the request is made. Defaults to minute 0. */
+  readonly requestedAt?: Date;
+  /** How far the clock advances after each event. Defaults to not at all. */
+  readonly eventIntervalMs?: number;
+}
+
+/** Starts the history of a request that awaits approval. `spec` says how it differs from {@link EXAMPLE_SPEC}. */
+export function buildRequest(spec: Partial<RequestSpec> = {}, options?: BuilderOptions): RequestBuilder {
+  return new RequestBuilder({ ...EXAMPLE_SPEC, ...spec }, options);
+}
+
+/**
+ * Each step appends the events that Moveout would store, and returns the same builder. The steps of a migration apply
+ * to the current one, which is the first until {@link nextMigration} is called.
+ */
+export class RequestBuilder {
+  readonly id: string;
   readonly spec: RequestSpec;
   readonly events: RequestEvent[] = [];
+  /** What the engine has seen in the OCPs, but keeps only in memory. */
   observations: RequestObservations = {};
-  #folded: MigrationRequest | undefined;
-  #finding: Partial<ClusterCheck> = {};
+  readonly #eventIntervalMs: number;
+  #timeMs: number;
   #index = 0;
-  #timeMs = START_TIME_MS;
-  readonly #leadCount: number;
+  #folded: MigrationRequest | undefined;
 
-  /** @param leadCount How many migrations succeed before the one that the story is about. */
-  constructor(spec: RequestSpec, leadCount: number) {
+  constructor(spec: RequestSpec, options: BuilderOptions = {}) {
+    const { id = REQUEST_ID, requestedAt = atMinute(0), eventIntervalMs = 0 } = options;
+    this.id = id;
     this.spec = spec;
-    this.#leadCount = leadCount;
-    this.add({ type: 'requested', spec }, ADA);
+    this.#timeMs = requestedAt.getTime();
+    this.#eventIntervalMs = eventIntervalMs;
+    this.recordLifecycle({ type: 'requested', spec }, spec.requester);
   }
 
-  get now(): string {
-    return new Date(this.#timeMs).toISOString();
-  }
+  // The results.
 
   get request(): MigrationRequest {
-    this.#folded ??= foldRequest(REQUEST_ID, this.events);
+    this.#folded ??= foldRequest(this.id, this.events);
     this.#folded = this.events.slice(this.#folded.seq).reduce(applyEvent, this.#folded);
     return this.#folded;
   }
 
-  /** The clusters of the current migration, the standby first. */
-  get clusters(): readonly ClusterSpec[] {
-    return this.spec.migrations[this.#index] ?? [];
+  get migration(): Migration {
+    return getMigration(this.request, this.#index);
   }
 
-  get keys(): string[] {
-    return this.clusters.map(getClusterKey);
+  /** The status at the builder's current time, without off-peak hours or a freeze. An approval is due within a day. */
+  get status(): RequestStatus {
+    return this.deriveStatus({});
   }
 
-  get hosts(): string[] {
-    return this.clusters.flatMap(({ hostsToDelete }) => hostsToDelete.map(({ name }) => name));
+  /** Like {@link status}, with other settings or at another time. */
+  deriveStatus(context: Partial<StatusContext>): RequestStatus {
+    const defaults = { ...UNRESTRICTED_SCHEDULE, now: new Date(this.now), approvalTtlMs: 24 * HOUR_MS };
+    return deriveRequestStatus(this.request, this.observations, { ...defaults, ...context });
   }
 
-  wait(minutes: number): this {
+  // The clock.
+
+  /** The time that the next event gets, in ISO 8601. */
+  get now(): string {
+    return new Date(this.#timeMs).toISOString();
+  }
+
+  /** Sets the clock, so that the following steps happen at this minute. */
+  atMinute(minute: number): this {
+    this.#timeMs = atMinute(minute).getTime();
+    return this;
+  }
+
+  waitMinutes(minutes: number): this {
     this.#timeMs += minutes * 60_000;
     return this;
   }
 
-  add(event: LifecycleEvent, actor = GRACE): this {
-    return this.#append(event, actor);
-  }
+  // The current migration.
 
-  record(event: MigrationEvent, actor = 'moveout'): this {
-    return this.#append({ ...event, migration: this.#index }, actor);
-  }
-
-  #append(body: EventBody, actor: string): this {
-    this.events.push(buildEvent(body, actor, this.now));
-    this.#timeMs += STEP_MS;
+  nextMigration(): this {
+    this.#index += 1;
     return this;
   }
 
-  /** Makes the next migration the current one, or the one at this offset. */
-  next(offset = 1): this {
-    this.#index += offset;
+  previousMigration(): this {
+    this.#index -= 1;
     return this;
   }
 
-  approve(): this {
-    return this.add({ type: 'approved' });
+  /** Its clusters, a standby before its primary. */
+  get clusters(): readonly ClusterSpec[] {
+    return this.spec.migrations[this.#index] ?? [];
   }
 
-  /** Approves the request, and completes the migrations before the one that the story is about. */
-  begin(): this {
-    this.approve();
-    while (this.#index < this.#leadCount) this.migrate().next();
-    return this;
+  get clusterKeys(): string[] {
+    return this.clusters.map(getClusterKey);
   }
 
-  start(): this {
-    this.record({ type: 'started', clusters: this.keys });
-    for (const cluster of this.keys)
-      this.record({ type: 'credentials-delivered', cluster, file: `${cluster.replace(':', '-')}.zip` });
-    return this;
+  /** The names of the hosts that are deleted with its clusters. */
+  get hostNames(): string[] {
+    return this.clusters.flatMap(({ hostsToDelete }) => hostsToDelete.map(({ name }) => name));
   }
 
-  /** Sends an operation, by default for the cluster whose turn is first. */
-  send(kind: Operation['kind'], options: Partial<Operation> = {}): this {
-    const cluster = (kind === 'move-out' ? this.keys[0] : this.keys.at(-1)) ?? '';
-    const intent = { kind, cluster, ocp: kind === 'move-out' ? 'source' : 'target', ...options } as const;
-    return this.record({ type: 'operation-intended', intent, lastTaskId: 0, status: 'RUNNING' });
+  /** Returns locations in which all of its clusters are in one place. */
+  locateAll(location: ClusterLocation): ClusterLocations {
+    return Object.fromEntries(this.clusterKeys.map((key) => [key, location]));
   }
 
-  /** Sends an operation, which OCP accepts. */
-  run(kind: Operation['kind'], options: Partial<Operation> = {}): this {
-    return this.send(kind, options).record({
-      type: 'operation-accepted',
-      taskId: 4_000 + this.events.length,
+  // What users decide.
+
+  approve(user = GRACE): this {
+    return this.recordLifecycle({ type: 'approved' }, user);
+  }
+
+  pause(): this {
+    return this.recordLifecycle({ type: 'paused' }, GRACE);
+  }
+
+  resume(): this {
+    return this.recordLifecycle({ type: 'resumed' }, GRACE);
+  }
+
+  /** Cancels the migrations that have not started. */
+  cancel(user = GRACE): this {
+    return this.recordLifecycle({ type: 'closed', outcome: 'canceled' }, user);
+  }
+
+  /** Clicks a recovery button of the stalled migration, whose clusters are where Moveout last recorded them. */
+  chooseRecovery(action: RecoveryAction, details: Partial<EventFields<'recovery-chosen'>> = {}): this {
+    const locations = this.migration.knownLocations;
+    return this.record({
+      type: 'recovery-chosen',
+      action,
+      locations,
+      clusters: this.clusterKeys,
+      ...details,
     });
   }
 
-  /** Completes the open operation. */
-  confirm(): this {
-    return this.record({ type: 'operation-succeeded' }).record({ type: 'operation-confirmed' });
+  /** Closes the open follow-ups: all of them, or those of one kind. */
+  closeFollowUps({ kind, reason = '' }: { kind?: FollowUpKind; reason?: string } = {}): this {
+    const followUps = listFollowUps(this.request).filter(
+      (followUp) => kind === undefined || followUp.kind === kind,
+    );
+    return this.recordLifecycle({ type: 'follow-ups-closed', followUps, reason }, GRACE);
   }
 
-  /** Starts the migration and moves its clusters out. */
-  moveOut({ deletesHosts = true } = {}): this {
-    this.start();
-    for (const cluster of this.keys) {
-      this.run('move-out', { cluster }).confirm();
-      if (deletesHosts) this.record({ type: 'hosts-deleted', clusters: [cluster], remainingHosts: [] });
+  // What Moveout does, in single steps.
+
+  /** Passes the preflight checks, and delivers a credential file for each cluster, such as `payments-1001.zip`. */
+  start(): this {
+    this.record({ type: 'started', clusters: this.clusterKeys });
+    for (const cluster of this.clusterKeys) {
+      this.record({ type: 'credentials-delivered', cluster, file: `${cluster.replace(':', '-')}.zip` });
     }
     return this;
   }
 
-  takeOver(ocp: Operation['ocp'] = 'target'): this {
-    for (const cluster of this.keys.toReversed()) this.run('takeover', { cluster, ocp }).confirm();
-    return this.record({ type: 'backups-recreated' });
+  /**
+   * Sends an operation, which has no response yet. By default, that is the move-out of the first cluster from the
+   * source, or the takeover of the last one by the target. Its database is RUNNING.
+   */
+  send(kind: Operation['kind'], { status = 'RUNNING', ...operation }: OperationDetails = {}): this {
+    const cluster = (kind === 'move-out' ? this.clusterKeys[0] : this.clusterKeys.at(-1)) ?? '';
+    const ocp = kind === 'move-out' ? 'source' : 'target';
+    const intent: Operation = { kind, cluster, ocp, ...operation };
+    return this.record({ type: 'operation-intended', intent, lastTaskId: 0, status });
   }
 
-  /** Runs the current migration from start to end. */
-  migrate(): this {
-    this.moveOut();
-    if (this.spec.target === undefined)
-      return this.check({ ocps: [] }).record({ type: 'ended', outcome: 'moved-out' });
-    return this.takeOver().check().record({ type: 'ended', outcome: 'migrated' });
+  /** Sends an operation, for which OCP starts a task. Without `taskId`, each task has another ID. */
+  startTask(
+    kind: Operation['kind'],
+    { taskId, ...details }: OperationDetails & { taskId?: number } = {},
+  ): this {
+    this.send(kind, details);
+    return this.record({ type: 'operation-accepted', taskId: taskId ?? 4_000 + this.events.length });
   }
 
-  /** Runs the current migration and all that follow it. */
-  migrateRest(): this {
-    while (this.clusters.length > 0) this.migrate().next();
-    return this;
+  /** The running task succeeds, and OCP's cluster list confirms that. */
+  completeTask(): this {
+    return this.record({ type: 'operation-succeeded' }, { type: 'operation-confirmed' });
   }
 
-  stall(stall: Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'>): this {
-    return this.record({ type: 'stalled', ...stall });
+  /** OCP rejects the operation that was sent, or its precheck. The migration stalls. */
+  rejectOperation(failure: Failure = {}): this {
+    return this.record({ type: 'operation-rejected', failure });
   }
 
-  /** Records Grace's decision about the stalled migration. */
-  choose(action: RecoveryAction): this {
-    const locations = this.request.migrations[this.#index]?.knownLocations ?? {};
-    return this.record({ type: 'recovery-chosen', action, locations, clusters: this.keys }, GRACE);
+  stall(details: EventFields<'stalled'>): this {
+    return this.record({ type: 'stalled', ...details });
   }
 
-  /** Returns one location for all clusters of the current migration. */
-  locate(location: ClusterLocation): Record<string, ClusterLocation> {
-    return Object.fromEntries(this.keys.map((key) => [key, location]));
+  end(outcome: MigrationOutcome, reason?: Failure): this {
+    return this.record({ type: 'ended', outcome, ...(reason && { reason }) });
   }
 
-  observe(observation: MigrationObservation): this {
-    const migrations = this.spec.migrations.map((_, index) => (index === this.#index ? observation : {}));
-    return this.observeRequest({ migrations });
-  }
-
-  observeRequest(observations: RequestObservations): this {
-    this.observations = { ...this.observations, ...observations };
-    return this;
-  }
-
-  /** Makes all later checks find this. */
-  willFind(finding: Partial<ClusterCheck>): this {
-    this.#finding = finding;
-    return this;
-  }
-
-  /** Stores a check, which takes no time. By default, it finds the current clusters in the target. */
-  check(finding: Partial<ClusterCheck> = {}, keys: readonly string[] = this.keys): this {
-    const check = { ocps: ['sh'], hasLeft: true, backups: {}, ...finding, ...this.#finding };
-    for (const cluster of keys)
+  /** Stores a follow-up check, which takes no time. By default, it finds the current clusters in OCP sh. */
+  check(finding: Partial<ClusterCheck> = {}, keys: readonly string[] = this.clusterKeys): this {
+    const check = { ocps: ['sh'], hasLeft: true, backups: {}, ...finding };
+    for (const cluster of keys) {
       this.events.push(buildEvent({ type: 'cluster-checked', cluster, check }, 'moveout', this.now));
+    }
     return this;
   }
 
@@ -199,16 +260,82 @@ export class Story {
     return this.check(finding, Object.keys(this.request.checks));
   }
 
-  /** Has Grace close the open follow-ups: all of them, or those of one kind. */
-  closeFollowUps(reason = '', kind?: FollowUpKind): this {
-    const event = {
-      type: 'follow-ups-closed',
-      action: 'close-follow-ups',
-      followUps: listFollowUps(this.request).filter(
-        (followUp) => kind === undefined || followUp.kind === kind,
-      ),
-      reason,
-    } as const;
-    return this.add(event);
+  // What Moveout does, in whole stages.
+
+  /** Starts the migration, and moves its clusters out. They are then unmanaged. */
+  moveOut({ deletesHosts = true } = {}): this {
+    this.start();
+    for (const cluster of this.clusterKeys) {
+      this.startTask('move-out', { cluster }).completeTask();
+      if (deletesHosts) this.record({ type: 'hosts-deleted', clusters: [cluster], remainingHosts: [] });
+    }
+    return this;
   }
+
+  /** Has an OCP take the clusters over, and recreates their backup strategies. The migration has not ended yet. */
+  takeOver(ocp: Operation['ocp'] = 'target'): this {
+    for (const cluster of this.clusterKeys.toReversed()) {
+      this.startTask('takeover', { cluster, ocp }).completeTask();
+    }
+    return this.record({ type: 'backups-recreated' });
+  }
+
+  /**
+   * Runs the current migration from start to end. The final check finds the clusters in OCP sh, or without a target in
+   * no OCP. Their follow-ups, such as the credential import, are open.
+   */
+  migrate(): this {
+    this.moveOut();
+    if (this.spec.target === undefined) return this.check({ ocps: [] }).end('moved-out');
+    return this.takeOver().check().end('migrated');
+  }
+
+  /** Runs the current migration and all that follow it. */
+  migrateRest(): this {
+    while (this.clusters.length > 0) this.migrate().nextMigration();
+    return this;
+  }
+
+  // What Moveout sees.
+
+  /** Sets the latest observation of the current migration. */
+  observe(observation: MigrationObservation): this {
+    const migrations = this.spec.migrations.map((_, index) =>
+      index === this.#index ? observation : (this.observations.migrations?.[index] ?? {}),
+    );
+    return this.observeRequest({ migrations });
+  }
+
+  observeRequest(observations: RequestObservations): this {
+    this.observations = { ...this.observations, ...observations };
+    return this;
+  }
+
+  // Any other event.
+
+  /** Appends events of the current migration. A recovery choice or a hand-off is Grace's, and any other Moveout's. */
+  record(...events: readonly MigrationEvent[]): this {
+    for (const event of events) {
+      const isHandOff = event.type === 'ended' && event.outcome === 'handed-off';
+      const actor = isHandOff || event.type === 'recovery-chosen' ? GRACE : 'moveout';
+      this.#append({ ...event, migration: this.#index }, actor);
+    }
+    return this;
+  }
+
+  /** Appends an event of the request as a whole. */
+  recordLifecycle(event: LifecycleEvent, actor = 'moveout'): this {
+    this.#append(event, actor);
+    return this;
+  }
+
+  #append(body: EventBody, actor: string): void {
+    this.events.push(buildEvent(body, actor, this.now));
+    this.#timeMs += this.#eventIntervalMs;
+  }
+}
+
+interface OperationDetails extends Partial<Omit<Operation, 'kind'>> {
+  /** The state of the database at that time. */
+  readonly status?: string;
 }

@@ -19,7 +19,7 @@ import {
   atMinute,
   buildClusterSpec,
   buildEvent,
-  buildRequest,
+  foldEventBodies,
   GRACE,
   PAYMENTS,
   UNRESTRICTED_SCHEDULE,
@@ -194,7 +194,7 @@ const expand = (step: string): string[] => SEQUENCES[step]?.split(', ').flatMap(
 /** Plays a script, and derives the status at 10:30. An operation's IDs are the minute in which it began. */
 export function playScript(script: string) {
   const [steps = '', variants = ''] = script.split(/: ?/).reverse();
-  let request = buildRequest([], combine(SPECS, variants));
+  let request = foldEventBodies([], combine(SPECS, variants));
   let migration = 0;
   let position = 0;
   let hasInternalError = false;

@@ -12,12 +12,16 @@ import type {
 import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestStore } from '../../../src/ports/storage.ts';
 
+export const REQUEST_ID = 'MO-7K3F2A';
 export const ADA = 'U0ADA';
 export const GRACE = 'U0GRACE';
 export const PAYMENTS = 'payments:1001';
 
 const START_TIME_MS = Date.parse('2026-11-02T10:00:00Z');
+/** Returns the time this many minutes after the example request was made, on Monday at 10:00 UTC. */
 export const atMinute = (minutes: number): Date => new Date(START_TIME_MS + minutes * 60_000);
+/** Like {@link atMinute}, as the text that events and statuses hold. */
+export const isoAtMinute = (minutes: number): string => atMinute(minutes).toISOString();
 
 /** Builds the spec of the example cluster `payments`. */
 export function buildClusterSpec(overrides: Partial<ClusterSpec> = {}): ClusterSpec {
@@ -110,11 +114,11 @@ export function buildEventLog(
 }
 
 /** Builds the example request as it stands after the given events. */
-export function buildRequest(
+export function foldEventBodies(
   bodies: readonly EventBody[],
   overrides?: Partial<RequestSpec>,
 ): MigrationRequest {
-  return foldRequest('MO-7K3F2A', buildEventLog(bodies, overrides));
+  return foldRequest(REQUEST_ID, buildEventLog(bodies, overrides));
 }
 
 /** Builds the event with which Ada requests the migration of one cluster. */

@@ -13,8 +13,8 @@ import type { RequestObservations } from '../../../src/domain/status/observation
 import type { ProblemCode } from '../../../src/domain/status/problem.ts';
 import type { Pause, RequestPhase } from '../../../src/domain/status/status.ts';
 import type { RequestView } from '../../../src/slack/text/view-context.ts';
-import { Story } from '../domain/request-builder.ts';
 import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, PAYMENTS } from '../domain/requests.ts';
+import { ExampleBuilder } from './example-builder.ts';
 import { createSnapshotView } from './memory-thread.ts';
 import { askForMoveOut, buildProxy, seeProxiesGone, seeProxyTakeover } from './proxy-steps.ts';
 
@@ -59,7 +59,7 @@ const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: n
   large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
 };
 
-type Tell = (story: Story) => Story;
+type Tell = (builder: ExampleBuilder) => ExampleBuilder;
 
 interface CardScenario {
   readonly tell: Tell;
@@ -90,53 +90,64 @@ const RUNNING_TASK = {
 } as const;
 const SUBTASK = { id: 7, name: 'Install agent' };
 
-const migrated = (story: Story) => story.begin().migrateRest();
-const movingOut = (story: Story) => story.begin().start().run('move-out');
-const takingOver = (story: Story) => story.begin().moveOut().run('takeover');
-const blocked = (story: Story) =>
-  story.begin().stall({ reason: 'blocked', failure: { message: 'Another OCP task is running.' } });
-const failTask = (story: Story, failure: Failure, subtask: { name?: string; isOffline?: true } = {}) =>
-  story.stall({
+const migrated = (builder: ExampleBuilder) => builder.begin().migrateRest();
+const movingOut = (builder: ExampleBuilder) => builder.begin().start().startTask('move-out');
+const takingOver = (builder: ExampleBuilder) => builder.begin().moveOut().startTask('takeover');
+const blocked = (builder: ExampleBuilder) =>
+  builder.begin().stall({ reason: 'blocked', failure: { message: 'Another OCP task is running.' } });
+const failTask = (
+  builder: ExampleBuilder,
+  failure: Failure,
+  subtask: { name?: string; isOffline?: true } = {},
+) =>
+  builder.stall({
     reason: 'task-failed',
     failure,
-    task: { prohibitRollback: false, subtasks: [{ ...SUBTASK, host: story.hosts[2], ...subtask }] },
+    task: { prohibitRollback: false, subtasks: [{ ...SUBTASK, host: builder.hostNames[2], ...subtask }] },
   });
-const failedTakeover = (story: Story) => failTask(takingOver(story), { detail: 'No space left on device.' });
-const failedMoveOut = (story: Story) =>
-  failTask(movingOut(story), { detail: 'Connection refused.' }, { name: 'Uninstall agent', isOffline: true });
-const rejectTakeover = (story: Story, failure: Failure) =>
-  story.begin().moveOut().send('takeover').record({ type: 'operation-rejected', failure });
-const returning = (story: Story) =>
-  failedTakeover(story).choose('roll-back').record({ type: 'operation-rolled-back', location: 'none' });
-const rolledBack = (story: Story) =>
-  returning(story)
+const failedTakeover = (builder: ExampleBuilder) =>
+  failTask(takingOver(builder), { detail: 'No space left on device.' });
+const failedMoveOut = (builder: ExampleBuilder) =>
+  failTask(
+    movingOut(builder),
+    { detail: 'Connection refused.' },
+    { name: 'Uninstall agent', isOffline: true },
+  );
+const rejectTakeover = (builder: ExampleBuilder, failure: Failure) =>
+  builder.begin().moveOut().send('takeover').rejectOperation(failure);
+const returning = (builder: ExampleBuilder) =>
+  failedTakeover(builder)
+    .chooseRecovery('roll-back')
+    .record({ type: 'operation-rolled-back', location: 'none' });
+const rolledBack = (builder: ExampleBuilder) =>
+  returning(builder)
     .takeOver('source')
     .check({ ocps: ['hz'] })
-    .record({ type: 'ended', outcome: 'rolled-back' });
-const abortMoveOut = (story: Story) =>
-  failedMoveOut(story)
+    .end('rolled-back');
+const abortMoveOut = (builder: ExampleBuilder) =>
+  failedMoveOut(builder)
     .record({ type: 'operation-rolled-back', location: 'source' })
     .check(STILL_IN_SOURCE)
     .record({
       type: 'ended',
       outcome: 'rolled-back',
-      reason: { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: story.keys[0] ?? '' } },
+      reason: { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: builder.clusterKeys[0] ?? '' } },
     });
-const handOff = (story: Story, finding: Partial<ClusterCheck> = { ocps: [] }) =>
-  story.check(finding).record({ type: 'ended', outcome: 'handed-off' }, GRACE);
-const cancel = (story: Story) =>
-  story.request.endedAt === undefined ? story.add({ type: 'closed', outcome: 'canceled' }, ADA) : story;
-const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}) =>
-  story
+const handOff = (builder: ExampleBuilder, finding: Partial<ClusterCheck> = { ocps: [] }) =>
+  builder.check(finding).end('handed-off');
+const cancel = (builder: ExampleBuilder) =>
+  builder.request.endedAt === undefined ? builder.cancel(ADA) : builder;
+const stallOnHosts = (builder: ExampleBuilder, stall: { isInventoryUnreadable?: true } = {}) =>
+  builder
     .begin()
     .moveOut({ deletesHosts: false })
-    .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
+    .stall({ reason: 'hosts-not-deleted', hosts: builder.hostNames.slice(0, 2), ...stall });
 
-function stallOnBackups(story: Story, states: StrategyStates): Story {
-  const [cluster = ''] = story.begin().moveOut().takeOver().keys;
+function stallOnBackups(builder: ExampleBuilder, states: StrategyStates): ExampleBuilder {
+  const [cluster = ''] = builder.begin().moveOut().takeOver().clusterKeys;
   const strategies = Object.keys(states).map((scope) => ({ ...STRATEGY, scope }));
   const missingBackups = Object.entries(states).map(([scope, state]) => ({ cluster, scope, state }));
-  return story
+  return builder
     .record({ type: 'strategies-read', cluster, strategies })
     .stall({ reason: 'backups-failed', missingBackups });
 }
@@ -147,52 +158,47 @@ function rejectStorage(tenant: string): StrategyState {
 
 const withFinding =
   (finding: Partial<ClusterCheck>): Tell =>
-  (story) =>
-    migrated(story.willFind(finding));
+  (builder) =>
+    migrated(builder.willFind(finding));
 
 /** One scenario per phase. */
 export const PHASE_SCENARIOS = {
-  'awaiting-approval': (story) => story,
+  'awaiting-approval': (builder) => builder,
   scheduled: {
     spec: { start: { kind: 'at', at: '2026-11-05T01:00:00.000Z' } },
-    tell: (story) => story.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
+    tell: (builder) => builder.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
   },
   running: takingOver,
   'needs-attention': failedMoveOut,
   paused: {
     needsQueue: true,
-    tell: (story) =>
-      movingOut(story)
-        .add({ type: 'paused' })
-        .confirm()
-        .takeOver()
-        .check()
-        .record({ type: 'ended', outcome: 'migrated' }),
+    tell: (builder) => movingOut(builder).pause().completeTask().takeOver().check().end('migrated'),
   },
-  completed: (story) => migrated(story).closeFollowUps(),
+  completed: (builder) => migrated(builder).closeFollowUps(),
   incomplete: {
     needsQueue: true,
-    tell: (story) =>
-      blocked(story)
-        .wait(120)
-        .record({ type: 'ended', outcome: 'not-migrated', reason: otherTask(story.keys[0]) })
-        .next()
+    tell: (builder) =>
+      blocked(builder)
+        .waitMinutes(120)
+        .record({ type: 'ended', outcome: 'not-migrated', reason: otherTask(builder.clusterKeys[0]) })
+        .nextMigration()
         .migrateRest(),
   },
-  'rolled-back': (story) => cancel(failedTakeoverFirst(story)),
-  rejected: (story) => story.add({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }),
+  'rolled-back': (builder) => cancel(failedTakeoverFirst(builder)),
+  rejected: (builder) =>
+    builder.recordLifecycle({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }, GRACE),
   canceled: cancel,
-  expired: (story) => story.wait(24 * 60).add({ type: 'closed', outcome: 'expired' }, 'moveout'),
+  expired: (builder) => builder.waitMinutes(24 * 60).recordLifecycle({ type: 'closed', outcome: 'expired' }),
 } as const satisfies Record<RequestPhase, CardScenario | Tell>;
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
-function failedTakeoverFirst(story: Story): Story {
-  return failTask(story.approve().moveOut().run('takeover'), { detail: 'No space left on device.' })
-    .choose('roll-back')
+function failedTakeoverFirst(builder: ExampleBuilder): ExampleBuilder {
+  return failTask(builder.approve().moveOut().startTask('takeover'), { detail: 'No space left on device.' })
+    .chooseRecovery('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' })
     .takeOver('source')
     .check({ ocps: ['hz'] })
-    .record({ type: 'ended', outcome: 'rolled-back' });
+    .end('rolled-back');
 }
 
 /** One scenario per pause reason. */
@@ -201,100 +207,101 @@ export const PAUSE_SCENARIOS = {
   'pause-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    tell: (story) => story.willFind(BACKUPS_ON).approve().migrate(),
+    tell: (builder) => builder.willFind(BACKUPS_ON).approve().migrate(),
   },
   'pause-after-failure': { needsQueue: true, tell: rolledBack },
   'pause-unapproved-result': {
     needsQueue: true,
-    tell: (story) => story.approve().migrate().recheck(BACKUPS_OFF),
+    tell: (builder) => builder.approve().migrate().recheck(BACKUPS_OFF),
   },
-  'pause-downtime': (story) => {
-    const downSince = story.begin().now;
-    return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
+  'pause-downtime': (builder) => {
+    const downSince = builder.begin().now;
+    return builder.waitMinutes(12 * 60).recordLifecycle({ type: 'paused', downSince });
   },
-  'pause-manual-first-backups': (story) => {
-    const pause = { by: 'moveout', at: story.begin().now, hasManualFirstBackups: true } as const;
-    return story.add({ type: 'upgraded', pauses: [pause], settledFollowUps: [] }, 'moveout');
+  'pause-manual-first-backups': (builder) => {
+    const pause = { by: 'moveout', at: builder.begin().now, hasManualFirstBackups: true } as const;
+    return builder.recordLifecycle({ type: 'upgraded', pauses: [pause], settledFollowUps: [] });
   },
 } as const satisfies Record<`pause-${Pause['reason']}`, CardScenario | Tell>;
 
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
   'problem-preflight-failed': blocked,
-  'problem-rejected': (story) => rejectTakeover(story, { detail: 'The OceanBase version is not supported.' }),
-  'problem-credentials-rejected': (story) =>
-    rejectTakeover(story, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
-  'problem-record-exists': (story) =>
-    rejectTakeover(story, { detail: 'The cluster already exists.', kind: 'record-exists' }),
+  'problem-rejected': (builder) =>
+    rejectTakeover(builder, { detail: 'The OceanBase version is not supported.' }),
+  'problem-credentials-rejected': (builder) =>
+    rejectTakeover(builder, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
+  'problem-record-exists': (builder) =>
+    rejectTakeover(builder, { detail: 'The cluster already exists.', kind: 'record-exists' }),
   'problem-task-failed': failedTakeover,
-  'problem-clock-skew': (story) =>
+  'problem-clock-skew': (builder) =>
     failTask(
-      takingOver(story),
+      takingOver(builder),
       { detail: 'clockdiff failed.', kind: 'clock-skew' },
       { name: 'Pre check for create host' },
     ),
-  'problem-host-check-failed': (story) =>
+  'problem-host-check-failed': (builder) =>
     failTask(
-      takingOver(story),
+      takingOver(builder),
       { detail: 'Check failed.', kind: 'host-check-failed' },
       { name: 'Pre check for create host' },
     ),
   'problem-host-offline': failedMoveOut,
-  'problem-task-rolled-back': (story) =>
-    takingOver(story).record({ type: 'operation-rolled-back', location: 'none' }),
-  'problem-outcome-unknown': (story) =>
-    story.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
-  'problem-listing-mismatch': (story) =>
-    takingOver(story)
+  'problem-task-rolled-back': (builder) =>
+    takingOver(builder).record({ type: 'operation-rolled-back', location: 'none' }),
+  'problem-outcome-unknown': (builder) =>
+    builder.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
+  'problem-listing-mismatch': (builder) =>
+    takingOver(builder)
       .record({ type: 'operation-succeeded' })
       .stall({ reason: 'listing-mismatch' })
-      .observe({ locations: story.locate('none') }),
-  'problem-ocp-unreachable': (story) =>
-    story.begin().moveOut().wait(5).stall({ reason: 'unreachable', failure: TIMEOUT }),
-  'problem-non-ocp-failure': (story) =>
-    story.begin().stall({
+      .observe({ locations: builder.locateAll('none') }),
+  'problem-ocp-unreachable': (builder) =>
+    builder.begin().moveOut().waitMinutes(5).stall({ reason: 'unreachable', failure: TIMEOUT }),
+  'problem-non-ocp-failure': (builder) =>
+    builder.begin().stall({
       reason: 'unreachable',
       failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
     }),
-  'problem-hosts-not-deleted': (story) => stallOnHosts(story),
-  'problem-hosts-unreadable': (story) => stallOnHosts(story, { isInventoryUnreadable: true }),
-  'problem-backups-failed': (story) => stallOnBackups(story, { pay: rejectStorage('pay') }),
-  'problem-managed-twice': (story) =>
-    takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
+  'problem-hosts-not-deleted': (builder) => stallOnHosts(builder),
+  'problem-hosts-unreadable': (builder) => stallOnHosts(builder, { isInventoryUnreadable: true }),
+  'problem-backups-failed': (builder) => stallOnBackups(builder, { pay: rejectStorage('pay') }),
+  'problem-managed-twice': (builder) =>
+    takingOver(builder).stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
-  'problem-managed-by-other-ocp': (story) => {
-    const primary = story.begin().moveOut().keys.at(-1) ?? '';
-    const locations = { ...story.locate('none'), [primary]: 'other' } as const;
-    return story
+  'problem-managed-by-other-ocp': (builder) => {
+    const primary = builder.begin().moveOut().clusterKeys.at(-1) ?? '';
+    const locations = { ...builder.locateAll('none'), [primary]: 'other' } as const;
+    return builder
       .stall({ reason: 'moved-externally', locations })
       .observe({ locations, thirdOcps: { [primary]: 'bj' } });
   },
-  'problem-moved-externally': (story) =>
-    story
+  'problem-moved-externally': (builder) =>
+    builder
       .begin()
       .start()
-      .stall({ reason: 'moved-externally', locations: story.locate('none') }),
-  'problem-ocp-inconclusive': (story) =>
-    takingOver(story).stall({
+      .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
+  'problem-ocp-inconclusive': (builder) =>
+    takingOver(builder).stall({
       reason: 'unreachable',
       failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
     }),
-  'problem-console-task': (story) =>
-    story
+  'problem-console-task': (builder) =>
+    builder
       .begin()
       .start()
       .moveOut()
       .stall({ reason: 'rejected' })
       .observe({ consoleTask: { ...RUNNING_TASK, id: 4_100, subtasks: [], ocp: 'sh' } }),
-  'problem-slow-subtask': (story) => {
+  'problem-slow-subtask': (builder) => {
     const id =
-      takingOver(story).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
-    const subtasks = [{ ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }];
-    return story.wait(35).observe({ task: { ...RUNNING_TASK, id, subtasks } });
+      takingOver(builder).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
+    const subtasks = [{ ...SUBTASK, status: 'RUNNING', host: builder.hostNames[0] }];
+    return builder.waitMinutes(35).observe({ task: { ...RUNNING_TASK, id, subtasks } });
   },
-  'problem-no-progress': (story) => {
-    const watchedSince = movingOut(story).now;
-    return story.wait(3).observe({
+  'problem-no-progress': (builder) => {
+    const watchedSince = movingOut(builder).now;
+    return builder.waitMinutes(3).observe({
       watchedSince,
       delay: {
         failure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
@@ -304,13 +311,13 @@ export const PROBLEM_SCENARIOS = {
       inconclusiveOcps: ['hz'],
     });
   },
-  'problem-storage-failed': (story) => {
+  'problem-storage-failed': (builder) => {
     const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
-    return movingOut(story).observe({
-      delay: { failure, since: story.now, isStorage: true, isLasting: true },
+    return movingOut(builder).observe({
+      delay: { failure, since: builder.now, isStorage: true, isLasting: true },
     });
   },
-  'problem-internal-error': (story) => movingOut(story).observeRequest({ hasInternalError: true }),
+  'problem-internal-error': (builder) => movingOut(builder).observeRequest({ hasInternalError: true }),
 } as const satisfies Record<`problem-${ProblemCode}`, CardScenario | Tell>;
 
 const PROXY_FIRST = { order: 'proxy-first' } as const;
@@ -320,40 +327,43 @@ const THREE_PROXIES: Partial<ProxySpec>[] = [
   { ...CLUSTERS_FIRST, name: 'obproxy_web', serves: ['search:1090'] },
   { ...CLUSTERS_FIRST, name: 'obproxy_ocp', serves: ['ocp_meta:1'], metadataClusters: ['ocp_meta:1'] },
 ];
-const proxyAwaited = (story: Story) => askForMoveOut(story.approve());
-const proxyOut = (story: Story) => seeProxiesGone(proxyAwaited(story));
+const proxyAwaited = (builder: ExampleBuilder) => askForMoveOut(builder.approve());
+const proxyOut = (builder: ExampleBuilder) => seeProxiesGone(proxyAwaited(builder));
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
   'follow-up-unmanaged': { tell: migrated, spec: NO_TARGET },
-  'follow-up-managed-twice': (story) => migrated(story).recheck({ ocps: ['hz', 'sh'] }),
+  'follow-up-managed-twice': (builder) => migrated(builder).recheck({ ocps: ['hz', 'sh'] }),
   'follow-up-obproxy-takeover': { tell: migrated, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
     spec: NO_TARGET,
-    tell: (story) => migrated(story).closeFollowUps('', 'unmanaged'),
+    tell: (builder) => migrated(builder).closeFollowUps({ kind: 'unmanaged' }),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
   'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], tell: proxyAwaited },
   'follow-up-obproxy-out': {
     proxies: [PROXY_FIRST],
-    tell: (story) => proxyOut(story).moveOut().run('takeover'),
+    tell: (builder) => proxyOut(builder).moveOut().startTask('takeover'),
   },
-  'follow-up-obproxy-unmanaged': { proxies: [PROXY_FIRST], tell: (story) => proxyOut(story).migrateRest() },
+  'follow-up-obproxy-unmanaged': {
+    proxies: [PROXY_FIRST],
+    tell: (builder) => proxyOut(builder).migrateRest(),
+  },
   'follow-up-obproxy-mismatch': {
     proxies: [PROXY_FIRST],
-    tell: (story) => seeProxyTakeover(proxyOut(story).migrateRest(), 1),
+    tell: (builder) => seeProxyTakeover(proxyOut(builder).migrateRest(), 1),
   },
   'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, tell: migrated },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
   'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },
-  'follow-up-hand-off': (story) => cancel(handOff(failedMoveOut(story), STILL_IN_SOURCE)),
+  'follow-up-hand-off': (builder) => cancel(handOff(failedMoveOut(builder), STILL_IN_SOURCE)),
   'follow-up-credential-import': migrated,
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario | Tell>;
 
-const sourceEmptied = (story: Story) =>
-  story
+const sourceEmptied = (builder: ExampleBuilder) =>
+  builder
     .begin()
     .start()
     .send('move-out')
@@ -384,50 +394,50 @@ const UNUSUAL_SPEC: Partial<RequestSpec> = {
 const OTHER_SCENARIOS = {
   'obproxy-approval': {
     proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
-    tell: (story) => story,
+    tell: (builder) => builder,
   },
   'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
   'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], tell: rolledBack },
   'obproxy-wait-paused': {
     proxies: [PROXY_FIRST],
-    tell: (story) => proxyAwaited(story).add({ type: 'paused' }),
+    tell: (builder) => proxyAwaited(builder).pause(),
   },
-  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], tell: (story) => cancel(proxyAwaited(story)) },
-  'obproxy-out-canceled': { proxies: [PROXY_FIRST], tell: (story) => cancel(proxyOut(story)) },
+  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], tell: (builder) => cancel(proxyAwaited(builder)) },
+  'obproxy-out-canceled': { proxies: [PROXY_FIRST], tell: (builder) => cancel(proxyOut(builder)) },
   'obproxy-out-stalled': {
     proxies: [PROXY_FIRST],
-    tell: (story) => failTask(proxyOut(story).start().run('move-out'), {}),
+    tell: (builder) => failTask(proxyOut(builder).start().startTask('move-out'), {}),
   },
   'obproxy-out-overnight': {
     proxies: [{ serves: ['search:1090'] }],
-    tell: (story) =>
-      proxyOut(story)
+    tell: (builder) =>
+      proxyOut(builder)
         .migrateRest()
-        .wait(12 * 60),
+        .waitMinutes(12 * 60),
   },
   'obproxy-out-unwatched': {
     proxies: [PROXY_FIRST],
     spec: NO_TARGET,
-    tell: (story) => proxyOut(story).migrateRest().closeFollowUps('', 'unmanaged'),
+    tell: (builder) => proxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
   },
-  'backups-task-running': (story) => stallOnBackups(story, { pay: { kind: 'task-running', taskId: 77 } }),
-  'backups-task-failed': (story) =>
-    stallOnBackups(story, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
-  'backups-task-left-nothing': (story) =>
-    stallOnBackups(story, { pay: { kind: 'task-failed', taskId: 77, isListed: false } }),
+  'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
+  'backups-task-failed': (builder) =>
+    stallOnBackups(builder, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
+  'backups-task-left-nothing': (builder) =>
+    stallOnBackups(builder, { pay: { kind: 'task-failed', taskId: 77, isListed: false } }),
   'backups-task-failed-and-accepted': withFinding({
     backups: { points: { kind: 'task-failed', taskId: 77, isListed: true } },
   }),
-  'backups-paused': (story) => stallOnBackups(story, { pay: { kind: 'paused' } }),
-  'backups-unreadable': (story) => stallOnBackups(story, { pay: { kind: 'unreadable' } }),
-  'backups-no-response': (story) => stallOnBackups(story, { pay: { kind: 'no-response' } }),
-  'backups-need-console': (story) =>
-    stallOnBackups(story, {
+  'backups-paused': (builder) => stallOnBackups(builder, { pay: { kind: 'paused' } }),
+  'backups-unreadable': (builder) => stallOnBackups(builder, { pay: { kind: 'unreadable' } }),
+  'backups-no-response': (builder) => stallOnBackups(builder, { pay: { kind: 'no-response' } }),
+  'backups-need-console': (builder) =>
+    stallOnBackups(builder, {
       pay: { kind: 'manual', obstacle: 'storage-key-missing' },
       [CLUSTER_SCOPE]: { kind: 'unsent' },
     }),
-  'backups-with-many-reasons': (story) =>
-    stallOnBackups(story, {
+  'backups-with-many-reasons': (builder) =>
+    stallOnBackups(builder, {
       pay: rejectStorage('pay'),
       web: { kind: 'not-ready' },
       app: { kind: 'unlisted' },
@@ -436,8 +446,8 @@ const OTHER_SCENARIOS = {
     }),
   'canary-without-schedules': {
     ...PAUSE_SCENARIOS['pause-canary'],
-    tell: (story) =>
-      story
+    tell: (builder) =>
+      builder
         .willFind({ backups: { points: { kind: 'paused-as-before' } } })
         .approve()
         .migrate(),
@@ -445,17 +455,17 @@ const OTHER_SCENARIOS = {
   'canary-without-target': {
     needsQueue: true,
     spec: { ...NO_TARGET, pauseAfterFirst: true },
-    tell: (story) => story.approve().migrate(),
+    tell: (builder) => builder.approve().migrate(),
   },
   'routine-follow-ups-in-both-ocps': {
     needsQueue: true,
-    tell: (story) => rolledBack(story.willFind(BACKUPS_ON)).add({ type: 'resumed' }).next().migrateRest(),
+    tell: (builder) => rolledBack(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
   },
-  unusual: { spec: UNUSUAL_SPEC, tell: (story) => story },
-  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (story) => story },
+  unusual: { spec: UNUSUAL_SPEC, tell: (builder) => builder },
+  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (builder) => builder },
   'unusual-completed': {
     spec: UNUSUAL_SPEC,
-    tell: (story) => story.add({ type: 'approved' }, 'U0LINUS').approve().migrate(),
+    tell: (builder) => builder.approve('U0LINUS').approve().migrate(),
   },
   'two-nights': {
     needsQueue: true,
@@ -463,62 +473,70 @@ const OTHER_SCENARIOS = {
       start: { kind: 'off-peak' },
       hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_360 }] },
     },
-    tell: (story) =>
-      story.approve().migrate().next().record({ type: 'scheduled', until: '2026-11-02T22:00:00.000Z' }),
+    tell: (builder) =>
+      builder
+        .approve()
+        .migrate()
+        .nextMigration()
+        .record({ type: 'scheduled', until: '2026-11-02T22:00:00.000Z' }),
   },
   'two-blocked': {
     needsQueue: true,
-    tell: (story) => blocked(story).next().stall({ reason: 'unreachable', failure: TIMEOUT }),
+    tell: (builder) => blocked(builder).nextMigration().stall({ reason: 'unreachable', failure: TIMEOUT }),
   },
   'hosts-retained': {
     spec: NO_TARGET,
-    tell: (story) =>
-      movingOut(story)
-        .confirm()
-        .record({ type: 'hosts-retained', hosts: story.hosts.slice(1), reason: { code: 'in-use' } })
+    tell: (builder) =>
+      movingOut(builder)
+        .completeTask()
+        .record({ type: 'hosts-retained', hosts: builder.hostNames.slice(1), reason: { code: 'in-use' } })
         .record({
           type: 'hosts-retained',
-          hosts: story.hosts.slice(0, 1),
+          hosts: builder.hostNames.slice(0, 1),
           reason: { code: 'unknown', unreadableOcps: ['bj'] },
         }),
   },
-  'step-skipped': (story) =>
-    failedMoveOut(story).record(
-      { type: 'recovery-chosen', action: 'skip', skip: [7], locations: {}, clusters: story.keys },
-      GRACE,
-    ),
-  'last-move-out-rejected': (story) =>
-    (story.keys.length > 1 ? movingOut(story).confirm() : story.begin().start())
-      .send('move-out', { cluster: `${story.keys.at(-1)}` })
+  'step-skipped': (builder) =>
+    failedMoveOut(builder).record({
+      type: 'recovery-chosen',
+      action: 'skip',
+      skip: [7],
+      locations: {},
+      clusters: builder.clusterKeys,
+    }),
+  'last-move-out-rejected': (builder) =>
+    (builder.clusterKeys.length > 1 ? movingOut(builder).completeTask() : builder.begin().start())
+      .send('move-out', { cluster: `${builder.clusterKeys.at(-1)}` })
       .record({ type: 'operation-rejected', failure: {} }),
-  'source-down-during-rollback': (story) =>
-    returning(story).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
+  'source-down-during-rollback': (builder) =>
+    returning(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
   'managed-twice-while-running': {
     needsQueue: true,
-    tell: (story) =>
-      story
+    tell: (builder) =>
+      builder
         .begin()
         .migrate()
         .recheck({ ocps: ['hz', 'sh'] }),
   },
   'obproxy-still-listed': {
-    tell: (story) => story.approve().migrate(),
+    tell: (builder) => builder.approve().migrate(),
     spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
   },
   'paused-before-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    tell: (story) => story.approve().stall({ reason: 'blocked' }).add({ type: 'paused' }, 'moveout'),
+    tell: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
   },
-  'stalled-with-pause-requested': (story) => failedTakeover(story).add({ type: 'paused' }),
-  'canceled-after-approval': (story) => cancel(story.approve()),
-  'expired-after-approval': (story) => story.approve().add({ type: 'closed', outcome: 'expired' }, 'moveout'),
-  'ssh-credential-rejected': (story) => rejectTakeover(story, { kind: 'wrong-ssh-credential' }),
-  'proxyro-password-rejected': (story) => rejectTakeover(story, { kind: 'wrong-proxyro-password' }),
+  'stalled-with-pause-requested': (builder) => failedTakeover(builder).pause(),
+  'canceled-after-approval': (builder) => cancel(builder.approve()),
+  'expired-after-approval': (builder) =>
+    builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
+  'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
+  'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': sourceEmptied,
   'source-emptied-without-target': { spec: NO_TARGET, tell: sourceEmptied },
-  'busy-after-takeover': (story) =>
-    takingOver(story)
+  'busy-after-takeover': (builder) =>
+    takingOver(builder)
       .record({ type: 'operation-succeeded' })
       .stall({
         reason: 'listing-mismatch',
@@ -527,87 +545,88 @@ const OTHER_SCENARIOS = {
           ocp: 'sh',
         },
       })
-      .observe({ locations: story.locate('target') }),
+      .observe({ locations: builder.locateAll('target') }),
   'awaiting-second-approval': {
     spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
-    tell: (story) => story.approve().add({ type: 'reminded' }, 'moveout'),
+    tell: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
   },
-  'awaiting-approval-without-target': { spec: NO_TARGET, tell: (story) => story },
-  'rolling-back': (story) => returning(story).run('takeover', { ocp: 'source' }),
+  'awaiting-approval-without-target': { spec: NO_TARGET, tell: (builder) => builder },
+  'rolling-back': (builder) => returning(builder).startTask('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
-    tell: (story) => takingOver(story).add({ type: 'paused' }),
+    tell: (builder) => takingOver(builder).pause(),
   },
-  'running-after-cancel': { needsQueue: true, tell: (story) => cancel(takingOver(story)) },
+  'running-after-cancel': { needsQueue: true, tell: (builder) => cancel(takingOver(builder)) },
   'running-with-blocked': {
     needsQueue: true,
-    tell: (story) => blocked(story).next().start().run('move-out'),
+    tell: (builder) => blocked(builder).nextMigration().start().startTask('move-out'),
   },
-  'brief-outage': (story) =>
-    takingOver(story).observe({
-      delay: { failure: TIMEOUT, since: story.now, isStorage: false, isLasting: true },
+  'brief-outage': (builder) =>
+    takingOver(builder).observe({
+      delay: { failure: TIMEOUT, since: builder.now, isStorage: false, isLasting: true },
     }),
-  'brief-outage-before-start': (story) =>
-    story.begin().observe({ delay: { failure: TIMEOUT, since: story.now, isLasting: true } }),
-  'blocked-by-password': (story) =>
-    story.begin().stall({
+  'brief-outage-before-start': (builder) =>
+    builder.begin().observe({ delay: { failure: TIMEOUT, since: builder.now, isLasting: true } }),
+  'blocked-by-password': (builder) =>
+    builder.begin().stall({
       reason: 'blocked',
       failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
     }),
-  'source-down-during-move-out': (story) =>
-    movingOut(story).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
+  'source-down-during-move-out': (builder) =>
+    movingOut(builder).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
-    tell: (story) => handOff(failedTakeover(story)),
+    tell: (builder) => handOff(failedTakeover(builder)),
   },
-  'all-failed-with-long-errors': (story) => {
-    story.approve();
-    while (story.clusters.length > 0)
-      story
+  'all-failed-with-long-errors': (builder) => {
+    builder.approve();
+    while (builder.clusters.length > 0)
+      builder
         .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
-        .next();
-    return story;
+        .nextMigration();
+    return builder;
   },
-  'target-down-after-failed-takeover': (story) => failedTakeover(story).observe({ inconclusiveOcps: ['sh'] }),
-  'target-down-with-old-record': (story) =>
-    rejectTakeover(story, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
+  'target-down-after-failed-takeover': (builder) =>
+    failedTakeover(builder).observe({ inconclusiveOcps: ['sh'] }),
+  'target-down-with-old-record': (builder) =>
+    rejectTakeover(builder, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
   'stalled-after-hand-off': {
     needsQueue: true,
-    tell: (story) =>
-      failTask(handOff(failedTakeover(story)).add({ type: 'resumed' }).next().start().run('move-out'), {}),
+    tell: (builder) =>
+      failTask(handOff(failedTakeover(builder)).resume().nextMigration().start().startTask('move-out'), {}),
   },
-  'failed-again': (story) =>
-    failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
+  'failed-again': (builder) =>
+    failTask(failedTakeover(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
       detail: 'No space left on device.',
     }),
   'rollback-failed-without-target': {
     spec: NO_TARGET,
-    tell: (story) =>
+    tell: (builder) =>
       failTask(
-        failedMoveOut(story).choose('roll-back').record({ type: 'task-recovery-sent' }),
+        failedMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
         { detail: 'Connection refused.' },
         { name: 'Uninstall agent', isOffline: true },
       ),
   },
-  'takeover-outcome-unknown': (story) =>
-    story.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
-  'managed-twice-during-rollback': (story) =>
-    takingOver(story)
+  'takeover-outcome-unknown': (builder) =>
+    builder.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
+  'managed-twice-during-rollback': (builder) =>
+    takingOver(builder)
       .stall({ reason: 'unreachable' })
-      .choose('roll-back')
-      .stall({ reason: 'managed-twice', locations: story.locate('both') }),
-  'move-out-unanswered': (story) =>
-    story
+      .chooseRecovery('roll-back')
+      .stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
+  'move-out-unanswered': (builder) =>
+    builder
       .begin()
       .start()
       .send('move-out')
       .stall({ reason: 'outcome-unknown' })
-      .observe({ locations: story.locate('source') }),
+      .observe({ locations: builder.locateAll('source') }),
   'stalled-with-follow-ups': {
     needsQueue: true,
-    tell: (story) =>
+    tell: (builder) =>
       failTask(
-        story.willFind(BACKUPS_OFF).begin().migrate().next().start().run('move-out'),
+        builder.willFind(BACKUPS_OFF).begin().migrate().nextMigration().start().startTask('move-out'),
         { detail: 'Connection refused.' },
         { isOffline: true },
       ),
@@ -615,25 +634,31 @@ const OTHER_SCENARIOS = {
   // The second stall is more urgent, but the buttons act on the migration that Moveout has started.
   'two-stalled': {
     needsQueue: true,
-    tell: (story) =>
-      failedMoveOut(story)
-        .next()
-        .stall({ reason: 'moved-externally', locations: story.locate('none') }),
+    tell: (builder) =>
+      failedMoveOut(builder)
+        .nextMigration()
+        .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   },
-  'awaiting-approval-with-first-backups': { needsFirstBackup: true, tell: (story) => story },
+  'awaiting-approval-with-first-backups': { needsFirstBackup: true, tell: (builder) => builder },
   'move-out-aborted': abortMoveOut,
-  'handed-off': (story) => cancel(handOff(failedTakeover(story))),
-  'handed-off-and-taken-over': (story) =>
-    cancel(handOff(failedTakeover(story)))
-      .wait(30)
+  'handed-off': (builder) => cancel(handOff(failedTakeover(builder))),
+  'handed-off-and-taken-over': (builder) =>
+    cancel(handOff(failedTakeover(builder)))
+      .waitMinutes(30)
       .recheck(BACKUPS_OFF),
   'completed-with-follow-ups': {
     spec: { excluded: [SEARCH] },
-    tell: (story) =>
-      story.approve().willFind(BACKUPS_OFF).migrate().next().willFind(FIRST_BACKUP_NEEDED).migrateRest(),
+    tell: (builder) =>
+      builder
+        .approve()
+        .willFind(BACKUPS_OFF)
+        .migrate()
+        .nextMigration()
+        .willFind(FIRST_BACKUP_NEEDED)
+        .migrateRest(),
   },
-  'old-record-identified': (story) =>
-    rejectTakeover(story, {
+  'old-record-identified': (builder) =>
+    rejectTakeover(builder, {
       kind: 'record-exists',
       cause: {
         code: 'stale-record',
@@ -643,30 +668,33 @@ const OTHER_SCENARIOS = {
         proxies: [],
       },
     }),
-  'preflight-failed-after-console-move': (story) =>
-    story
+  'preflight-failed-after-console-move': (builder) =>
+    builder
       .begin()
-      .stall({ reason: 'moved-externally', locations: { [story.keys[0] ?? '']: 'none' } })
-      .choose('retry')
-      .stall({ reason: 'blocked', failure: otherTask(story.keys.at(-1)) }),
-  'strategies-not-recreated': (story) =>
-    story
+      .stall({ reason: 'moved-externally', locations: { [builder.clusterKeys[0] ?? '']: 'none' } })
+      .chooseRecovery('retry')
+      .stall({ reason: 'blocked', failure: otherTask(builder.clusterKeys.at(-1)) }),
+  'strategies-not-recreated': (builder) =>
+    builder
       .begin()
       .moveOut()
       .takeOver()
       .record({
         type: 'strategies-read',
-        cluster: `${story.keys[0]}`,
+        cluster: `${builder.clusterKeys[0]}`,
         strategies: [{ scope: 'crm' }, STRATEGY],
       })
       .check({
         backups: { crm: { kind: 'unreadable' }, points: { kind: 'manual', obstacle: 'storage-key-missing' } },
       })
-      .record({ type: 'ended', outcome: 'migrated' }),
-  'unmanaged-later': (story) => migrated(story).wait(60).recheck({ ocps: [] }),
-  'closed-with-backups-off': (story) =>
-    migrated(story.willFind(BACKUPS_OFF)).closeFollowUps('Test data <only>.'),
-  'closed-without-target': { spec: NO_TARGET, tell: (story) => migrated(story).wait(30).closeFollowUps() },
+      .end('migrated'),
+  'unmanaged-later': (builder) => migrated(builder).waitMinutes(60).recheck({ ocps: [] }),
+  'closed-with-backups-off': (builder) =>
+    migrated(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
+  'closed-without-target': {
+    spec: NO_TARGET,
+    tell: (builder) => migrated(builder).waitMinutes(30).closeFollowUps(),
+  },
 } as const satisfies Record<string, CardScenario | Tell>;
 
 const SCENARIOS = {
@@ -719,9 +747,9 @@ export function buildFixture(
     ...scenario.spec,
     ...overrides,
   };
-  const story = scenario.tell(new Story(spec, layout.leadCount));
-  const { events, request, observations } = story;
-  const view = createSnapshotView(request, story);
+  const builder = scenario.tell(new ExampleBuilder(spec, layout.leadCount));
+  const { events, request, observations } = builder;
+  const view = createSnapshotView(request, builder);
   return { name, size, title: `${name} (${size})`, events, request, observations, view };
 }
 

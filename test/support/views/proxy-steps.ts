@@ -3,7 +3,7 @@
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ProxyCheck, ProxySpec } from '../../../src/domain/cluster/proxy.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
-import type { Story } from '../domain/request-builder.ts';
+import type { ExampleBuilder } from './example-builder.ts';
 
 const SERVERS = ['10.0.1.1', '10.0.1.2'].map((ip) => ({ ip, sqlPort: 2883 }));
 
@@ -26,39 +26,39 @@ export function buildProxy(
   };
 }
 
-export function askForMoveOut(story: Story): Story {
-  return story.record({
+export function askForMoveOut(builder: ExampleBuilder): ExampleBuilder {
+  return builder.record({
     type: 'proxy-move-out-requested',
-    proxies: story.spec.proxies?.map(({ name }) => name) ?? [],
-    migrations: [...story.spec.migrations.keys()],
+    proxies: builder.spec.proxies?.map(({ name }) => name) ?? [],
+    migrations: [...builder.spec.migrations.keys()],
     until: '2026-11-02T23:00:00.000Z',
   });
 }
 
 /** Ends the wait: the OBProxies are in no OCP, and their clusters are still in the source. */
-export function seeProxiesGone(story: Story): Story {
-  return checkProxies(story.record({ type: 'proxies-left' }), 'hz', []);
+export function seeProxiesGone(builder: ExampleBuilder): ExampleBuilder {
+  return checkProxies(builder.record({ type: 'proxies-left' }), 'hz', []);
 }
 
 /** Finds the clusters in the target, with this many servers of each OBProxy. */
-export function seeProxyTakeover(story: Story, serverCount = SERVERS.length): Story {
+export function seeProxyTakeover(builder: ExampleBuilder, serverCount = SERVERS.length): ExampleBuilder {
   const servers = SERVERS.slice(0, serverCount).map((server) => ({
     ...server,
     ocp: 'sh',
     status: 'RUNNING',
   }));
-  return checkProxies(story, 'sh', servers);
+  return checkProxies(builder, 'sh', servers);
 }
 
-function checkProxies(story: Story, ocp: string, servers: ProxyCheck['servers']): Story {
-  for (const { name, serves } of story.spec.proxies ?? []) {
+function checkProxies(builder: ExampleBuilder, ocp: string, servers: ProxyCheck['servers']): ExampleBuilder {
+  for (const { name, serves } of builder.spec.proxies ?? []) {
     const check = {
       isInSource: false,
       hasLeft: true,
       servers,
       clusters: serves.map((key) => ({ ocp, key })),
     };
-    story.add({ type: 'proxy-checked', proxy: name, check }, 'moveout');
+    builder.recordLifecycle({ type: 'proxy-checked', proxy: name, check });
   }
-  return story;
+  return builder;
 }

@@ -5,10 +5,10 @@
 import { assert, expect } from 'vitest';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
 import type { Reply } from '../../../src/slack/views/thread/reply.ts';
-import { Story } from '../domain/request-builder.ts';
+import { ExampleBuilder } from './example-builder.ts';
 import { buildFixture, type Size } from './example-requests.ts';
 
-type ThreadStep = (story: Story) => unknown;
+type ThreadStep = (builder: ExampleBuilder) => unknown;
 
 /** A title, a script, and the request's size, which is `batch` by default. */
 export type ScriptRow = [string, string, Size?];
@@ -17,88 +17,88 @@ const SUBTASK = { id: 1, name: 'Stop agent', status: 'RUNNING' };
 
 const block =
   (failure: Failure): ThreadStep =>
-  (story) =>
-    story.stall({ reason: 'blocked', failure });
+  (builder) =>
+    builder.stall({ reason: 'blocked', failure });
 const delay =
   (isStorage: boolean): ThreadStep =>
-  (story) =>
-    story.observe({ delay: { failure: {}, since: story.now, isStorage, isLasting: true } });
+  (builder) =>
+    builder.observe({ delay: { failure: {}, since: builder.now, isStorage, isLasting: true } });
 
-function observeTask(story: Story, steps: (typeof SUBTASK)[], isSlow = false) {
+function observeTask(builder: ExampleBuilder, steps: (typeof SUBTASK)[], isSlow = false) {
   const subtasks = steps.map((step) => ({
     ...step,
-    startTime: story.now,
+    startTime: builder.now,
     timeoutSeconds: isSlow ? 0 : 86_400,
   }));
-  const id = story.request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
-  story.observe({
+  const id = builder.request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
+  builder.observe({
     task: { ...SUBTASK, id, state: 'running', isRollback: false, prohibitRollback: false, subtasks },
   });
 }
 
 const STEPS: Readonly<Record<string, ThreadStep>> = {
-  approve: (story) => story.approve(),
-  'Linus approves': (story) => story.add({ type: 'approved' }, 'U0LINUS'),
-  schedule: (story) => story.record({ type: 'scheduled', until: '2026-11-04T21:00:00Z' }),
-  cancel: (story) => story.add({ type: 'closed', outcome: 'canceled' }),
-  downtime: (story) => story.add({ type: 'paused' }, 'moveout'),
-  resume: (story) => story.add({ type: 'resumed' }),
-  retry: (story) => story.choose('retry'),
-  'hand off': (story) =>
-    story.check({ ocps: ['hz'], hasLeft: false }).record({ type: 'ended', outcome: 'handed-off' }, 'U0GRACE'),
-  'give up': (story) => story.record({ type: 'ended', outcome: 'not-migrated' }),
-  next: (story) => story.next(),
-  previous: (story) => story.next(-1),
+  approve: (builder) => builder.approve(),
+  'Linus approves': (builder) => builder.approve('U0LINUS'),
+  schedule: (builder) => builder.record({ type: 'scheduled', until: '2026-11-04T21:00:00Z' }),
+  cancel: (builder) => builder.cancel(),
+  downtime: (builder) => builder.recordLifecycle({ type: 'paused' }),
+  resume: (builder) => builder.resume(),
+  retry: (builder) => builder.chooseRecovery('retry'),
+  'hand off': (builder) => builder.check({ ocps: ['hz'], hasLeft: false }).end('handed-off'),
+  'give up': (builder) => builder.end('not-migrated'),
+  next: (builder) => builder.nextMigration(),
+  previous: (builder) => builder.previousMigration(),
 
-  start: (story) => story.start(),
-  send: (story) => story.send('move-out'),
-  run: (story) => story.run('move-out'),
-  confirm: (story) => story.confirm(),
-  'move out': (story) => story.moveOut(),
-  'run takeover': (story) => story.run('takeover').observe({ underControlAt: story.now }),
-  finish: (story) => story.takeOver().check().record({ type: 'ended', outcome: 'migrated' }),
-  migrate: (story) => story.migrate().next(),
-  'migrate ×19': (story) => Array.from({ length: 19 }, () => story.migrate().next()),
-  'migrate the rest': (story) => story.migrateRest(),
+  start: (builder) => builder.start(),
+  send: (builder) => builder.send('move-out'),
+  run: (builder) => builder.startTask('move-out'),
+  confirm: (builder) => builder.completeTask(),
+  'move out': (builder) => builder.moveOut(),
+  'run takeover': (builder) => builder.startTask('takeover').observe({ underControlAt: builder.now }),
+  finish: (builder) => builder.takeOver().check().end('migrated'),
+  migrate: (builder) => builder.migrate().nextMigration(),
+  'migrate ×19': (builder) => Array.from({ length: 19 }, () => builder.migrate().nextMigration()),
+  'migrate the rest': (builder) => builder.migrateRest(),
 
   busy: block({ message: 'Busy.' }),
   upgrading: block({ message: 'Upgrading.' }),
   'wrong password': block({ kind: 'wrong-password' }),
   'metadata cluster': block({ kind: 'metadata-cluster' }),
-  'rolled back in OCP': (story) => story.record({ type: 'operation-rolled-back', location: 'none' }),
-  'task fails': (story) => story.stall({ reason: 'task-failed' }),
-  'no answer': (story) => story.stall({ reason: 'outcome-unknown' }),
-  'hz down': (story) => story.stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
-  'sh down': (story) => story.stall({ reason: 'unreachable', failure: { ocp: 'sh' } }),
-  'moved by hand': (story) => story.stall({ reason: 'moved-externally', locations: story.locate('none') }),
-  clear: (story) => story.record({ type: 'stall-cleared' }),
+  'rolled back in OCP': (builder) => builder.record({ type: 'operation-rolled-back', location: 'none' }),
+  'task fails': (builder) => builder.stall({ reason: 'task-failed' }),
+  'no answer': (builder) => builder.stall({ reason: 'outcome-unknown' }),
+  'hz down': (builder) => builder.stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
+  'sh down': (builder) => builder.stall({ reason: 'unreachable', failure: { ocp: 'sh' } }),
+  'moved by hand': (builder) =>
+    builder.stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
+  clear: (builder) => builder.record({ type: 'stall-cleared' }),
 
-  'failed read': (story) => story.observe({ inconclusiveOcps: ['hz'] }),
-  'seen gone': (story) =>
-    story.observe({ locations: { ...story.locate('source'), [`${story.keys[0]}`]: 'none' } }),
-  'seen twice': (story) => story.observe({ locations: story.locate('both') }),
-  watch: (story) => story.observe({ watchedSince: story.now }),
+  'failed read': (builder) => builder.observe({ inconclusiveOcps: ['hz'] }),
+  'seen gone': (builder) =>
+    builder.observe({ locations: { ...builder.locateAll('source'), [`${builder.clusterKeys[0]}`]: 'none' } }),
+  'seen twice': (builder) => builder.observe({ locations: builder.locateAll('both') }),
+  watch: (builder) => builder.observe({ watchedSince: builder.now }),
   'brief outage': delay(false),
   'disk full': delay(true),
-  'slow subtask': (story) => observeTask(story, [SUBTASK], true),
-  'next subtask': (story) => observeTask(story, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
-  restart: (story) => (story.observations = {}),
+  'slow subtask': (builder) => observeTask(builder, [SUBTASK], true),
+  'next subtask': (builder) => observeTask(builder, [{ ...SUBTASK, id: 0, status: 'SUCCESSFUL' }, SUBTASK]),
+  restart: (builder) => (builder.observations = {}),
 
-  'backups off': (story) => story.recheck({ backups: { points: { kind: 'unsent' } } }),
-  'backups unknown': (story) => story.recheck({ backups: { points: { kind: 'unreadable' } } }),
-  'managed twice': (story) => story.recheck({ ocps: ['hz', 'sh'] }),
-  unmanaged: (story) => story.recheck({ ocps: [] }),
-  fixed: (story) => story.recheck(),
-  'close follow-ups': (story) => story.closeFollowUps(),
+  'backups off': (builder) => builder.recheck({ backups: { points: { kind: 'unsent' } } }),
+  'backups unknown': (builder) => builder.recheck({ backups: { points: { kind: 'unreadable' } } }),
+  'managed twice': (builder) => builder.recheck({ ocps: ['hz', 'sh'] }),
+  unmanaged: (builder) => builder.recheck({ ocps: [] }),
+  fixed: (builder) => builder.recheck(),
+  'close follow-ups': (builder) => builder.closeFollowUps(),
 };
 
-export const startThreadStory = (size: Size = 'batch') =>
-  new Story(buildFixture('awaiting-approval', size).request.spec, 0);
+export const buildThreadRequest = (size: Size = 'batch') =>
+  new ExampleBuilder(buildFixture('awaiting-approval', size).request.spec);
 
 /** Checks each line against the result of `sync`, which gets the condition in the line's parentheses, if any. */
 export async function playThread(
   script: string,
-  story: Story,
+  builder: ExampleBuilder,
   sync: (condition: string) => Promise<string[]>,
 ) {
   const expected = script.split(/\n\s*/);
@@ -106,8 +106,8 @@ export async function playThread(
   for (const line of expected) {
     const [cause, steps = '', condition = ''] = /^(.*?)(?: \((.*)\))? =>/.exec(line) ?? [];
     for (const name of steps.split(', ')) {
-      if (name.endsWith(' min')) story.wait(Number.parseFloat(name));
-      else (STEPS[name] ?? assert.fail(name))(story);
+      if (name.endsWith(' min')) builder.waitMinutes(Number.parseFloat(name));
+      else (STEPS[name] ?? assert.fail(name))(builder);
     }
     actual.push(`${cause} ${(await sync(condition)).join(', ') || 'nothing'}`);
   }

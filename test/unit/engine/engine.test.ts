@@ -8,7 +8,7 @@ import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../support/app/idle-
 import { ORDERS_CLUSTER } from '../../support/domain/clusters.ts';
 import { buildTask } from '../../support/domain/planner.ts';
 import {
-  buildRequest,
+  foldEventBodies,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
@@ -33,7 +33,7 @@ it.each<[string, EventBody[], object]>([
   const { engine, request, memories, id, hz } = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
   hz.fetchTask = async () =>
     buildTask(8, 'running', { subtasks: [{ id: 1, name: '', status: '', host: '10.0.1.1' }] });
-  memories.set('MO-OTHER', {}).set(id, { 0: { migration: getMigration(buildRequest([stalled]), 0) } });
+  memories.set('MO-OTHER', {}).set(id, { 0: { migration: getMigration(foldEventBodies([stalled]), 0) } });
   expect({ ...getActivity(engine, request), ...(await fetchTaskReport(engine, request)) }).toMatchObject(
     expected,
   );

@@ -14,7 +14,7 @@ export async function useConsole(
 ): Promise<void> {
   const backend = world.ocps.backends.get(ocp);
   for (const key of cluster === undefined ? listClusterKeys(world.setup) : [cluster]) {
-    const { path, body = {} } = buildRequest(world, { ocp, action }, key) ?? {};
+    const { path, body = {} } = buildConsoleCall(world, { ocp, action }, key) ?? {};
     if (backend === undefined || path === undefined) continue;
     const before = world.ocps.getStates();
     const { status } = await routeOcpRequest('POST', `/api/v2/${path}`, {
@@ -26,7 +26,7 @@ export async function useConsole(
   }
 }
 
-function buildRequest(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' | 'action'>, key: string) {
+function buildConsoleCall(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' | 'action'>, key: string) {
   const states = world.ocps.getStates();
   if (action === 'move-out') {
     const record = findRecord(states.get(ocp), key);

@@ -21,15 +21,15 @@ import { playScript } from '../../../support/domain/request-script.ts';
 import {
   ADA,
   buildApprovedEvent,
-  buildRequest,
   EXAMPLE_SPEC,
+  foldEventBodies,
   GRACE,
   PAYMENTS,
 } from '../../../support/domain/requests.ts';
 import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const play = (script: string) => playScript(script).request;
-const unapproved = buildRequest([]);
+const unapproved = foldEventBodies([]);
 
 const IMPORT = { kind: 'credential-import', cluster: PAYMENTS } as const;
 const LINUS: Actor = { id: 'U0LINUS', isAdmin: false };

@@ -28,7 +28,7 @@ import {
   withoutTarget,
 } from '../../../support/domain/migration-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
-import { buildRequest, inFirstMigration } from '../../../support/domain/requests.ts';
+import { foldEventBodies, inFirstMigration } from '../../../support/domain/requests.ts';
 import { testRule } from '../../../support/domain/rule-table.ts';
 
 it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
@@ -49,11 +49,11 @@ it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
 
 /** The second migration must not affect any result. */
 const toRequest = (migration: Migration) => ({
-  ...buildRequest([]),
+  ...foldEventBodies([]),
   migrations: [migration, stalled(WAITING, 'blocked')],
 });
 const blockedBy = (kind: FailureKind) =>
-  getMigration(buildRequest(inFirstMigration(stall('blocked', { failure: { kind } }))), 0);
+  getMigration(foldEventBodies(inFirstMigration(stall('blocked', { failure: { kind } }))), 0);
 
 it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
   ['retry', 'after a rejected takeover', 'target', UNMANAGED],

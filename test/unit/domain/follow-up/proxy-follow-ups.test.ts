@@ -16,7 +16,7 @@ import {
   PROXY,
 } from '../../../support/domain/proxies.ts';
 import {
-  buildRequest,
+  foldEventBodies,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
@@ -65,7 +65,7 @@ function close(kind: FollowUpKind): EventBody {
 }
 
 function buildSituation({ events, proxy, spec }: Situation): MigrationRequest {
-  return buildRequest([{ type: 'approved' }, ...events], { proxies: [{ ...PROXY, ...proxy }], ...spec });
+  return foldEventBodies([{ type: 'approved' }, ...events], { proxies: [{ ...PROXY, ...proxy }], ...spec });
 }
 
 /** Checks the OBProxy's follow-up, and that only an unmanaged one pages. */

@@ -8,7 +8,7 @@ import {
 import { parseClusters, parseResources } from '../../../support/domain/inventory.ts';
 import { CLUSTER } from '../../../support/domain/planner.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
-import { atMinute, buildRequest } from '../../../support/domain/requests.ts';
+import { atMinute, foldEventBodies } from '../../../support/domain/requests.ts';
 import { splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const NO_RESOURCES = parseResources('', '');
@@ -48,7 +48,7 @@ testRule(
 
 it.each<Partial<DecommissionAssessment>>([
   { hasSkippedRecords: true },
-  { unsettledRequests: [buildRequest([])] },
+  { unsettledRequests: [foldEventBodies([])] },
   { remaining: listRemainingResources([], { ...NO_RESOURCES, arbitration: ['10.0.9.1'] }) },
 ])('keeps an OCP without clusters that still has something open (%#)', (facts) => {
   expect(assessDecommission({ ...EMPTY, ...facts })).toBe('no');

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/domain/inventory/selection.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { parseClusters, parseResources } from '../../../support/domain/inventory.ts';
-import { buildClusterSpec, buildRequest } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, foldEventBodies } from '../../../support/domain/requests.ts';
 import { testRule } from '../../../support/domain/rule-table.ts';
 
 const formatNames = (migration: ClusterSummary[]) => migration.map(({ name }) => name).join('+');
@@ -51,14 +51,14 @@ it('separates two primaries that list each other as standbys', () => {
 testRule(
   'preselects eligible clusters, and says why others are not',
   (listed) => {
-    const request = buildRequest([], {
+    const request = foldEventBodies([], {
       migrations: [[buildClusterSpec({ name: 'locked', obClusterId: 1 })]],
     });
     const clusters = parseClusters(listed).map((cluster) => ({
       ...cluster,
       listedTenants: [`ocp_${cluster.name}`],
     }));
-    const { eligible, ineligible } = partitionByEligibility(clusters, [buildRequest([]), request]);
+    const { eligible, ineligible } = partitionByEligibility(clusters, [foldEventBodies([]), request]);
     return [
       eligible.map(formatNames),
       ineligible.map(({ migration, reason }) => `${formatNames(migration)} ${reason}`),

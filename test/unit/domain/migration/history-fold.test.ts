@@ -6,7 +6,7 @@ import { choose, stall } from '../../../support/domain/migration-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import {
   atMinute,
-  buildRequest,
+  foldEventBodies,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   MOVE_OUT_OPERATION,
@@ -130,7 +130,7 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
     { remainingHosts: ['a2', 'a3', 'a1'] },
   ],
 ])('the history %s', (_, events, history) => {
-  expect(buildRequest(inFirstMigration(...events)).migrations).toMatchObject([{ history }]);
+  expect(foldEventBodies(inFirstMigration(...events)).migrations).toMatchObject([{ history }]);
 });
 
 it('keeps the details of each cluster of a pair', () => {

@@ -23,7 +23,7 @@ import {
   withEvents,
 } from '../../../support/domain/planner.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
-import { buildRequest, MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
+import { foldEventBodies, MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
 
 describe('the deletion of hosts', () => {
   const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };
@@ -38,7 +38,7 @@ describe('the deletion of hosts', () => {
     ({ type, rejection }) => type === 'host-deletion-answered' && !rejection,
   );
   const pendingIn = (source: string) => [
-    { ...buildRequest([], { source, migrations: [[REPLICA_SPEC]] }), id: 'MO-OTHER1' },
+    { ...foldEventBodies([], { source, migrations: [[REPLICA_SPEC]] }), id: 'MO-OTHER1' },
   ];
   testPlans([
     ['is requested for an approved host that is left', HOST_LEFT, ...DELETES],

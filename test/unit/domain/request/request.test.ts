@@ -11,9 +11,9 @@ import { selectNextMigration } from '../../../../src/domain/request/sequencing.t
 import { playScript } from '../../../support/domain/request-script.ts';
 import {
   buildEventLog,
-  buildRequest,
   buildRequestedEvent,
   EXAMPLE_SPEC,
+  foldEventBodies,
 } from '../../../support/domain/requests.ts';
 import { testRule } from '../../../support/domain/rule-table.ts';
 
@@ -94,7 +94,7 @@ it.each<EventBody>([
   { migration: 0, type: 'started', clusters: ['cards:1'] },
   buildRequestedEvent(),
 ])('rejects a $type event that does not fit the request', (event) => {
-  expect(() => buildRequest([event])).toThrow(InvalidHistoryError);
+  expect(() => foldEventBodies([event])).toThrow(InvalidHistoryError);
 });
 
 it('rejects a log that does not begin with the request', () => {
@@ -126,7 +126,7 @@ it('stores the IDs of Enterprise Grid users and of user groups', () => {
 
 it('orders the specs by the roles at the start', () => {
   const { request } = playScript('pair:');
-  const { migrations } = buildRequest(
+  const { migrations } = foldEventBodies(
     [{ migration: 0, type: 'started', clusters: ['payments:1001', 'replica:1001'] }],
     request.spec,
   );
@@ -135,7 +135,7 @@ it('orders the specs by the roles at the start', () => {
 
 it('logs each cluster of the closed follow-ups once, with the reason', () => {
   const followUps = (['unmanaged', 'hand-off'] as const).map((kind) => ({ kind, cluster: 'a:1' }));
-  const { decisions } = buildRequest([{ type: 'follow-ups-closed', followUps, reason: 'Retired' }]);
+  const { decisions } = foldEventBodies([{ type: 'follow-ups-closed', followUps, reason: 'Retired' }]);
   expect(decisions).toMatchObject([{ clusters: ['a:1'], followUps, detail: 'Retired' }]);
 });
 
@@ -143,7 +143,7 @@ it('updates one strategy of one cluster, without restarting the timers of the st
   const [pay, crm] = [{ scope: 'pay' }, { scope: 'crm' }];
   const state = { kind: 'rejected', reason: 'No' } as const;
   const entry = { ocp: 'sh', id: 5 };
-  const [migration] = buildRequest(
+  const [migration] = foldEventBodies(
     [
       { migration: 0, type: 'strategies-read', cluster: 'replica:1001', strategies: [pay] },
       { migration: 0, type: 'strategies-read', cluster: 'payments:1001', strategies: [pay, crm] },

@@ -4,7 +4,7 @@ import type { MigrationRequest } from '../../../../src/domain/request/request.ts
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { stalled, UNMANAGED, WAITING } from '../../../support/domain/migration-states.ts';
 import { IN_SOURCE, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
-import { atMinute, buildRequest, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { atMinute, foldEventBodies, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 describe('the group whose OBProxy is out', () => {
   const sequence = { isApproved: true, currentGroup: [1], migrations: [WAITING, WAITING] };
@@ -28,7 +28,7 @@ describe('the group whose OBProxy is out', () => {
 
 describe('the wait for an OBProxy', () => {
   function buildApproved(...events: EventBody[]): MigrationRequest {
-    return buildRequest([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, proxies: [PROXY] });
+    return foldEventBodies([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, proxies: [PROXY] });
   }
 
   it('outlasts a check', () => {

@@ -20,7 +20,7 @@ import {
 import {
   atMinute,
   buildClusterSpec,
-  buildRequest,
+  foldEventBodies,
   inFirstMigration,
   UNRESTRICTED_SCHEDULE,
 } from '../../../support/domain/requests.ts';
@@ -80,7 +80,7 @@ function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk
     state = step(state, choice);
     if (state === previous) continue;
     const events = inFirstMigration(...(state.events ?? []));
-    const request = buildRequest([{ type: 'approved' }, ...events, ...interruption], spec);
+    const request = foldEventBodies([{ type: 'approved' }, ...events, ...interruption], spec);
     const { locations, isUnconfirmed } = observeDebounced(state);
     const observation = state.migration.outcome === undefined ? { locations, isUnconfirmed } : {};
     yield {

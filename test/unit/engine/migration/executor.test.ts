@@ -15,7 +15,7 @@ import {
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import {
   buildClusterSpec,
-  buildRequest,
+  foldEventBodies,
   PAYMENTS,
   TWO_MIGRATIONS,
 } from '../../../support/domain/requests.ts';
@@ -29,7 +29,7 @@ const blocked = { type: 'stalled', reason: 'blocked', failure: { ocp: 'sh', kind
 /** Returns an engine that has stored these events since the commands were planned. */
 async function arrange(...events: EventBody[]) {
   const engine = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
-  const pass = { request: buildRequest([APPROVAL], TWO_MIGRATIONS), snapshot: startSnapshot(engine) };
+  const pass = { request: foldEventBodies([APPROVAL], TWO_MIGRATIONS), snapshot: startSnapshot(engine) };
   return { ...engine, execute: (...commands: Command[]) => executeCommands(engine, pass, 0, commands) };
 }
 

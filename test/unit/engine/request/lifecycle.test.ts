@@ -20,9 +20,9 @@ import {
 import {
   ADA,
   atMinute,
-  buildRequest,
   buildRequestedEvent,
   EXAMPLE_SPEC,
+  foldEventBodies,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -133,7 +133,7 @@ it.each([
 it('does not expire a request that was approved since it was read', async () => {
   const { engine, id, requestStore, clock } = await createIdleEngine([APPROVAL]);
   clock.now = () => atMinute(60);
-  vi.spyOn(requestStore, 'read').mockResolvedValueOnce({ request: buildRequest([]), events: [] });
+  vi.spyOn(requestStore, 'read').mockResolvedValueOnce({ request: foldEventBodies([]), events: [] });
   await reconcileRequest(engine, id);
   expect(await loadOpenRequests(engine)).toHaveLength(1);
 });

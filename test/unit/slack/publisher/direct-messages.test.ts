@@ -2,7 +2,7 @@ import { WebClient } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';
 import { createCredentialDelivery } from '../../../../src/slack/publisher/direct-messages.ts';
-import { buildClusterSpec, buildRequest } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, foldEventBodies } from '../../../support/domain/requests.ts';
 
 const file = { name: 'payments.zip', bytes: new Uint8Array() };
 
@@ -21,7 +21,12 @@ it.each([
         { status: error === 'ratelimited' ? 429 : 200, headers: { 'retry-after': '30' } },
       ),
   });
-  const delivery = createCredentialDelivery(client).deliver(buildRequest([]), buildClusterSpec(), file, '');
+  const delivery = createCredentialDelivery(client).deliver(
+    foldEventBodies([]),
+    buildClusterSpec(),
+    file,
+    '',
+  );
   await expect(delivery).rejects.toThrow(type);
   await expect(delivery).rejects.toThrow(advice);
 });
@@ -34,8 +39,8 @@ it('gives the files of each request with several clusters their own thread', asy
   const upload = vi.spyOn(client, 'filesUploadV2').mockResolvedValue({ ok: true, files: [] });
   const { deliver } = createCredentialDelivery(client);
   const cluster = buildClusterSpec();
-  const pair = { ...buildRequest([], { migrations: [[cluster, cluster]] }), id: 'MO-1' };
-  for (const request of [pair, { ...pair, id: 'MO-2' }, pair, buildRequest([])])
+  const pair = { ...foldEventBodies([], { migrations: [[cluster, cluster]] }), id: 'MO-1' };
+  for (const request of [pair, { ...pair, id: 'MO-2' }, pair, foldEventBodies([])])
     await deliver(request, cluster, file, '');
   expect(upload.mock.calls.map(([{ thread_ts }]) => thread_ts)).toEqual([1, 2, 1, undefined]);
   expect(upload.mock.lastCall?.[0].initial_comment).toContain('payments:');

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
 import { IN_NO_OCP, PROXY } from '../../../support/domain/proxies.ts';
-import { Story } from '../../../support/domain/request-builder.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
+import { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/views/memory-thread.ts';
 import {
   askForMoveOut,
@@ -16,20 +16,20 @@ const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };
 const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, ADMIN] };
 const ALL_CLEAR = { topic: 'all-clear', users: [ADA, GRACE] };
 
-let story: Story;
+let builder: ExampleBuilder;
 let thread: MemoryThread;
 
 beforeEach(async () => {
-  story = new Story({ ...EXAMPLE_SPEC, proxies: [buildProxy(EXAMPLE_SPEC.migrations)] }, 0).approve();
+  builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [buildProxy(EXAMPLE_SPEC.migrations)] }).approve();
   thread = new MemoryThread();
-  await thread.sync(story);
-  askForMoveOut(story);
+  await thread.sync(builder);
+  askForMoveOut(builder);
 });
 
 /** Updates the thread, and lists the new replies whose first line mentions someone. */
 async function publish(): Promise<{ topic: string | undefined; users: string[] }[]> {
   const previousCount = thread.posts.length;
-  await thread.sync(story);
+  await thread.sync(builder);
   return thread.posts
     .slice(previousCount)
     .map(({ topic, text }) => ({
@@ -46,26 +46,26 @@ function countMoveOutMessages(): number {
 it('asks only the requester for a move-out, and reminds no one, even in the morning', async () => {
   expect(await publish()).toEqual([MOVE_OUT]);
 
-  story.wait(13 * 60);
+  builder.waitMinutes(13 * 60);
   expect(await publish()).toEqual([]);
 });
 
 it('edits the request for a move-out without a mention once the OBProxy is gone', async () => {
   await publish();
-  story.record({ type: 'proxies-left' });
+  builder.record({ type: 'proxies-left' });
 
   expect(await publish()).toEqual([]);
   expect(countMoveOutMessages()).toBe(0);
 });
 
-it.each<{ cause: string; interrupt: () => Story }>([
-  { cause: 'a pause', interrupt: () => story.add({ type: 'paused' }) },
-  { cause: 'a cancellation', interrupt: () => story.add({ type: 'closed', outcome: 'canceled' }) },
-  { cause: 'expiry', interrupt: () => story.add({ type: 'closed', outcome: 'expired' }, 'moveout') },
-  { cause: 'a failed check', interrupt: () => story.stall({ reason: 'blocked' }) },
+it.each<{ cause: string; interrupt: () => ExampleBuilder }>([
+  { cause: 'a pause', interrupt: () => builder.pause() },
+  { cause: 'a cancellation', interrupt: () => builder.cancel() },
+  { cause: 'expiry', interrupt: () => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }) },
+  { cause: 'a failed check', interrupt: () => builder.stall({ reason: 'blocked' }) },
   {
     cause: 'the end of the window',
-    interrupt: () => story.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
+    interrupt: () => builder.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
   },
 ])('withdraws the request for a move-out after $cause', async ({ interrupt }) => {
   await publish();
@@ -77,48 +77,48 @@ it.each<{ cause: string; interrupt: () => Story }>([
 
 it('asks anew after a pause, even if the thread has missed the pause', async () => {
   await publish();
-  askForMoveOut(story.add({ type: 'paused' }).add({ type: 'resumed' }));
+  askForMoveOut(builder.pause().resume());
 
   expect(await publish()).toEqual([WITHDRAWAL, MOVE_OUT]);
   expect(countMoveOutMessages()).toBe(1);
 });
 
 it('mentions everyone once at the end, and gives the all-clear only when all servers are taken over', async () => {
-  seeProxiesGone(story).migrate();
+  seeProxiesGone(builder).migrate();
   expect(await publish()).toEqual([ALERT]);
 
-  seeProxyTakeover(story, 1);
+  seeProxyTakeover(builder, 1);
   expect(await publish()).toEqual([]);
 
-  seeProxyTakeover(story);
+  seeProxyTakeover(builder);
   expect(await publish()).toEqual([ALL_CLEAR]);
 });
 
 it('gives no all-clear for an OBProxy when its stalled request continues, and alerts again at the end', async () => {
-  seeProxiesGone(story).moveOut().stall({ reason: 'unreachable' });
+  seeProxiesGone(builder).moveOut().stall({ reason: 'unreachable' });
   expect(await publish()).toContainEqual(ALERT);
 
-  story.choose('retry');
+  builder.chooseRecovery('retry');
   expect(await publish()).toEqual([]);
-  story.wait(2);
+  builder.waitMinutes(2);
   expect(await publish()).toEqual([]);
 
-  story.takeOver().check().record({ type: 'ended', outcome: 'migrated' });
+  builder.takeOver().check().end('migrated');
   expect(await publish()).toEqual([ALERT]);
 });
 
 it("gives no all-clear when a user closes an OBProxy's follow-up", async () => {
-  seeProxiesGone(story).migrate();
+  seeProxiesGone(builder).migrate();
   await publish();
-  story.closeFollowUps('It is retired.');
+  builder.closeFollowUps({ reason: 'It is retired.' });
 
   expect(await publish()).toEqual([]);
   expect(thread.getCursor().alerts).toEqual({});
 });
 
 it('keeps the problem that holds an OBProxy up in the headline', () => {
-  seeProxiesGone(story).stall({ reason: 'blocked' });
-  const { status } = createSnapshotView(story.request, story);
+  seeProxiesGone(builder).stall({ reason: 'blocked' });
+  const { status } = createSnapshotView(builder.request, builder);
 
   expect(status.severity).toBe('critical');
   expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
@@ -128,8 +128,8 @@ it.each([
   { cause: 'the target cannot be read', proxy: PROXY, check: { ...IN_NO_OCP, unreadOcps: ['sh'] } },
   { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: IN_NO_OCP },
 ])('alerts without claiming that no OCP has the OBProxy if $cause', async ({ proxy, check }) => {
-  story = new Story({ ...EXAMPLE_SPEC, proxies: [proxy] }, 0).approve();
-  story.add({ type: 'proxy-checked', proxy: proxy.name, check }, 'moveout').migrate();
+  builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
+  builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
 
   expect(await publish()).toEqual([ALERT]);
   expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');

@@ -5,16 +5,16 @@ import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
-import type { Story } from '../../../support/domain/request-builder.ts';
 import { runStory, type StoryDriver } from '../../../support/stories/story.ts';
+import type { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { ADMIN, createSnapshotView } from '../../../support/views/memory-thread.ts';
-import { playThread, startThreadStory } from '../../../support/views/thread-script.ts';
+import { buildThreadRequest, playThread } from '../../../support/views/thread-script.ts';
 
 /**
- * Returns a function that publishes the story under a condition, and lists what Slack has accepted.
+ * Returns a function that publishes the builder under a condition, and lists what Slack has accepted.
  * A condition such as `edit|post: is_archived` makes Slack reject those calls.
  */
-function startPublisher(story: Story, driver: StoryDriver) {
+function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
   let condition = '';
   let cursor: Cursor = { postedSeq: 0 };
   let callCount = 0;
@@ -38,7 +38,7 @@ function startPublisher(story: Story, driver: StoryDriver) {
 
   const engine: Engine = {
     ...driver.getEngine(),
-    loadRequest: async () => story,
+    loadRequest: async () => builder,
     getActivity: (request) => ({
       ...driver.getEngine().getActivity(request),
       hasStall: isStalled,
@@ -46,10 +46,10 @@ function startPublisher(story: Story, driver: StoryDriver) {
     }),
     getStatus(request) {
       if (condition.startsWith('broken')) throw new TypeError('A bug.');
-      return createSnapshotView(request, story).status;
+      return createSnapshotView(request, builder).status;
     },
   };
-  const clock = { now: () => new Date(story.now) };
+  const clock = { now: () => new Date(builder.now) };
   const postMessage = ({ channel = '', text = '' }) =>
     receive(
       `tell ${channel}${/canceled.*^\*Follow-ups\*\n☐/ms.test(text) ? ' the result and the checklist' : ''}`,
@@ -68,7 +68,7 @@ function startPublisher(story: Story, driver: StoryDriver) {
     schedulePolicy,
     consoles: {},
     engine,
-    clock: { now: () => new Date(Date.parse(story.now) - (condition === 'clock set back' ? 300_000 : 0)) },
+    clock: { now: () => new Date(Date.parse(builder.now) - (condition === 'clock set back' ? 300_000 : 0)) },
     channel: 'C0ONCALL',
     admins: [ADMIN, 'S0ONCALL'],
     cursors: {
@@ -98,8 +98,8 @@ function startPublisher(story: Story, driver: StoryDriver) {
   );
   return async (nextCondition: string) => {
     condition = nextCondition;
-    const outcome = await publish(story.request.id).then(
-      (time) => (time ? `again in ${(Number(time) - Date.parse(story.now)) / 1_000} s` : 'never again'),
+    const outcome = await publish(builder.request.id).then(
+      (time) => (time ? `again in ${(Number(time) - Date.parse(builder.now)) / 1_000} s` : 'never again'),
       () => 'failure',
     );
     return [...calls.splice(0), outcome];
@@ -225,9 +225,9 @@ it.each([
   ],
 ])('%s', (_, script, pattern) =>
   runStory({}, (driver) => {
-    const story = startThreadStory();
-    const publish = startPublisher(story, driver);
-    return playThread(script, story, async (condition) =>
+    const builder = buildThreadRequest();
+    const publish = startPublisher(builder, driver);
+    return playThread(script, builder, async (condition) =>
       (await publish(condition)).filter((call) => pattern.test(call)),
     );
   }),
@@ -238,13 +238,13 @@ it.each([
   { state: 'an ended request', step: 'cancel' },
 ])('keeps one alert open for as long as a reply to $state fails', ({ step }) =>
   runStory({}, (driver) => {
-    const story = startThreadStory();
-    const publish = startPublisher(story, driver);
+    const builder = buildThreadRequest();
+    const publish = startPublisher(builder, driver);
     const script = `${step} (bug in a reply) => post reply
       1 min (bug in a reply) => nothing
       1 min (bug in a reply) => nothing`;
 
-    return playThread(script, story, async (condition) => {
+    return playThread(script, builder, async (condition) => {
       const calls = await publish(condition);
       expect(calls.at(-1)).toBe('failure');
       return calls.flatMap((call) => call.match(/^\w+ (?:reply|all-clear)/) ?? []);
@@ -254,13 +254,13 @@ it.each([
 
 it('gives the all-clear for an ended request after the replies that had failed', () =>
   runStory({}, (driver) => {
-    const story = startThreadStory();
-    const publish = startPublisher(story, driver);
+    const builder = buildThreadRequest();
+    const publish = startPublisher(builder, driver);
     const script = `0 min => post event GRACE
       cancel (bug in a reply) => nothing
       1 min => post event ADA, post all-clear ADA`;
 
-    return playThread(script, story, async (condition) =>
+    return playThread(script, builder, async (condition) =>
       (await publish(condition)).filter((call) => /post (event|all-clear)/.test(call)),
     );
   }));

@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
 import {
+  buildThreadRequest,
   describeReply,
   playThread,
   type ScriptRow,
-  startThreadStory,
 } from '../../../support/views/thread-script.ts';
 
 /** Plays each script on an approved request. After each line, `observe` reduces the thread to what the line expects. */
 function testScripts(observe: (thread: MemoryThread, now: Date) => string[], rows: ScriptRow[]) {
   it.each(rows)('%s', (_, script, size) => {
-    const story = startThreadStory(size).approve();
+    const builder = buildThreadRequest(size).approve();
     const thread = new MemoryThread();
-    return playThread(script, story, async (condition) => {
+    return playThread(script, builder, async (condition) => {
       thread.editResult = condition === 'locked' || condition === 'deleted' ? condition : 'updated';
-      await thread.sync(story);
-      return observe(thread, new Date(story.now));
+      await thread.sync(builder);
+      return observe(thread, new Date(builder.now));
     });
   });
 }
@@ -226,14 +226,14 @@ describe('new alerts, reminders and all-clears', () => {
   ]);
 
   it('leaves a migration that Moveout gave up out of the all-clear for the other blocked ones', async () => {
-    const story = startThreadStory().approve();
+    const builder = buildThreadRequest().approve();
     const thread = new MemoryThread();
-    const sync = () => thread.sync(story).then(() => []);
+    const sync = () => thread.sync(builder).then(() => []);
     await playThread(
       `busy, next, busy => nothing
        clear, previous, give up => nothing
        1 min => nothing`,
-      story,
+      builder,
       sync,
     );
     expect(thread.posts.at(-1)?.topic).toEqual({ kind: 'all-clear', migrations: [1] });
@@ -327,7 +327,7 @@ describe('progress and checklist', () => {
   ]);
 });
 
-// Each story starts at 21:00.
+// Each builder starts at 21:00.
 describe('daily reminder', () => {
   const listMentions = ({ posts }: MemoryThread) =>
     posts

@@ -7,7 +7,7 @@ import { renderCloseButton } from '../../../../../src/slack/views/commands/follo
 import { PAYMENTS } from '../../../../support/domain/requests.ts';
 import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
 import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
-import { startThreadStory } from '../../../../support/views/thread-script.ts';
+import { buildThreadRequest } from '../../../../support/views/thread-script.ts';
 
 it('offers every available action that a full menu cannot drop with its version token, and only the recommended one in green', () => {
   for (const {
@@ -33,9 +33,9 @@ it('has a notification text without markup', () => {
 });
 
 it('does not change every minute while the estimate drifts', () => {
-  const story = startThreadStory().approve().migrate().next().start();
+  const builder = buildThreadRequest().approve().migrate().nextMigration().start();
   const cards = Array.from({ length: 5 }, () =>
-    JSON.stringify(renderCard(createSnapshotView(story.request, story.wait(1)))),
+    JSON.stringify(renderCard(createSnapshotView(builder.request, builder.waitMinutes(1)))),
   );
   expect(new Set(cards).size).toBeLessThanOrEqual(2);
 });

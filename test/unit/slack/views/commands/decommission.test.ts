@@ -12,7 +12,7 @@ import { PHASE_ICONS } from '../../../../../src/slack/text/icons.ts';
 import { renderDecommissionReport } from '../../../../../src/slack/views/commands/decommission.ts';
 import type { DecommissionReport } from '../../../../../src/slack/views/commands/remaining-entries.ts';
 import { ORDERS_CLUSTER } from '../../../../support/domain/clusters.ts';
-import { buildRequest } from '../../../../support/domain/requests.ts';
+import { foldEventBodies } from '../../../../support/domain/requests.ts';
 import { buildFixture } from '../../../../support/views/example-requests.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
@@ -70,16 +70,16 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
   ['an arbitration service', { arbitration: ['10.0.0.9'] }, 'no', false],
   ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
-  ['an open request as the source', { active: buildRequest([], { source: 'hz' }) }, 'no', false],
+  ['an open request as the source', { active: foldEventBodies([], { source: 'hz' }) }, 'no', false],
   [
     'an open request as the target',
-    { active: buildRequest([], { source: 'sh', target: 'hz' }) },
+    { active: foldEventBodies([], { source: 'sh', target: 'hz' }) },
     'no',
     false,
   ],
   [
     'an open request between two other OCPs',
-    { active: buildRequest([], { source: 'sh', target: 'bj' }) },
+    { active: foldEventBodies([], { source: 'sh', target: 'bj' }) },
     'yes',
     true,
   ],

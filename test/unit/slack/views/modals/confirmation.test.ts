@@ -5,7 +5,7 @@ import { renderConfirmation } from '../../../../../src/slack/views/modals/confir
 import { PAYMENTS } from '../../../../support/domain/requests.ts';
 import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
 import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
-import { startThreadStory } from '../../../../support/views/thread-script.ts';
+import { buildThreadRequest } from '../../../../support/views/thread-script.ts';
 
 it.each([
   ['retry', 'problem-rejected', true],
@@ -21,9 +21,9 @@ it.each([
 
 it('names the backups that a rollback cannot recreate', () => {
   const strategies = [{ scope: 'points' }, { scope: 'cards', summary: 'daily' }];
-  const story = startThreadStory('single').approve().moveOut().stall({ reason: 'unreachable' });
-  story.record({ type: 'strategies-read', cluster: PAYMENTS, strategies });
-  const blocks = renderConfirmation('roll-back', createSnapshotView(story.request, story));
+  const builder = buildThreadRequest('single').approve().moveOut().stall({ reason: 'unreachable' });
+  builder.record({ type: 'strategies-read', cluster: PAYMENTS, strategies });
+  const blocks = renderConfirmation('roll-back', createSnapshotView(builder.request, builder));
   expect(JSON.stringify(blocks).match(/points|cards/g)).toEqual(['points']);
 });
 
