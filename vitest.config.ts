@@ -7,6 +7,8 @@ const SHARED = {
   pool: 'threads',
   testTimeout: 180_000,
   hookTimeout: 180_000,
+  // Vitest would otherwise shorten a title that it takes from a field of a case.
+  chaiConfig: { truncateThreshold: 0 },
   // The default of one second is too short for a busy machine.
   expect: { poll: { timeout: 60_000, interval: 20 } },
 } as const;
