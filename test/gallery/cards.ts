@@ -1,15 +1,15 @@
 /** The card of a request in every state and size. */
 import { renderCard } from '../../src/slack/views/card/card.ts';
 import {
-  buildFixture,
-  type FixtureName,
-  listFixtures,
+  buildExample,
+  type ExampleName,
+  listExamples,
   type Size,
 } from '../support/views/example-requests.ts';
 import type { Sample } from './sample.ts';
 
 /** The snapshot shows every state with one cluster, and these states in the other sizes. */
-const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly FixtureName[]>> = {
+const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly ExampleName[]>> = {
   pair: [
     'awaiting-approval',
     'running',
@@ -38,7 +38,7 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly FixtureName[]>> =
 
 /** The samples of this area. */
 export const CARD_SAMPLES: readonly Sample[] = [
-  ...listFixtures().map(({ name, size, title, view }) => ({
+  ...listExamples().map(({ name, size, title, view }) => ({
     name: title,
     content: renderCard(view),
     now: view.now,
@@ -46,7 +46,7 @@ export const CARD_SAMPLES: readonly Sample[] = [
   })),
   {
     name: 'awaiting-approval (private)',
-    content: renderCard(buildFixture('awaiting-approval').view, {
+    content: renderCard(buildExample('awaiting-approval').view, {
       isPrivate: true,
       notice: 'This is <practice>.',
     }),

@@ -27,23 +27,23 @@ import { renderReply } from '../../src/slack/views/thread/reply-blocks.ts';
 import { ORDERS_CLUSTER } from '../support/domain/clusters.ts';
 import { ADA, PAYMENTS } from '../support/domain/requests.ts';
 import {
-  buildFixture,
-  type FixtureName,
+  buildExample,
+  type ExampleName,
+  type ExampleRequest,
   FOLLOW_UP_SCENARIOS,
-  listFixtures,
-  type RequestFixture,
+  listExamples,
   type Size,
 } from '../support/views/example-requests.ts';
 import { OVERVIEW_SAMPLES } from './overviews.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
-const toListed = ({ view }: RequestFixture): ListedRequest => ({
+const toListed = ({ view }: ExampleRequest): ListedRequest => ({
   ...view,
   cardLink: 'https://slack.test/card',
 });
-const listed = (name: FixtureName, size?: Size) => toListed(buildFixture(name, size));
+const listed = (name: ExampleName, size?: Size) => toListed(buildExample(name, size));
 
-const { now, timezone, consoles = {} } = buildFixture('completed').view;
+const { now, timezone, consoles = {} } = buildExample('completed').view;
 const CONTEXT = { now, timezone, consoles };
 const BUTTON = buildButton(NEW_REQUEST_LABEL, 'open', 'selection');
 const OPEN_REQUESTS = [
@@ -52,7 +52,7 @@ const OPEN_REQUESTS = [
   listed('problem-host-offline', 'batch'),
   listed('problem-ocp-unreachable'),
 ];
-const LARGE_REQUESTS = listFixtures(['large']).map(toListed);
+const LARGE_REQUESTS = listExamples(['large']).map(toListed);
 const NO_WORK: Overview = { progress: [], listings: [], requests: [] };
 
 const renderChecklist = (request: ListedRequest) => ({
@@ -61,7 +61,7 @@ const renderChecklist = (request: ListedRequest) => ({
 const renderReminder = (request: ListedRequest) => renderReply(formatDailyReminder(request, `<@${ADA}>`));
 
 const FOLLOW_UP_SAMPLES: readonly Sample[] = [
-  ...(Object.keys(FOLLOW_UP_SCENARIOS) as FixtureName[]).flatMap((name) =>
+  ...(Object.keys(FOLLOW_UP_SCENARIOS) as ExampleName[]).flatMap((name) =>
     nameSamples({
       [name]: { blocks: renderFollowUps([listed(name)]) },
       [`${name} (large)`]: { blocks: renderFollowUps([listed(name, 'large')]) },
@@ -215,19 +215,19 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
     'status (large)': renderStatusOverview({ ...NO_WORK, requests: LARGE_REQUESTS }),
   }),
   ...OVERVIEW_SAMPLES,
-  ...listFixtures().map((fixture) => ({
-    name: `overview entry: ${fixture.title}`,
-    content: renderStatusOverview({ ...NO_WORK, requests: [toListed(fixture)] }),
+  ...listExamples().map((example) => ({
+    name: `overview entry: ${example.title}`,
+    content: renderStatusOverview({ ...NO_WORK, requests: [toListed(example)] }),
     isLimitsOnly: true,
   })),
-  ...listFixtures().map((fixture) => ({
-    name: `list entry: ${fixture.title}`,
-    content: { blocks: buildSections([formatListEntry(toListed(fixture))], { maxBlocks: 5 }) },
+  ...listExamples().map((example) => ({
+    name: `list entry: ${example.title}`,
+    content: { blocks: buildSections([formatListEntry(toListed(example))], { maxBlocks: 5 }) },
     isLimitsOnly: true,
   })),
   ...nameSamples({
     'status payments: ambiguous': renderAmbiguousStatus('payments', OPEN_REQUESTS.slice(0, 2)),
-    'status payments: in a batch': renderRequestStatus(buildFixture('running', 'batch').view, 'payments'),
+    'status payments: in a batch': renderRequestStatus(buildExample('running', 'batch').view, 'payments'),
     'status LEDGER: migrated': renderRequestStatus(listed('running', 'batch'), 'LEDGER'),
     'status logistics: possibly taken over': renderRequestStatus(
       listed('takeover-outcome-unknown', 'batch'),

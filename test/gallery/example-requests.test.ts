@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
 import {
   FOLLOW_UP_SCENARIOS,
-  listFixtures,
+  listExamples,
   PAUSE_SCENARIOS,
   PHASE_SCENARIOS,
   PROBLEM_SCENARIOS,
@@ -16,9 +16,9 @@ const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
   ...followUps.map(({ kind }) => `follow-up-${kind}`),
 ];
 
-it('reaches the state that a fixture is named after, in every size', () => {
+it('reaches the state that an example is named after, in every size', () => {
   const named = { ...PHASE_SCENARIOS, ...PAUSE_SCENARIOS, ...PROBLEM_SCENARIOS, ...FOLLOW_UP_SCENARIOS };
-  const misnamed = listFixtures().filter(
+  const misnamed = listExamples().filter(
     ({ name, view }) => name in named && !listStates(view.status).includes(name),
   );
   expect(misnamed.map(({ title }) => title)).toEqual([]);

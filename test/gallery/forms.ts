@@ -26,7 +26,7 @@ import { formatTargetRejection } from '../../src/slack/text/failures.ts';
 import { renderCloseButton } from '../../src/slack/views/commands/follow-ups.ts';
 import { createTestCalendar } from '../support/domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../support/domain/clusters.ts';
-import { buildFixture, type FixtureName } from '../support/views/example-requests.ts';
+import { buildExample, type ExampleName } from '../support/views/example-requests.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../support/views/forms.ts';
 import type { Sample } from './sample.ts';
 
@@ -68,8 +68,8 @@ const neighbors = ['loyalty', 'coupons'].map((name, id) => [
 const offPeak = { calendar: createTestCalendar('Mon-Sun 22:00-05:00'), approvalTtlMs: 86_400_000 };
 const selection = { ocp: 'hz', clusters: ['orders:1002'] };
 
-function renderExistingRequest(name: FixtureName) {
-  const { view } = buildFixture(name);
+function renderExistingRequest(name: ExampleName) {
+  const { view } = buildExample(name);
   return renderNoticeModal(
     formatExistingRequest({ ...view, cardLink: 'https://slack.test/card' }, view.status.clusters[0]?.key),
     [],
@@ -108,7 +108,7 @@ function buildNightlyProxyForm(migrations: FormModel['migrations']): FormModel {
   });
 }
 
-const locking = { ...buildFixture('rolled-back').view, cardLink: 'https://slack.test/card' };
+const locking = { ...buildExample('rolled-back').view, cardLink: 'https://slack.test/card' };
 
 const MODALS = {
   'one cluster': renderForm(buildForm(single, 'sh')),

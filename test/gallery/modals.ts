@@ -24,16 +24,16 @@ import {
 } from '../../src/slack/views/modals/summary.ts';
 import { formatTask } from '../../src/slack/views/modals/task.ts';
 import {
-  buildFixture,
-  type FixtureName,
-  listFixtures,
-  type RequestFixture,
+  buildExample,
+  type ExampleName,
+  type ExampleRequest,
+  listExamples,
 } from '../support/views/example-requests.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
 function toConfirmation(
   kind: ActionKind,
-  { title, view }: RequestFixture,
+  { title, view }: ExampleRequest,
   unreachableOcps: string[] = [],
 ): Sample {
   const label = formatSubmitLabel(kind, view.status);
@@ -93,7 +93,7 @@ const APPROVAL_DENIALS = [
   'requester-unknown',
 ] as const;
 
-const DENIALS: readonly (readonly [Denial, ActionKind, FixtureName])[] = [
+const DENIALS: readonly (readonly [Denial, ActionKind, ExampleName])[] = [
   ...APPROVAL_DENIALS.map((denial) => [denial, 'approve', 'awaiting-approval'] as const),
   ['stale-card', 'approve', 'canceled-after-approval'],
   ['reason-missing', 'reject', 'awaiting-approval'],
@@ -107,7 +107,7 @@ const DENIALS: readonly (readonly [Denial, ActionKind, FixtureName])[] = [
 ];
 
 function listTaskSamples(): Sample[] {
-  const { view } = buildFixture('running', 'batch');
+  const { view } = buildExample('running', 'batch');
   const startTime = new Date(view.now.getTime() - 90_000).toISOString();
   const finishTime = new Date(view.now.getTime() - 80_000).toISOString();
   const task: Task = {
@@ -134,20 +134,20 @@ function listTaskSamples(): Sample[] {
 
 /** The samples of this area. */
 export const MODAL_SAMPLES: readonly Sample[] = [
-  ...listFixtures()
-    .flatMap((fixture) => [
-      ...fixture.view.status.actions.flatMap(({ kind }) => [
-        toConfirmation(kind, fixture),
-        ...(needsOcpCheck(fixture.request, kind) ? [toConfirmation(kind, fixture, ['hz', 'sh'])] : []),
+  ...listExamples()
+    .flatMap((example) => [
+      ...example.view.status.actions.flatMap(({ kind }) => [
+        toConfirmation(kind, example),
+        ...(needsOcpCheck(example.request, kind) ? [toConfirmation(kind, example, ['hz', 'sh'])] : []),
       ]),
-      toTextModal('Details', fixture.title, formatDetails(fixture.view)),
-      toTextModal('Summary', fixture.title, formatSummary(fixture.view)),
+      toTextModal('Details', example.title, formatDetails(example.view)),
+      toTextModal('Summary', example.title, formatSummary(example.view)),
     ])
     .map((sample) => ({ ...sample, isLimitsOnly: !SHOWN.some((part) => sample.name.includes(part)) })),
   ...listTaskSamples(),
   ...DENIALS.map(([denial, kind, name]) => ({
     name: `${denial}: ${kind} when ${name}`,
-    content: formatDenial(denial, kind, buildFixture(name).view.status, '#oncall'),
+    content: formatDenial(denial, kind, buildExample(name).view.status, '#oncall'),
   })),
   ...nameSamples({
     'summary sent as a file': formatSummarySent('MO-3QF0T1-summary.txt'),

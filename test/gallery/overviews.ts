@@ -21,19 +21,19 @@ import type { ListedRequest } from '../../src/slack/views/commands/request-list.
 import { renderStatusOverview } from '../../src/slack/views/commands/status-overview.ts';
 import { ORDERS_CLUSTER } from '../support/domain/clusters.ts';
 import { buildClusterSpec } from '../support/domain/requests.ts';
-import { buildFixture, type FixtureName, type RequestFixture } from '../support/views/example-requests.ts';
+import { buildExample, type ExampleName, type ExampleRequest } from '../support/views/example-requests.ts';
 import type { Sample } from './sample.ts';
 
 /** A request for `count` clusters, whose names begin with `prefix`. */
 interface JobPart {
-  readonly state: FixtureName;
+  readonly state: ExampleName;
   readonly prefix: string;
   readonly count: number;
 }
 
 /** As long as a real permalink, because links count toward Slack's limits. */
 const CARD_LINK = 'https://example-workspace.slack.test/archives/C0123456789/p1793653200000100';
-const { now, timezone } = buildFixture('problem-task-failed').view;
+const { now, timezone } = buildExample('problem-task-failed').view;
 
 function buildClusters(prefix: string, count: number): ClusterSpec[] {
   return Array.from({ length: count }, (_, index) =>
@@ -41,12 +41,12 @@ function buildClusters(prefix: string, count: number): ClusterSpec[] {
   );
 }
 
-function buildPart({ state, prefix, count }: JobPart): RequestFixture {
+function buildPart({ state, prefix, count }: JobPart): ExampleRequest {
   const migrations = buildClusters(prefix, count).map((cluster) => [cluster]);
-  return buildFixture(state, 'single', { migrations, reason: `Change 4812: move the ${prefix} clusters` });
+  return buildExample(state, 'single', { migrations, reason: `Change 4812: move the ${prefix} clusters` });
 }
 
-function toListed({ view }: RequestFixture, index: number): ListedRequest {
+function toListed({ view }: ExampleRequest, index: number): ListedRequest {
   return { ...view, status: { ...view.status, id: `MO-7K2M${index + 10}` }, cardLink: CARD_LINK };
 }
 
@@ -65,9 +65,9 @@ function listClustersIn(ocp: 'hz' | 'sh', { spec, status }: ListedRequest): Clus
 }
 
 function renderJob(title: string, parts: readonly JobPart[], unrequested: readonly ClusterSpec[]): Sample[] {
-  const fixtures = parts.map(buildPart);
-  const stored = fixtures.map(({ request }) => request);
-  const requests = fixtures.map(toListed);
+  const examples = parts.map(buildPart);
+  const stored = examples.map(({ request }) => request);
+  const requests = examples.map(toListed);
   const finished = requests.filter(({ status }) => status.endedAt !== undefined);
 
   const inSource = [
@@ -120,7 +120,7 @@ const HALF_DONE: readonly JobPart[] = [
   { state: 'awaiting-approval', prefix: 'ledger', count: 4 },
 ];
 
-const LARGE_JOB_STATES: readonly FixtureName[] = [
+const LARGE_JOB_STATES: readonly ExampleName[] = [
   'problem-task-failed',
   'pause-canary',
   'running',
@@ -139,7 +139,7 @@ export const LARGE_JOB_SAMPLES: readonly Sample[] = renderJob(
 );
 
 const OUTAGE = 'OCP hz did not respond.';
-const DELAYED_REQUESTS = [buildFixture('problem-ocp-unreachable')].map(toListed);
+const DELAYED_REQUESTS = [buildExample('problem-ocp-unreachable')].map(toListed);
 
 export const OVERVIEW_SAMPLES: readonly Sample[] = [
   ...renderJob('half done', HALF_DONE, buildClusters('crm', 2)),

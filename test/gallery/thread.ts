@@ -25,7 +25,7 @@ import {
   formatOperatorMentions,
   formatPublishFailure,
 } from '../../src/slack/views/thread/timeline.ts';
-import { buildFixture, listFixtures, type RequestFixture } from '../support/views/example-requests.ts';
+import { buildExample, type ExampleRequest, listExamples } from '../support/views/example-requests.ts';
 import { MemoryThread } from '../support/views/memory-thread.ts';
 import { nameSamples, type Sample } from './sample.ts';
 
@@ -57,8 +57,8 @@ const SHOWN = [
   'stalled-with-follow-ups (single)',
 ];
 
-/** Renders a fixture's whole thread: in the snapshot as one text, and for Slack's limits reply by reply. */
-async function renderThread({ title, size, events, observations, view }: RequestFixture): Promise<Sample[]> {
+/** Renders an example's whole thread: in the snapshot as one text, and for Slack's limits reply by reply. */
+async function renderThread({ title, size, events, observations, view }: ExampleRequest): Promise<Sample[]> {
   const thread = new MemoryThread();
   await thread.sync({ events, observations, now: view.now.toISOString() });
   const replies = thread.replies.map((reply, index) => ({
@@ -72,7 +72,7 @@ async function renderThread({ title, size, events, observations, view }: Request
     : [{ name: `thread: ${title}`, content: { blocks }, isLimitsOnly: !SHOWN.includes(title) }, ...replies];
 }
 
-function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
+function renderAlerts({ title, size, view }: ExampleRequest): Sample[] {
   const [problem] = view.status.problems;
   if (problem === undefined) return [];
   const mentions = formatOperatorMentions(view);
@@ -90,24 +90,24 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
 
 const threads = await Promise.all(
   [
-    ...listFixtures(['single', 'batch']),
-    buildFixture('follow-up-unmanaged', 'pair'),
-    buildFixture('follow-up-backups-off', 'large'),
-    buildFixture('closed-with-backups-off', 'large'),
-    buildFixture('all-failed-with-long-errors', 'large'),
+    ...listExamples(['single', 'batch']),
+    buildExample('follow-up-unmanaged', 'pair'),
+    buildExample('follow-up-backups-off', 'large'),
+    buildExample('closed-with-backups-off', 'large'),
+    buildExample('all-failed-with-long-errors', 'large'),
   ]
     .filter(({ name }) => !name.startsWith('problem-'))
     .map(renderThread),
 );
-const stalled = buildFixture('problem-task-failed').view;
-const withProxy = buildFixture('obproxy-wait-paused').view;
+const stalled = buildExample('problem-task-failed').view;
+const withProxy = buildExample('obproxy-wait-paused').view;
 const { proxies } = withProxy.status;
-const { spec } = buildFixture('running').request;
+const { spec } = buildExample('running').request;
 
 /** The samples of the thread and of direct messages. */
 export const THREAD_SAMPLES: readonly Sample[] = [
   ...threads.flat(),
-  ...listFixtures()
+  ...listExamples()
     .filter(({ name }) => name.startsWith('problem-'))
     .flatMap(renderAlerts),
   ...nameSamples({
@@ -124,7 +124,7 @@ export const THREAD_SAMPLES: readonly Sample[] = [
       summaryId: 'MO-3QF0T1',
     }),
     'a checklist that is too long': renderReply(
-      formatChecklist(buildFixture('follow-up-unmanaged', 'large').view),
+      formatChecklist(buildExample('follow-up-unmanaged', 'large').view),
     ),
     'publishing failed': formatPublishFailure('MO-3QF0T1', '<@U0ADA> <@U0ADMIN>').text,
     'credential file': formatCredentialComment(spec, 'payments:1001', '(How to import it.)'),

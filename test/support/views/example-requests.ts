@@ -59,10 +59,10 @@ const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: n
   large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
 };
 
-type Tell = (builder: ExampleBuilder) => ExampleBuilder;
+type ExampleSteps = (builder: ExampleBuilder) => ExampleBuilder;
 
-interface CardScenario {
-  readonly tell: Tell;
+interface ExampleScenario {
+  readonly steps: ExampleSteps;
   readonly spec?: Partial<RequestSpec>;
   /** The state needs a queued migration, so a request with only one gets a second. */
   readonly needsQueue?: true;
@@ -157,7 +157,7 @@ function rejectStorage(tenant: string): StrategyState {
 }
 
 const withFinding =
-  (finding: Partial<ClusterCheck>): Tell =>
+  (finding: Partial<ClusterCheck>): ExampleSteps =>
   (builder) =>
     migrated(builder.willFind(finding));
 
@@ -166,18 +166,18 @@ export const PHASE_SCENARIOS = {
   'awaiting-approval': (builder) => builder,
   scheduled: {
     spec: { start: { kind: 'at', at: '2026-11-05T01:00:00.000Z' } },
-    tell: (builder) => builder.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
+    steps: (builder) => builder.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
   },
   running: takingOver,
   'needs-attention': failedMoveOut,
   paused: {
     needsQueue: true,
-    tell: (builder) => movingOut(builder).pause().completeTask().takeOver().check().end('migrated'),
+    steps: (builder) => movingOut(builder).pause().completeTask().takeOver().check().end('migrated'),
   },
   completed: (builder) => migrated(builder).closeFollowUps(),
   incomplete: {
     needsQueue: true,
-    tell: (builder) =>
+    steps: (builder) =>
       blocked(builder)
         .waitMinutes(120)
         .record({ type: 'ended', outcome: 'not-migrated', reason: otherTask(builder.clusterKeys[0]) })
@@ -189,7 +189,7 @@ export const PHASE_SCENARIOS = {
     builder.recordLifecycle({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }, GRACE),
   canceled: cancel,
   expired: (builder) => builder.waitMinutes(24 * 60).recordLifecycle({ type: 'closed', outcome: 'expired' }),
-} as const satisfies Record<RequestPhase, CardScenario | Tell>;
+} as const satisfies Record<RequestPhase, ExampleScenario | ExampleSteps>;
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
 function failedTakeoverFirst(builder: ExampleBuilder): ExampleBuilder {
@@ -207,12 +207,12 @@ export const PAUSE_SCENARIOS = {
   'pause-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    tell: (builder) => builder.willFind(BACKUPS_ON).approve().migrate(),
+    steps: (builder) => builder.willFind(BACKUPS_ON).approve().migrate(),
   },
-  'pause-after-failure': { needsQueue: true, tell: rolledBack },
+  'pause-after-failure': { needsQueue: true, steps: rolledBack },
   'pause-unapproved-result': {
     needsQueue: true,
-    tell: (builder) => builder.approve().migrate().recheck(BACKUPS_OFF),
+    steps: (builder) => builder.approve().migrate().recheck(BACKUPS_OFF),
   },
   'pause-downtime': (builder) => {
     const downSince = builder.begin().now;
@@ -222,7 +222,7 @@ export const PAUSE_SCENARIOS = {
     const pause = { by: 'moveout', at: builder.begin().now, hasManualFirstBackups: true } as const;
     return builder.recordLifecycle({ type: 'upgraded', pauses: [pause], settledFollowUps: [] });
   },
-} as const satisfies Record<`pause-${Pause['reason']}`, CardScenario | Tell>;
+} as const satisfies Record<`pause-${Pause['reason']}`, ExampleScenario | ExampleSteps>;
 
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
@@ -318,7 +318,7 @@ export const PROBLEM_SCENARIOS = {
     });
   },
   'problem-internal-error': (builder) => movingOut(builder).observeRequest({ hasInternalError: true }),
-} as const satisfies Record<`problem-${ProblemCode}`, CardScenario | Tell>;
+} as const satisfies Record<`problem-${ProblemCode}`, ExampleScenario | ExampleSteps>;
 
 const PROXY_FIRST = { order: 'proxy-first' } as const;
 const CLUSTERS_FIRST = { order: 'clusters-first' } as const;
@@ -332,35 +332,35 @@ const proxyOut = (builder: ExampleBuilder) => seeProxiesGone(proxyAwaited(builde
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
-  'follow-up-unmanaged': { tell: migrated, spec: NO_TARGET },
+  'follow-up-unmanaged': { steps: migrated, spec: NO_TARGET },
   'follow-up-managed-twice': (builder) => migrated(builder).recheck({ ocps: ['hz', 'sh'] }),
-  'follow-up-obproxy-takeover': { tell: migrated, spec: { hasUnwatchedProxy: true } },
+  'follow-up-obproxy-takeover': { steps: migrated, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
     spec: NO_TARGET,
-    tell: (builder) => migrated(builder).closeFollowUps({ kind: 'unmanaged' }),
+    steps: (builder) => migrated(builder).closeFollowUps({ kind: 'unmanaged' }),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
-  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], tell: proxyAwaited },
+  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], steps: proxyAwaited },
   'follow-up-obproxy-out': {
     proxies: [PROXY_FIRST],
-    tell: (builder) => proxyOut(builder).moveOut().startTask('takeover'),
+    steps: (builder) => proxyOut(builder).moveOut().startTask('takeover'),
   },
   'follow-up-obproxy-unmanaged': {
     proxies: [PROXY_FIRST],
-    tell: (builder) => proxyOut(builder).migrateRest(),
+    steps: (builder) => proxyOut(builder).migrateRest(),
   },
   'follow-up-obproxy-mismatch': {
     proxies: [PROXY_FIRST],
-    tell: (builder) => seeProxyTakeover(proxyOut(builder).migrateRest(), 1),
+    steps: (builder) => seeProxyTakeover(proxyOut(builder).migrateRest(), 1),
   },
-  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, tell: migrated },
+  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, steps: migrated },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
-  'follow-up-location-unknown': { tell: withFinding({ ocps: undefined }), spec: NO_TARGET },
+  'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: NO_TARGET },
   'follow-up-hand-off': (builder) => cancel(handOff(failedMoveOut(builder), STILL_IN_SOURCE)),
   'follow-up-credential-import': migrated,
-} as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario | Tell>;
+} as const satisfies Record<`follow-up-${FollowUp['kind']}`, ExampleScenario | ExampleSteps>;
 
 const sourceEmptied = (builder: ExampleBuilder) =>
   builder
@@ -394,23 +394,23 @@ const UNUSUAL_SPEC: Partial<RequestSpec> = {
 const OTHER_SCENARIOS = {
   'obproxy-approval': {
     proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
-    tell: (builder) => builder,
+    steps: (builder) => builder,
   },
   'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
-  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], tell: rolledBack },
+  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], steps: rolledBack },
   'obproxy-wait-paused': {
     proxies: [PROXY_FIRST],
-    tell: (builder) => proxyAwaited(builder).pause(),
+    steps: (builder) => proxyAwaited(builder).pause(),
   },
-  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], tell: (builder) => cancel(proxyAwaited(builder)) },
-  'obproxy-out-canceled': { proxies: [PROXY_FIRST], tell: (builder) => cancel(proxyOut(builder)) },
+  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(proxyAwaited(builder)) },
+  'obproxy-out-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(proxyOut(builder)) },
   'obproxy-out-stalled': {
     proxies: [PROXY_FIRST],
-    tell: (builder) => failTask(proxyOut(builder).start().startTask('move-out'), {}),
+    steps: (builder) => failTask(proxyOut(builder).start().startTask('move-out'), {}),
   },
   'obproxy-out-overnight': {
     proxies: [{ serves: ['search:1090'] }],
-    tell: (builder) =>
+    steps: (builder) =>
       proxyOut(builder)
         .migrateRest()
         .waitMinutes(12 * 60),
@@ -418,7 +418,7 @@ const OTHER_SCENARIOS = {
   'obproxy-out-unwatched': {
     proxies: [PROXY_FIRST],
     spec: NO_TARGET,
-    tell: (builder) => proxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
+    steps: (builder) => proxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
   },
   'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
   'backups-task-failed': (builder) =>
@@ -446,7 +446,7 @@ const OTHER_SCENARIOS = {
     }),
   'canary-without-schedules': {
     ...PAUSE_SCENARIOS['pause-canary'],
-    tell: (builder) =>
+    steps: (builder) =>
       builder
         .willFind({ backups: { points: { kind: 'paused-as-before' } } })
         .approve()
@@ -455,17 +455,17 @@ const OTHER_SCENARIOS = {
   'canary-without-target': {
     needsQueue: true,
     spec: { ...NO_TARGET, pauseAfterFirst: true },
-    tell: (builder) => builder.approve().migrate(),
+    steps: (builder) => builder.approve().migrate(),
   },
   'routine-follow-ups-in-both-ocps': {
     needsQueue: true,
-    tell: (builder) => rolledBack(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
+    steps: (builder) => rolledBack(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
   },
-  unusual: { spec: UNUSUAL_SPEC, tell: (builder) => builder },
-  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, tell: (builder) => builder },
+  unusual: { spec: UNUSUAL_SPEC, steps: (builder) => builder },
+  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, steps: (builder) => builder },
   'unusual-completed': {
     spec: UNUSUAL_SPEC,
-    tell: (builder) => builder.approve('U0LINUS').approve().migrate(),
+    steps: (builder) => builder.approve('U0LINUS').approve().migrate(),
   },
   'two-nights': {
     needsQueue: true,
@@ -473,7 +473,7 @@ const OTHER_SCENARIOS = {
       start: { kind: 'off-peak' },
       hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_360 }] },
     },
-    tell: (builder) =>
+    steps: (builder) =>
       builder
         .approve()
         .migrate()
@@ -482,11 +482,11 @@ const OTHER_SCENARIOS = {
   },
   'two-blocked': {
     needsQueue: true,
-    tell: (builder) => blocked(builder).nextMigration().stall({ reason: 'unreachable', failure: TIMEOUT }),
+    steps: (builder) => blocked(builder).nextMigration().stall({ reason: 'unreachable', failure: TIMEOUT }),
   },
   'hosts-retained': {
     spec: NO_TARGET,
-    tell: (builder) =>
+    steps: (builder) =>
       movingOut(builder)
         .completeTask()
         .record({ type: 'hosts-retained', hosts: builder.hostNames.slice(1), reason: { code: 'in-use' } })
@@ -512,20 +512,20 @@ const OTHER_SCENARIOS = {
     returning(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
   'managed-twice-while-running': {
     needsQueue: true,
-    tell: (builder) =>
+    steps: (builder) =>
       builder
         .begin()
         .migrate()
         .recheck({ ocps: ['hz', 'sh'] }),
   },
   'obproxy-still-listed': {
-    tell: (builder) => builder.approve().migrate(),
+    steps: (builder) => builder.approve().migrate(),
     spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
   },
   'paused-before-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    tell: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
+    steps: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
   },
   'stalled-with-pause-requested': (builder) => failedTakeover(builder).pause(),
   'canceled-after-approval': (builder) => cancel(builder.approve()),
@@ -534,7 +534,7 @@ const OTHER_SCENARIOS = {
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': sourceEmptied,
-  'source-emptied-without-target': { spec: NO_TARGET, tell: sourceEmptied },
+  'source-emptied-without-target': { spec: NO_TARGET, steps: sourceEmptied },
   'busy-after-takeover': (builder) =>
     takingOver(builder)
       .record({ type: 'operation-succeeded' })
@@ -548,18 +548,18 @@ const OTHER_SCENARIOS = {
       .observe({ locations: builder.locateAll('target') }),
   'awaiting-second-approval': {
     spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
-    tell: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
+    steps: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
   },
-  'awaiting-approval-without-target': { spec: NO_TARGET, tell: (builder) => builder },
+  'awaiting-approval-without-target': { spec: NO_TARGET, steps: (builder) => builder },
   'rolling-back': (builder) => returning(builder).startTask('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
-    tell: (builder) => takingOver(builder).pause(),
+    steps: (builder) => takingOver(builder).pause(),
   },
-  'running-after-cancel': { needsQueue: true, tell: (builder) => cancel(takingOver(builder)) },
+  'running-after-cancel': { needsQueue: true, steps: (builder) => cancel(takingOver(builder)) },
   'running-with-blocked': {
     needsQueue: true,
-    tell: (builder) => blocked(builder).nextMigration().start().startTask('move-out'),
+    steps: (builder) => blocked(builder).nextMigration().start().startTask('move-out'),
   },
   'brief-outage': (builder) =>
     takingOver(builder).observe({
@@ -576,7 +576,7 @@ const OTHER_SCENARIOS = {
     movingOut(builder).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
-    tell: (builder) => handOff(failedTakeover(builder)),
+    steps: (builder) => handOff(failedTakeover(builder)),
   },
   'all-failed-with-long-errors': (builder) => {
     builder.approve();
@@ -592,7 +592,7 @@ const OTHER_SCENARIOS = {
     rejectTakeover(builder, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
   'stalled-after-hand-off': {
     needsQueue: true,
-    tell: (builder) =>
+    steps: (builder) =>
       failTask(handOff(failedTakeover(builder)).resume().nextMigration().start().startTask('move-out'), {}),
   },
   'failed-again': (builder) =>
@@ -601,7 +601,7 @@ const OTHER_SCENARIOS = {
     }),
   'rollback-failed-without-target': {
     spec: NO_TARGET,
-    tell: (builder) =>
+    steps: (builder) =>
       failTask(
         failedMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
         { detail: 'Connection refused.' },
@@ -624,7 +624,7 @@ const OTHER_SCENARIOS = {
       .observe({ locations: builder.locateAll('source') }),
   'stalled-with-follow-ups': {
     needsQueue: true,
-    tell: (builder) =>
+    steps: (builder) =>
       failTask(
         builder.willFind(BACKUPS_OFF).begin().migrate().nextMigration().start().startTask('move-out'),
         { detail: 'Connection refused.' },
@@ -634,12 +634,12 @@ const OTHER_SCENARIOS = {
   // The second stall is more urgent, but the buttons act on the migration that Moveout has started.
   'two-stalled': {
     needsQueue: true,
-    tell: (builder) =>
+    steps: (builder) =>
       failedMoveOut(builder)
         .nextMigration()
         .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   },
-  'awaiting-approval-with-first-backups': { needsFirstBackup: true, tell: (builder) => builder },
+  'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
   'move-out-aborted': abortMoveOut,
   'handed-off': (builder) => cancel(handOff(failedTakeover(builder))),
   'handed-off-and-taken-over': (builder) =>
@@ -648,7 +648,7 @@ const OTHER_SCENARIOS = {
       .recheck(BACKUPS_OFF),
   'completed-with-follow-ups': {
     spec: { excluded: [SEARCH] },
-    tell: (builder) =>
+    steps: (builder) =>
       builder
         .approve()
         .willFind(BACKUPS_OFF)
@@ -693,9 +693,9 @@ const OTHER_SCENARIOS = {
     migrated(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
   'closed-without-target': {
     spec: NO_TARGET,
-    tell: (builder) => migrated(builder).waitMinutes(30).closeFollowUps(),
+    steps: (builder) => migrated(builder).waitMinutes(30).closeFollowUps(),
   },
-} as const satisfies Record<string, CardScenario | Tell>;
+} as const satisfies Record<string, ExampleScenario | ExampleSteps>;
 
 const SCENARIOS = {
   ...PHASE_SCENARIOS,
@@ -706,11 +706,11 @@ const SCENARIOS = {
 };
 
 /** The name of a state that the gallery shows. */
-export type FixtureName = keyof typeof SCENARIOS;
+export type ExampleName = keyof typeof SCENARIOS;
 
 /** A request in one state and size. */
-export interface RequestFixture {
-  readonly name: FixtureName;
+export interface ExampleRequest {
+  readonly name: ExampleName;
   readonly size: Size;
   /** The name and the size, for use as a sample's name. */
   readonly title: string;
@@ -721,13 +721,13 @@ export interface RequestFixture {
 }
 
 /** Builds a request in the named state. `overrides` changes what was requested. */
-export function buildFixture(
-  name: FixtureName,
+export function buildExample(
+  name: ExampleName,
   size: Size = 'single',
   overrides: Partial<RequestSpec> = {},
-): RequestFixture {
+): ExampleRequest {
   const entry = SCENARIOS[name];
-  const scenario: CardScenario = 'tell' in entry ? entry : { tell: entry };
+  const scenario: ExampleScenario = 'steps' in entry ? entry : { steps: entry };
   const layout = LAYOUTS[size];
   const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
   const { target } = { ...EXAMPLE_SPEC, ...scenario.spec, ...overrides };
@@ -747,17 +747,17 @@ export function buildFixture(
     ...scenario.spec,
     ...overrides,
   };
-  const builder = scenario.tell(new ExampleBuilder(spec, layout.leadCount));
+  const builder = scenario.steps(new ExampleBuilder(spec, layout.leadCount));
   const { events, request, observations } = builder;
   const view = createSnapshotView(request, builder);
   return { name, size, title: `${name} (${size})`, events, request, observations, view };
 }
 
-const fixtures: Record<string, RequestFixture> = {};
+const examples: Record<string, ExampleRequest> = {};
 
 /** Lists every state in the given sizes, by default in all of them. */
-export function listFixtures(sizes: readonly Size[] = SIZES): RequestFixture[] {
-  return (Object.keys(SCENARIOS) as FixtureName[]).flatMap((name) =>
-    sizes.map((size) => (fixtures[`${name} ${size}`] ??= buildFixture(name, size))),
+export function listExamples(sizes: readonly Size[] = SIZES): ExampleRequest[] {
+  return (Object.keys(SCENARIOS) as ExampleName[]).flatMap((name) =>
+    sizes.map((size) => (examples[`${name} ${size}`] ??= buildExample(name, size))),
   );
 }

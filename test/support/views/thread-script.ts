@@ -6,7 +6,7 @@ import { assert, expect } from 'vitest';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
 import type { Reply } from '../../../src/slack/views/thread/reply.ts';
 import { ExampleBuilder } from './example-builder.ts';
-import { buildFixture, type Size } from './example-requests.ts';
+import { buildExample, type Size } from './example-requests.ts';
 
 type ThreadStep = (builder: ExampleBuilder) => unknown;
 
@@ -93,7 +93,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
 };
 
 export const buildThreadRequest = (size: Size = 'batch') =>
-  new ExampleBuilder(buildFixture('awaiting-approval', size).request.spec);
+  new ExampleBuilder(buildExample('awaiting-approval', size).request.spec);
 
 /** Checks each line against the result of `sync`, which gets the condition in the line's parentheses, if any. */
 export async function playThread(

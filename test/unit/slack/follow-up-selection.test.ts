@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { selectFollowUps } from '../../../src/slack/listeners/decisions.ts';
 import { buildOption } from '../../../src/slack/text/blocks.ts';
 import { KINDS_BLOCK_ID, PROXIES_BLOCK_ID } from '../../../src/slack/views/modals/follow-up-confirmation.ts';
-import { buildFixture } from '../../support/views/example-requests.ts';
+import { buildExample } from '../../support/views/example-requests.ts';
 
 function choose(...values: string[]) {
   return {
@@ -14,7 +14,7 @@ function choose(...values: string[]) {
 }
 
 it('closes the follow-up of one OBProxy without those of the others', () => {
-  const { followUps } = buildFixture('follow-up-obproxy-left-behind').view.status;
+  const { followUps } = buildExample('follow-up-obproxy-left-behind').view.status;
   const state = {
     [KINDS_BLOCK_ID]: choose('obproxy-left-behind', 'credential-import'),
     [PROXIES_BLOCK_ID]: choose('obproxy_web'),

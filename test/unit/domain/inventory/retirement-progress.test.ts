@@ -3,14 +3,14 @@ import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
 import { countRetirementProgress } from '../../../../src/domain/inventory/retirement-progress.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { atMinute } from '../../../support/domain/requests.ts';
-import { buildFixture, type FixtureName } from '../../../support/views/example-requests.ts';
+import { buildExample, type ExampleName } from '../../../support/views/example-requests.ts';
 
 const PAYMENTS = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
 
 interface ProgressCase {
   readonly title: string;
   /** The requests for `payments`, the oldest first. */
-  readonly states: readonly FixtureName[];
+  readonly states: readonly ExampleName[];
   readonly listed?: readonly ClusterSummary[];
   readonly done: number;
   readonly total: number;
@@ -78,7 +78,7 @@ it.each<ProgressCase>([
   },
 ])('$title', ({ states, listed = [], done, total }) => {
   const requests = states.map((state, minute) => ({
-    ...buildFixture(state).request,
+    ...buildExample(state).request,
     requestedAt: atMinute(minute).toISOString(),
   }));
   const listings = ['hz', 'sh'].map((ocp) => ({
@@ -96,7 +96,7 @@ it.each<ProgressCase>([
 
 it('has no count while the OCP cannot be read', () => {
   const listings = [{ ocp: 'hz', unreadable: { message: 'No response.' } }];
-  expect(countRetirementProgress('hz', [buildFixture('completed').request], listings)).toEqual({
+  expect(countRetirementProgress('hz', [buildExample('completed').request], listings)).toEqual({
     kind: 'unknown',
     ocp: 'hz',
   });

@@ -12,7 +12,7 @@ import { getProblemSeverity } from '../../../../src/domain/status/request-status
 import type { RequestStatus } from '../../../../src/domain/status/status.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import { testRule } from '../../../support/domain/rule-table.ts';
-import { listFixtures } from '../../../support/views/example-requests.ts';
+import { listExamples } from '../../../support/views/example-requests.ts';
 
 const forEachProblem = (judge: (problem: Problem, status: RequestStatus) => unknown) => (script: string) => {
   const { status } = playScript(script);
@@ -105,6 +105,6 @@ it('never recommends an override', () => {
   for (const {
     title,
     view: { status },
-  } of listFixtures(['single', 'pair']))
+  } of listExamples(['single', 'pair']))
     expect(status.recommendedAction && isOverride(status.recommendedAction, status), title).toBeFalsy();
 });

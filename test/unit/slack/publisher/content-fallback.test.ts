@@ -2,10 +2,10 @@ import { WebAPIPlatformError } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
 import { addContentFallback } from '../../../../src/slack/publisher/content-fallback.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
-import { buildFixture } from '../../../support/views/example-requests.ts';
+import { buildExample } from '../../../support/views/example-requests.ts';
 
 it('retries a rejected message in its place, first with only its buttons, and then without blocks', async () => {
-  const message = { ...renderCard(buildFixture('completed').view), reply_broadcast: true };
+  const message = { ...renderCard(buildExample('completed').view), reply_broadcast: true };
   const send = vi.fn().mockRejectedValue(new WebAPIPlatformError({ ok: false, error: 'invalid_blocks' }));
   const report = vi.fn();
   const queue = addContentFallback({ post: send, edit: send, stop: send }, report);

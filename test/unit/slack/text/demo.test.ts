@@ -5,9 +5,9 @@ import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
 import { formatWarnings } from '../../../../src/slack/text/findings.ts';
 import { formatProgressLine } from '../../../../src/slack/text/progress-line.ts';
 import type { RequestView } from '../../../../src/slack/text/view-context.ts';
-import { buildFixture } from '../../../support/views/example-requests.ts';
+import { buildExample } from '../../../support/views/example-requests.ts';
 
-const { view } = buildFixture('awaiting-approval', 'single');
+const { view } = buildExample('awaiting-approval', 'single');
 
 it("leaves out only the two warnings about the target's setup in the demo", () => {
   const migrations = view.spec.migrations.map((clusters) =>
@@ -34,7 +34,7 @@ it.each([
 });
 
 it('shows an ETA only outside the demo', () => {
-  const running = buildFixture('running', 'batch').view;
+  const running = buildExample('running', 'batch').view;
 
   expect(formatProgressLine(running)).toContain('ETA');
   expect(formatProgressLine({ ...running, isDemo: true })).not.toContain('ETA');

@@ -6,10 +6,10 @@ import { formatProblem } from '../../../../src/slack/text/problems.ts';
 import { renderClosingInputs } from '../../../../src/slack/views/modals/follow-up-confirmation.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
 import { formatProgressMessage } from '../../../../src/slack/views/thread/progress-message.ts';
-import { buildFixture, type FixtureName } from '../../../support/views/example-requests.ts';
+import { buildExample, type ExampleName } from '../../../support/views/example-requests.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
 
-it.each<{ name: FixtureName; canRetryHelp: boolean }>([
+it.each<{ name: ExampleName; canRetryHelp: boolean }>([
   { name: 'problem-backups-failed', canRetryHelp: true },
   { name: 'backups-task-left-nothing', canRetryHelp: true },
   { name: 'backups-task-failed', canRetryHelp: false },
@@ -19,7 +19,7 @@ it.each<{ name: FixtureName; canRetryHelp: boolean }>([
   { name: 'backups-no-response', canRetryHelp: false },
   { name: 'backups-need-console', canRetryHelp: false },
 ])('recommends Retry Backups only if it can help: $name', ({ name, canRetryHelp }) => {
-  const { view } = buildFixture(name);
+  const { view } = buildExample(name);
   const { problems, recommendedAction } = view.status;
 
   expect({
@@ -29,14 +29,14 @@ it.each<{ name: FixtureName; canRetryHelp: boolean }>([
 });
 
 it('shows a reason that does not fit in the alert in the thread and in the summary', () => {
-  const { view } = buildFixture('backups-with-many-reasons');
+  const { view } = buildExample('backups-with-many-reasons');
 
   expect(formatProgressMessage(view, [0]).text).toContain('/obbackup/crm');
   expect(formatSummary(view).join('\n')).toContain('/obbackup/crm');
 });
 
 it('posts the checklist for routine follow-ups if the card has no room for all of them', async () => {
-  const { events, observations, view } = buildFixture('routine-follow-ups-in-both-ocps');
+  const { events, observations, view } = buildExample('routine-follow-ups-in-both-ocps');
   const thread = new MemoryThread();
   await thread.sync({ events, observations, now: view.now.toISOString() });
 
@@ -44,7 +44,7 @@ it('posts the checklist for routine follow-ups if the card has no room for all o
 });
 
 it("offers no more than Slack's ten checkboxes when every kind of follow-up is open", () => {
-  const { view } = buildFixture('completed');
+  const { view } = buildExample('completed');
   const followUps = FOLLOW_UP_KINDS.map((kind) => ({ kind, ocps: [] }));
   const [input] = renderClosingInputs({ ...view, status: { ...view.status, followUps } });
 

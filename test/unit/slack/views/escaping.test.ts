@@ -7,14 +7,14 @@ import { renderConfirmation } from '../../../../src/slack/views/modals/confirmat
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
 import { formatFinalMessage } from '../../../../src/slack/views/thread/timeline.ts';
-import { listFixtures } from '../../../support/views/example-requests.ts';
+import { listExamples } from '../../../support/views/example-requests.ts';
 
 /** Matches a word in each name, address, reason and error that comes from a user or an OCP. */
 const EXTERNAL_WORD =
   /payments|orders|search|coupons|points|10\.0\.|4\.2\.5| (4812|sale|agent|device|denied|supported|Sunday|seconds)/g;
 
 it('lets no text from a user or an OCP mention anyone', () => {
-  for (const { title, view: original } of listFixtures(['pair', 'batch'])) {
+  for (const { title, view: original } of listExamples(['pair', 'batch'])) {
     const view = {
       ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
       now: original.now,

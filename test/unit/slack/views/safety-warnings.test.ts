@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { formatFollowUpBriefs, formatFollowUpItems } from '../../../../src/slack/text/follow-ups.ts';
 import { DELETE_WARNING } from '../../../../src/slack/text/next-step.ts';
 import { collectOpenWork, renderAttention } from '../../../../src/slack/views/commands/open-work.ts';
-import { buildFixture, type FixtureName, listFixtures } from '../../../support/views/example-requests.ts';
+import { buildExample, type ExampleName, listExamples } from '../../../support/views/example-requests.ts';
 
-const ended = listFixtures(['single']).filter(({ view }) => view.status.endedAt !== undefined);
+const ended = listExamples(['single']).filter(({ view }) => view.status.endedAt !== undefined);
 
 it.each([
   { warning: /Do not restart/ },
@@ -23,10 +23,10 @@ it.each([
   expect(lost.map(({ title }) => title)).toEqual([]);
 });
 
-it.each<FixtureName>(['follow-up-unmanaged', 'follow-up-managed-twice'])(
+it.each<ExampleName>(['follow-up-unmanaged', 'follow-up-managed-twice'])(
   'warns against Delete in the overview of %s',
   (name) => {
-    const work = collectOpenWork([{ ...buildFixture(name).view, cardLink: undefined }]);
+    const work = collectOpenWork([{ ...buildExample(name).view, cardLink: undefined }]);
 
     expect(JSON.stringify(renderAttention(work))).toContain(DELETE_WARNING);
   },

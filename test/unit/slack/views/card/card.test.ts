@@ -5,7 +5,7 @@ import { renderCardButtons } from '../../../../../src/slack/views/card/buttons.t
 import { renderCard } from '../../../../../src/slack/views/card/card.ts';
 import { renderCloseButton } from '../../../../../src/slack/views/commands/follow-ups.ts';
 import { PAYMENTS } from '../../../../support/domain/requests.ts';
-import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
+import { buildExample, listExamples } from '../../../../support/views/example-requests.ts';
 import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
 import { buildThreadRequest } from '../../../../support/views/thread-script.ts';
 
@@ -13,7 +13,7 @@ it('offers every available action that a full menu cannot drop with its version 
   for (const {
     title,
     view: { status },
-  } of listFixtures()) {
+  } of listExamples()) {
     const { elements, block_id } = renderCardButtons(status);
     expect(block_id).toBe('card.row');
     const green = elements.flatMap((element) =>
@@ -29,7 +29,7 @@ it('offers every available action that a full menu cannot drop with its version 
 });
 
 it('has a notification text without markup', () => {
-  for (const { title, view } of listFixtures()) expect(renderCard(view).text, title).not.toMatch(/[*`<]/);
+  for (const { title, view } of listExamples()) expect(renderCard(view).text, title).not.toMatch(/[*`<]/);
 });
 
 it('does not change every minute while the estimate drifts', () => {
@@ -44,6 +44,6 @@ it.each([
   ['single', PAYMENTS],
   ['pair', undefined],
 ] as const)('limits Close Follow-Ups to a cluster only if no other is shown (%s)', (size, cluster) => {
-  const { value } = renderCloseButton(buildFixture('follow-up-backups-off', size).view.status);
+  const { value } = renderCloseButton(buildExample('follow-up-backups-off', size).view.status);
   expect(parseButtonValue(value)).toMatchObject({ cluster });
 });

@@ -13,7 +13,7 @@ import { renderDecommissionReport } from '../../../../../src/slack/views/command
 import type { DecommissionReport } from '../../../../../src/slack/views/commands/remaining-entries.ts';
 import { ORDERS_CLUSTER } from '../../../../support/domain/clusters.ts';
 import { foldEventBodies } from '../../../../support/domain/requests.ts';
-import { buildFixture } from '../../../../support/views/example-requests.ts';
+import { buildExample } from '../../../../support/views/example-requests.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
@@ -58,11 +58,11 @@ async function loadReport({
   };
 }
 
-const COMPLETED = buildFixture('completed').request;
+const COMPLETED = buildExample('completed').request;
 const IN_SOURCE = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
 const IN_TARGET = { ...IN_SOURCE, ocp: 'sh' };
 const withImport = (source: string) => ({
-  active: buildFixture('follow-up-credential-import', 'single', { source }).request,
+  active: buildExample('follow-up-credential-import', 'single', { source }).request,
 });
 
 it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdict'], isSafe: boolean]>([
@@ -102,7 +102,7 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ],
   [
     'a takeover that a user has confirmed',
-    { archived: buildFixture('closed-without-target').request },
+    { archived: buildExample('closed-without-target').request },
     'yes',
     true,
   ],

@@ -3,7 +3,7 @@ import { needsOcpCheck } from '../../../../../src/domain/actions/actions.ts';
 import { formatActionLabel, formatSubmitLabel } from '../../../../../src/slack/text/actions.ts';
 import { renderConfirmation } from '../../../../../src/slack/views/modals/confirmation.ts';
 import { PAYMENTS } from '../../../../support/domain/requests.ts';
-import { buildFixture, listFixtures } from '../../../../support/views/example-requests.ts';
+import { buildExample, listExamples } from '../../../../support/views/example-requests.ts';
 import { createSnapshotView } from '../../../../support/views/memory-thread.ts';
 import { buildThreadRequest } from '../../../../support/views/thread-script.ts';
 
@@ -16,7 +16,7 @@ it.each([
   ['roll-forward', 'source-down-during-rollback', true],
   ['retry-blocked', 'problem-preflight-failed', false],
 ] as const)('checks the other OCPs before %s after %s: %s', (kind, name, isChecked) => {
-  expect(needsOcpCheck(buildFixture(name).request, kind)).toBe(isChecked);
+  expect(needsOcpCheck(buildExample(name).request, kind)).toBe(isChecked);
 });
 
 it('names the backups that a rollback cannot recreate', () => {
@@ -28,7 +28,7 @@ it('names the backups that a rollback cannot recreate', () => {
 });
 
 it("starts every submit label with its button's verb, and fits it into 24 characters", () => {
-  for (const { view } of listFixtures()) {
+  for (const { view } of listExamples()) {
     const status = { ...view.status, source: 'hangzhou-production', target: 'shanghai-production' };
     for (const { kind } of status.actions) {
       const label = formatSubmitLabel(kind, status);
