@@ -2,13 +2,13 @@
 
 import { expect, it } from 'vitest';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
-import { patch } from '../support/stories/ocp-variation.ts';
+import { patchData } from '../support/stories/ocp-variation.ts';
 import {
-  expectState,
   runAfterMigration,
   runStory,
   runWithoutBackups,
   type StoryDriver,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 import { REQUESTER } from '../support/world/slack.ts';
 import { giveStrategies, PAYMENTS_SCOPES } from './backup-steps.ts';
@@ -22,7 +22,7 @@ it('asks once for each cluster with schedules to check its backups, and neither 
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     await giveStrategies(story, PAYMENTS_SCOPES);
     await story.request();
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
     await closeWithoutReason(story, 'credential-import');
 
     await story.waitHours(24);
@@ -68,7 +68,7 @@ it('warns that V4.3.5 needs a first backup, and leaves that to a user without pa
     ).toEqual([true, undefined]);
 
     await story.click('approve');
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
     await closeWithoutReason(story, 'credential-import');
     expect(story.getStatus()).toMatchObject({
       severity: 'warning',
@@ -83,13 +83,13 @@ it('warns that V4.3.5 needs a first backup, and leaves that to a user without pa
 it('recreates a paused schedule as paused, and asks for no backup', () =>
   runStory({ targetVersion: '4.3.5' }, async (story) => {
     story.vary({
-      'hz GET .*clusters/\\d+/backup/config/backupStrategy': patch(({ obBackupScheduleConfig }) => ({
+      'hz GET .*clusters/\\d+/backup/config/backupStrategy': patchData(({ obBackupScheduleConfig }) => ({
         obBackupScheduleConfig: { ...obBackupScheduleConfig, backupScheduleEnabled: false },
       })),
     });
     await story.request();
 
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.getStatus().backupCounts).toEqual({ recreated: 1, paused: 1, off: 0, unknown: 0 });
     expect(story.listFollowUps()).toEqual(['credential-import']);
   }));
@@ -97,7 +97,7 @@ it('recreates a paused schedule as paused, and asks for no backup', () =>
 it('keeps asking for the lost backups of a cluster without a target after its takeover is confirmed', () =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     await story.request({ hasNoTarget: true });
-    await expectState(story, 'moved-out, moved-out');
+    await waitAndExpect(story, ['moved-out', 'moved-out']);
 
     await closeWithoutReason(story, 'unmanaged', 'credential-import');
     await story.waitHours(2);

@@ -2,14 +2,14 @@
 
 import { expect, it } from 'vitest';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
-import { reject, respondWith } from '../support/stories/ocp-variation.ts';
-import { expectState, runStory } from '../support/stories/story.ts';
+import { rejectWith, respondWith } from '../support/stories/ocp-variation.ts';
+import { runStory, waitAndExpect } from '../support/stories/story.ts';
 
 it('sends the operator to the console for a storage that no strategy uses, and then continues', () =>
   runStory({ clusters: ['orders'] }, async (story) => {
-    story.vary({ 'sh POST .*backupStrategy': reject(400, 'BAK29023', 'The name exists.') });
+    story.vary({ 'sh POST .*backupStrategy': rejectWith(400, 'BAK29023', 'The name exists.') });
     await story.request();
-    await expectState(story, 'backups-failed', { afterMinutes: 6 });
+    await waitAndExpect(story, ['backups-failed'], { minutes: 6 });
     expect(story.getRequest().migrations[0]?.history.stall?.missingBackups).toMatchObject([
       {
         scope: 'orders',
@@ -18,7 +18,7 @@ it('sends the operator to the console for a storage that no strategy uses, and t
     ]);
 
     await story.sh.setUpBackups();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }));
 
 it('shares one storage between the tenants of two clusters', () =>
@@ -31,7 +31,7 @@ it('shares one storage between the tenants of two clusters', () =>
     await story.hz.updateState((state) => ({ ...state, backups }));
 
     await story.request();
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
     expect(story.sh.state().backups).toMatchObject(
       backups.map(() => ({ obBackupServiceStorageConfig: { storageId: 1 } })),
     );
@@ -43,6 +43,6 @@ it('opens no backup follow-up for a record that has `retainMode` but no ID', () 
   runStory({}, async (story) => {
     story.vary({ 'GET .*backupStrategy': respondWith({ physical: false, retainMode: 'DAYS' }) });
     await story.request();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listFollowUps().filter((kind) => kind.includes('backup'))).toEqual([]);
   }));

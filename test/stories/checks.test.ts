@@ -8,12 +8,12 @@ import { buildInventory } from '../support/ocp/large-inventory.ts';
 import {
   breakOcp,
   confirmImportAndBackups,
-  expectState,
   runAfterMigration,
   runStory,
   runWithoutBackups,
   skipBackups,
   stallOnRejectedTakeover,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 import { HOUR, MINUTE, now, SECOND, sleep } from '../support/system/virtual-time.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
@@ -106,7 +106,7 @@ it('checks a cluster with the end of its migration, after the next migration, an
     await story.waitMinutes(3);
     expect(listWithoutBackups()).toMatchObject([{ cluster: 'loyalty:1007' }]);
     await story.click('resume');
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
     expect(listWithoutBackups()).toMatchObject([{ cluster: 'billing:1010' }]);
     await story.sh.setUpBackups();
     await story.restart();
@@ -133,7 +133,7 @@ it('follows only the cluster that was just seen to leave when a request is cance
     await story.click('cancel');
     expect(story.listFollowUps()).toEqual(['location-unknown']);
     await story.restart();
-    await expectState(story, 'not-migrated, not-migrated');
+    await waitAndExpect(story, ['not-migrated', 'not-migrated']);
     expect(story.getStatus().followUps).toMatchObject([
       { kind: 'unmanaged', cluster: PAYMENTS },
       { kind: 'backup-setup' },
@@ -146,9 +146,9 @@ it('keeps checking a cluster until the source that an operator went on without h
     await story.cause({ do: 'fail-task', ocp: 'hz' });
     story.on('move-out-accepted', breakOcp('hz', 'refused'));
     await story.request();
-    await expectState(story, 'unreachable', { afterMinutes: 7 });
+    await waitAndExpect(story, ['unreachable'], { minutes: 7 });
     await story.click('roll-forward');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     await confirmImportAndBackups(story);
     expect(story.listFollowUps()).toEqual(['location-unknown']);
     await story.repair();
@@ -163,7 +163,7 @@ it('does not take an empty list for the answer of a waived OCP that was seen wit
     await story.cause(breakOcp('bj', 'empty'));
     await story.waitMinutes(7);
     await story.click('retry');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listFollowUps()).toContain('location-unknown');
   }));
 
@@ -182,10 +182,10 @@ it('starts no cluster while a second read confirms that an earlier one has left 
     { clusters: ['billing', 'logistics', 'payments'], durations: { takeoverMs: 5 * MINUTE } },
     async (story) => {
       await story.request();
-      await expectState(story, 'migrated, open, open', { afterMinutes: 8 });
+      await waitAndExpect(story, ['migrated', 'open', 'open'], { minutes: 8 });
       await story.useConsole('sh', 'move-out');
 
-      await expectState(story, 'migrated, migrated, open', { afterMinutes: 15 });
+      await waitAndExpect(story, ['migrated', 'migrated', 'open'], { minutes: 15 });
       expect(story.getStatus().pause?.reason).toBe('unapproved-result');
       expect(story.countWrites('moveOut')).toBe(2);
     },
@@ -194,14 +194,14 @@ it('starts no cluster while a second read confirms that an earlier one has left 
 it('starts no cluster on Resume if the canary has left the target since the last check', () =>
   runStory({ clusters: ['billing', 'payments'] }, async (story) => {
     await story.request({ hasCanary: true });
-    await expectState(story, 'migrated, open');
+    await waitAndExpect(story, ['migrated', 'open']);
     await story.useConsole('sh', 'move-out');
     expect(story.listFollowUps()).not.toContain('unmanaged');
 
     await story.click('resume');
-    await expectState(story, 'migrated, open', { afterMinutes: 8 });
+    await waitAndExpect(story, ['migrated', 'open'], { minutes: 8 });
     expect(story.getStatus().pause?.reason).toBe('unapproved-result');
 
     await story.click('resume');
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
   }));

@@ -6,8 +6,8 @@ import { OcpError } from '../../src/ports/ocp-client.ts';
 import { INTERNAL_ERROR_MESSAGE, SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
 import { NOTHING_SELECTED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { replaceRows } from '../support/stories/ocp-variation.ts';
-import { refuse, skipBackups } from '../support/stories/story.ts';
+import { rejectCall, replaceRows } from '../support/stories/ocp-variation.ts';
+import { skipBackups } from '../support/stories/story.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 const requests = [{ migrations: ['payments', 'orders'] }] as const;
@@ -45,7 +45,7 @@ it('ignores a click in a modal or on an older card, and accepts one on a card th
 
 it('explains a denied click below both copies of a broadcast reply', () =>
   runTrial({ requests }, async (trial) => {
-    trial.vary({ 'hz .*moveOut': refuse });
+    trial.vary({ 'hz .*moveOut': rejectCall });
     await trial.request({ hasNoTarget: true });
     await trial.waitMinutes(2);
     await click(
@@ -80,7 +80,7 @@ it('prefills a new request with the clusters that did not move, and shows detail
   }));
 
 it('denies an action on an outdated alert, but still shows the task', () =>
-  runTrial({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
+  runTrial({ ocp: { 'sh .*takeOver': rejectCall } }, async (trial) => {
     await trial.migrate();
     const message = { ts: '0.5', thread_ts: '0' };
     const outdated = {
@@ -96,25 +96,28 @@ it('denies an action on an outdated alert, but still shows the task', () =>
   }));
 
 it('validates the inputs of a rollback, and stores them even if OCP cannot check them', () =>
-  runTrial({ ocp: { 'sh .*takeOver': refuse, 'hz .*credentials': replaceRows(() => []) } }, async (trial) => {
-    await trial.migrate();
-    const modal = await trial.click('roll-back');
-    assert(modal);
-    await modal.type(FIELDS.credential, 'seven');
-    expect(await trial.submit(modal)).toBeDefined();
-    await modal.type(FIELDS.credential, '7');
-    await modal.type(FIELDS.rootPassword, 'changed');
-    expect(await trial.submit(modal)).toContain('root@sys');
-    vi.spyOn(trial.getEngine(), 'checkSecrets')
-      .mockRejectedValueOnce(new TypeError())
-      .mockRejectedValue(new OcpError({}, { outcome: 'unknown' }));
-    expect(await trial.submit(modal)).toContain(INTERNAL_ERROR_MESSAGE);
-    await trial.submit(modal);
-    expect(await trial.loadSecrets()).toMatchObject({
-      'root@sys': { 'payments:1001': 'changed' },
-      hosts: { hz: { credentialId: 7 } },
-    });
-  }));
+  runTrial(
+    { ocp: { 'sh .*takeOver': rejectCall, 'hz .*credentials': replaceRows(() => []) } },
+    async (trial) => {
+      await trial.migrate();
+      const modal = await trial.click('roll-back');
+      assert(modal);
+      await modal.type(FIELDS.credential, 'seven');
+      expect(await trial.submit(modal)).toBeDefined();
+      await modal.type(FIELDS.credential, '7');
+      await modal.type(FIELDS.rootPassword, 'changed');
+      expect(await trial.submit(modal)).toContain('root@sys');
+      vi.spyOn(trial.getEngine(), 'checkSecrets')
+        .mockRejectedValueOnce(new TypeError())
+        .mockRejectedValue(new OcpError({}, { outcome: 'unknown' }));
+      expect(await trial.submit(modal)).toContain(INTERNAL_ERROR_MESSAGE);
+      await trial.submit(modal);
+      expect(await trial.loadSecrets()).toMatchObject({
+        'root@sys': { 'payments:1001': 'changed' },
+        hosts: { hz: { credentialId: 7 } },
+      });
+    },
+  ));
 
 it('ignores a malformed ID, and always shows an archived request to its requester', () =>
   runTrial({}, async (trial) => {
@@ -154,16 +157,19 @@ it('explains a confirmation that fails to load, has expired or comes too late, a
   }));
 
 it('limits the password guesses in a confirmation', () =>
-  runTrial({ requests: [{ migrations: ['orders'] }], ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
-    await trial.request();
-    await trial.waitMinutes(4);
-    const modal = await trial.click('roll-back');
-    assert(modal);
-    await trial.fill(modal);
-    await modal.type('root@sys orders:1003', 'a guess');
-    for (let guess = 0; guess < 6; guess += 1) expect(await trial.submit(modal)).toBeDefined();
-    expect(trial.listLogged('denied')).toMatchObject([{ user: 'U0GRACE' }]);
-  }));
+  runTrial(
+    { requests: [{ migrations: ['orders'] }], ocp: { 'sh .*takeOver': rejectCall } },
+    async (trial) => {
+      await trial.request();
+      await trial.waitMinutes(4);
+      const modal = await trial.click('roll-back');
+      assert(modal);
+      await trial.fill(modal);
+      await modal.type('root@sys orders:1003', 'a guess');
+      for (let guess = 0; guess < 6; guess += 1) expect(await trial.submit(modal)).toBeDefined();
+      expect(trial.listLogged('denied')).toMatchObject([{ user: 'U0GRACE' }]);
+    },
+  ));
 
 it('closes only the checked follow-ups of the selected clusters, and asks for a reason only for an override', () =>
   runTrial({ requests: [{ migrations: ['billing', 'loyalty'] }] }, async (trial) => {

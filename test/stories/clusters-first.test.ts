@@ -5,10 +5,10 @@ import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import {
   breakOcp,
   confirmImportAndBackups,
-  expectState,
   runStory,
   type StoryDriver,
   stallOnRejectedTakeover,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 import { ADMIN, APPROVER } from '../support/world/slack.ts';
 import {
@@ -33,7 +33,7 @@ function runWithProxy(script: (story: StoryDriver) => Promise<void>): Promise<vo
 /** Migrates both clusters, and closes their own follow-ups. */
 async function migrateClusters(story: StoryDriver): Promise<void> {
   await story.request();
-  await expectState(story, 'migrated, migrated');
+  await waitAndExpect(story, ['migrated', 'migrated']);
   await confirmImportAndBackups(story);
 }
 
@@ -89,7 +89,7 @@ it('pages for an OBProxy that moves out during a stall, until the migration cont
 
     await story.click('retry');
     expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
   }));
 
 it('notices an OBProxy that moved out just before an unapproved request was canceled', () =>
@@ -108,11 +108,11 @@ it('notices an OBProxy that moved out just before an unapproved request was canc
 it('names the cluster that a second request must move, and closes the follow-ups of both', () =>
   runWithProxy(async (story) => {
     const first = await story.request({ migrations: ['coupons'] });
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
 
     const second = await story.request({ migrations: ['logistics'] });
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     await moveProxyOut(story);
     for (const id of [first, second]) {
       expect(story.getStatus(id).proxies).toMatchObject([{ clustersInSource: [] }]);
@@ -128,7 +128,7 @@ it('asks nothing for an OBProxy whose cluster was rolled back', () =>
   runWithProxy(async (story) => {
     await stallOnRejectedTakeover(story);
     await story.click('roll-back');
-    await expectState(story, 'rolled-back, open');
+    await waitAndExpect(story, ['rolled-back', 'open']);
     expect(listProxyFollowUps(story)).toEqual([]);
   }));
 
@@ -159,7 +159,7 @@ it('does not wait for an OBProxy on a shared host without a target, and never pa
   runStory(TWO_CLUSTERS, async (story) => {
     await addProxy(story, { onHostOf: COUPONS });
     await story.request({ hasNoTarget: true });
-    await expectState(story, 'moved-out, moved-out');
+    await waitAndExpect(story, ['moved-out', 'moved-out']);
     expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
 
     await moveProxyOut(story);
@@ -171,7 +171,7 @@ it('repeats a final check that could not read the source', () =>
   runWithProxy(async (story) => {
     await stallOnRejectedTakeover(story);
     await story.click('roll-back');
-    await expectState(story, 'rolled-back, open');
+    await waitAndExpect(story, ['rolled-back', 'open']);
     await story.cause(breakOcp('hz', 'error-500', 'proxies'));
     await story.hz.moveProxiesOut([PROXY]);
     await story.click('cancel');

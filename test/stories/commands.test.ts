@@ -6,7 +6,7 @@ import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { refuse } from '../support/stories/story.ts';
+import { rejectCall } from '../support/stories/ocp-variation.ts';
 import { runTrial } from '../support/stories/trial.ts';
 import { submitForm } from '../support/world/actors/slack-user.ts';
 import { ADMIN, APPROVER, CHANNEL, REQUESTER } from '../support/world/slack.ts';
@@ -205,7 +205,7 @@ it('counts an archived request in every overview', () =>
   }));
 
 it.each(['hz', 'sh'])('says in every overview that OCP %s cannot be read', (ocp) =>
-  runTrial({ ocp: { [`${ocp} .*clusters`]: refuse } }, async ({ slack }) => {
+  runTrial({ ocp: { [`${ocp} .*clusters`]: rejectCall } }, async ({ slack }) => {
     for (const command of ['status', 'status hz', 'list', 'history']) {
       expect(await slack.ask(command), command).toContain('Not today');
     }
@@ -228,7 +228,7 @@ it('resumes a request from App Home', () =>
   }));
 
 it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>
-  runTrial({ ocp: { 'hz .*clusters': refuse } }, async ({ slack, getEngine }) => {
+  runTrial({ ocp: { 'hz .*clusters': rejectCall } }, async ({ slack, getEngine }) => {
     const check = vi
       .spyOn(getEngine(), 'checkFollowUps')
       .mockRejectedValueOnce(new TypeError())

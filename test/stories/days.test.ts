@@ -5,12 +5,12 @@ import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import { PAYMENTS } from '../support/domain/requests.ts';
 import {
   confirmImportAndBackups,
-  expectState,
   runAfterMigration,
   runStory,
   runWithoutBackups,
   type StoryDriver,
   stallOnRejectedTakeover,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 import { HOUR, MINUTE } from '../support/system/virtual-time.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
@@ -20,7 +20,7 @@ import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../support/world/slack.ts'
 async function rollBack(story: StoryDriver): Promise<void> {
   await stallOnRejectedTakeover(story);
   await story.click('roll-back');
-  await expectState(story, 'rolled-back');
+  await waitAndExpect(story, ['rolled-back']);
 }
 
 it('reports a rolled-back cluster that is moved out by hand the next night, while its import is open', () =>
@@ -85,7 +85,7 @@ it('names a cluster of an archived request in the verdict if no OCP lists it', (
 it('reports an unmanaged canary every morning while its request is paused', () =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     await story.request({ hasNoTarget: true, hasCanary: true });
-    await expectState(story, 'moved-out, open');
+    await waitAndExpect(story, ['moved-out', 'open']);
     await story.waitHours(48);
     expect(story.listMentions('daily-reminder')).toHaveLength(2);
   }));
@@ -118,14 +118,14 @@ it('blocks the way back until the import, and does not bring back a strategy tha
     await expect(story.submit({ isWayBack: true })).rejects.toThrow('not opened');
     await confirmImportAndBackups(story);
     await story.request({ isWayBack: true });
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(replaced);
   }));
 
 it('raises no follow-up after a restart across 09:00 with slow OCPs', () =>
   runStory({ durations: { callMs: 2000 } }, async (story) => {
     await story.request();
-    await expectState(story, 'migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['migrated'], { minutes: 10 });
     const eventCount = story.countEvents();
     const mentionCount = story.listMentions().length;
     await story.restart(12 * HOUR);
@@ -145,8 +145,8 @@ it('blocks a second request after a rollback until the import, names its file di
     await confirmImportAndBackups(story);
     const secondId = await story.request({ startsInMinutes: 60 });
     await story.restart();
-    await expectState(story, 'open', { afterMinutes: 55 });
-    await expectState(story, 'migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['open'], { minutes: 55 });
+    await waitAndExpect(story, ['migrated'], { minutes: 10 });
     expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
     expect(story.world.journal.list('file')).toMatchObject(
       [firstId, secondId].map((id) => ({ name: expect.stringContaining(id) })),
@@ -164,7 +164,7 @@ it('recreates a strategy as it was right before the move-out, and keeps its sett
     await story.waitMinutes(5);
     expect(await listSaved()).toEqual([PAYMENTS]);
     await story.restart();
-    await expectState(story, 'migrated, open', { afterMinutes: 6 });
+    await waitAndExpect(story, ['migrated', 'open'], { minutes: 6 });
     expect(await listSaved()).toEqual([]);
     expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(edited);
   }));
@@ -172,7 +172,7 @@ it('recreates a strategy as it was right before the move-out, and keeps its sett
 it('follows a move-out without a target until its takeover, backups and import are done', () =>
   runStory({}, async (story) => {
     await story.request({ hasNoTarget: true });
-    await expectState(story, 'moved-out');
+    await waitAndExpect(story, ['moved-out']);
     expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'credential-import']);
     await story.waitHours(12);
     await story.restart();
@@ -209,7 +209,7 @@ it('follows a handed-off cluster while an operator finishes in the console', () 
   runStory({}, async (story) => {
     await story.cause({ do: 'fail-task', ocp: 'hz' });
     await story.request();
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     await story.click('hand-off');
     expect(story.listFollowUps()).toEqual(['hand-off']);
     await story.repair();
@@ -223,7 +223,7 @@ it('reports a cluster as managed twice after a second read of a restored source'
   runStory({}, async (story) => {
     const backup = story.hz.state();
     await story.request();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     await story.hz.updateState(() => backup);
     await story.checkFollowUps();
     expect(story.listFollowUps()).not.toContain('managed-twice');

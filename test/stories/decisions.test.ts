@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from 'vitest';
 import { PAYMENTS } from '../support/domain/requests.ts';
-import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { breakOcp, runStory, stallOnRejectedTakeover, waitAndExpect } from '../support/stories/story.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
@@ -38,7 +38,7 @@ it('stores both of two simultaneous approvals', () =>
   runStory({}, async (story) => {
     await story.submit({ needsTwoApprovals: true });
     await Promise.all([story.attempt('approve'), story.attempt('approve', { user: NOMINEE })]);
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
   }));
 
@@ -64,7 +64,7 @@ it('accepts and audits only the first of two conflicting decisions', () =>
       undefined,
       'stale-card',
     ]);
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listLogged('decision')).toMatchObject([
       { user: REQUESTER, action: 'request' },
       { user: APPROVER, action: 'approve' },
@@ -78,5 +78,5 @@ it('continues without an unreachable OCP only if the confirmation named it', () 
     await story.cause(breakOcp('bj', 'refused'));
     expect(await story.attempt('retry')).toBe('stale-card');
     await story.click('retry');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }));

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { buildInventory, withOwnPasswords } from '../support/ocp/large-inventory.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { delay } from '../support/stories/ocp-variation.ts';
+import { delayBySeconds } from '../support/stories/ocp-variation.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 const NAMES = Array.from({ length: 21 }, (_, index) => `shop${index + 10}`);
@@ -52,7 +52,7 @@ it('reports 19 wrong passwords at their fields, without a lockout or a skipped c
   }));
 
 it('names every cluster with a wrong password if the check is too slow for field errors', () =>
-  runTrial({ inventory, ocp: { takeOverPreCheck: delay(2) } }, async (trial) => {
+  runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(2) } }, async (trial) => {
     const notice = await trial.submit(await openSplitForm(trial, TWENTY));
 
     expect(TWENTY.filter((name) => notice?.includes(name))).toEqual(TWENTY);
@@ -76,7 +76,7 @@ it('names the clusters for which a shared password fails, and keeps them in the 
   }));
 
 it('shows the inputs for each cluster, and tries no login, if the box was checked during a slow check', () =>
-  runTrial({ inventory, ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
+  runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
     const form = await trial.openForm('shop10 shop11');
     const checkSecrets = vi.spyOn(trial.getEngine(), 'checkSecrets');
     await trial.fill(form);

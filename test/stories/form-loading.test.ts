@@ -5,8 +5,14 @@ import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { delay, patchRows, reject, replaceRows, type Variation } from '../support/stories/ocp-variation.ts';
-import { refuse } from '../support/stories/story.ts';
+import {
+  delayBySeconds,
+  patchRows,
+  rejectCall,
+  rejectWith,
+  replaceRows,
+  type Variation,
+} from '../support/stories/ocp-variation.ts';
 import { runTrial } from '../support/stories/trial.ts';
 import { sleep } from '../support/system/virtual-time.ts';
 
@@ -57,7 +63,7 @@ it.each([
 
 it('reports an unreachable OCP, hides an internal error, and remembers the name for Check Again', () =>
   runTrial(
-    { requests, ocp: { 'sh .*clusters': refuse } },
+    { requests, ocp: { 'sh .*clusters': rejectCall } },
     async ({ openForm, settle, variation, getEngine }) => {
       expect((await openForm('')).text()).toContain('Not today');
       const modal = await openForm('metadb');
@@ -74,7 +80,7 @@ it('reports an unreachable OCP, hides an internal error, and remembers the name 
 it.each<[string, Variation, boolean]>([
   ['empty', { 'hz .*credentials': replaceRows(() => []) }, true],
   ['filled', {}, false],
-  ['withheld', { 'hz .*credentials': reject(403, 'IAM11000', 'No permission.') }, false],
+  ['withheld', { 'hz .*credentials': rejectWith(403, 'IAM11000', 'No permission.') }, false],
   ['unreadable', { 'hz .*hostTypes': () => '<html>' }, false],
 ])(
   "decides whether to warn about a rollback if the source's list of SSH credentials is %s",
@@ -157,7 +163,7 @@ it.each([
   [FIELDS.start, 'at', 'start-at'],
 ])('submits nothing until the form shows a %s that was changed while it loaded', (field, choice, blockId) =>
   runTrial(
-    { hasThirdOcp: true, ocp: { hostTypes: delay(2) } },
+    { hasThirdOcp: true, ocp: { hostTypes: delayBySeconds(2) } },
     async ({ openForm, settle, fill, submit }) => {
       const form = await openForm();
       await form.select(FIELDS.target, 'bj');
@@ -174,7 +180,7 @@ it.each([
 
 it('requests the target that the form shows, even if that was chosen while another one loaded', () =>
   runTrial(
-    { hasThirdOcp: true, ocp: { hostTypes: delay(2) } },
+    { hasThirdOcp: true, ocp: { hostTypes: delayBySeconds(2) } },
     async ({ openForm, settle, complete, getStatus }) => {
       const form = await openForm();
       await form.select(FIELDS.target, 'sh');

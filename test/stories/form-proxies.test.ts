@@ -4,8 +4,7 @@ import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { replaceRows } from '../support/stories/ocp-variation.ts';
-import { refuse } from '../support/stories/story.ts';
+import { rejectCall, replaceRows } from '../support/stories/ocp-variation.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
 
 /** Builds clusters `c0`, `c1` and so on. OBProxy `odp` runs on a host of `c0`, and by default serves all of them. */
@@ -162,7 +161,7 @@ it('adds no more clusters than can have their own passwords, and keeps those tha
   }));
 
 it('offers neither a locked cluster nor one whose tenants are unknown', () =>
-  runTrial({ inventory, ocp: { [TENANTS_OF_C3]: refuse } }, async ({ openForm, complete }) => {
+  runTrial({ inventory, ocp: { [TENANTS_OF_C3]: rejectCall } }, async ({ openForm, complete }) => {
     await complete(await openForm('c2'));
     const form = await openForm('c0');
 

@@ -1,8 +1,7 @@
 /** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
 import { assert, describe, expect, it, vi } from 'vitest';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
-import { delay, type Variation, when } from '../support/stories/ocp-variation.ts';
-import { refuse } from '../support/stories/story.ts';
+import { delayBySeconds, rejectCall, respondIf, type Variation } from '../support/stories/ocp-variation.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
 import { ENCRYPTION_KEY } from '../support/world/actors/slack-user.ts';
 import { listAddresses } from '../support/world/inventory.ts';
@@ -19,7 +18,7 @@ describe.each([
   { pace: 'slow', slackLatencyMs: 2_500, ocpSeconds: 2.5 },
 ])('with $pace responses, the form', ({ slackLatencyMs, ocpSeconds }) => {
   function run({ ocp = {}, ...conditions }: Conditions, script: (trial: Trial) => Promise<void>) {
-    const slowOcp: Variation = { ...ocp, 'GET .*|PreCheck': delay(ocpSeconds) };
+    const slowOcp: Variation = { ...ocp, 'GET .*|PreCheck': delayBySeconds(ocpSeconds) };
     return runTrial(
       { isExportedInConsole: false, slackLatencyMs, ocp: slowOcp, ...conditions },
       async (trial) => {
@@ -86,7 +85,10 @@ describe.each([
       {
         requests: [{ migrations: ['payments', 'orders'] }],
         ocp: {
-          takeOverPreCheck: when(({ body }) => listAddresses('orders:1003').includes(body.address), refuse),
+          takeOverPreCheck: respondIf(
+            ({ body }) => listAddresses('orders:1003').includes(body.address),
+            rejectCall,
+          ),
         },
       },
       async (trial) => {
@@ -101,7 +103,7 @@ describe.each([
     ));
 
   it.each([
-    ['a rejection', refuse],
+    ['a rejection', rejectCall],
     ['a web page', () => '<html>'],
   ])('reports %s from the precheck, and can be submitted again', (_, takeOverPreCheck) =>
     run({ ocp: { takeOverPreCheck } }, async (trial) => {
@@ -123,7 +125,7 @@ describe.each([
     }));
 
   it('keeps what was entered in the confirmation of a rollback', () =>
-    run({ ocp: { 'sh .*takeOver': refuse } }, async (trial) => {
+    run({ ocp: { 'sh .*takeOver': rejectCall } }, async (trial) => {
       await trial.migrate();
       const modal = await trial.click('roll-back');
       assert(modal);
@@ -139,7 +141,7 @@ describe.each([
 });
 
 it('ignores a change and a second submission while the first is being checked', () =>
-  runTrial({ ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
+  runTrial({ ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
     const form = await openFilledForm(trial);
     const load = vi.spyOn(trial.getEngine(), 'fetchSelectedFacts');
     await form.submit();
@@ -156,7 +158,7 @@ it.each([
 ])(
   'reports only a failure to a user who closed the form during the check (password: %s)',
   (password, expected) =>
-    runTrial({ ocp: { takeOverPreCheck: delay(8) } }, async (trial) => {
+    runTrial({ ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
       const form = await openFilledForm(trial);
       await form.type(FIELDS.rootPassword, password);
       await form.submit();

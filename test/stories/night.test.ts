@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { measureMigrations } from '../support/stories/migration-benchmark.ts';
-import { reject, type Variation } from '../support/stories/ocp-variation.ts';
-import { breakOcp, expectState, ONE_OF_EACH, refuse, runStory } from '../support/stories/story.ts';
+import { rejectCall, rejectWith, type Variation } from '../support/stories/ocp-variation.ts';
+import { breakOcp, ONE_OF_EACH, runStory, waitAndExpect } from '../support/stories/story.ts';
 import { MINUTE, now, SECOND, sleep } from '../support/system/virtual-time.ts';
 import { type Action, OCP_SCOPES } from '../support/world/scenario.ts';
 import { ADMIN, APPROVER } from '../support/world/slack.ts';
@@ -17,11 +17,11 @@ it('alerts no one if calls, prechecks and takeovers are slow, and Moveout restar
     },
     async (story) => {
       await story.request();
-      await expectState(story, 'open, open', { afterMinutes: 6 });
+      await waitAndExpect(story, ['open', 'open'], { minutes: 6 });
       await story.restart(10 * SECOND);
       // One long wait would tick only once a minute, which the watchdog would take for a delay.
       for (let count = 0; count < 5; count += 1) await story.waitMinutes(20);
-      expect(story.getState()).toBe('migrated, migrated');
+      expect(story.listStates()).toEqual(['migrated', 'migrated']);
       expect(story.listMentions('alert')).toEqual([]);
     },
   ));
@@ -30,12 +30,12 @@ it('pauses once after the canary, adds downtime to that pause, and then migrates
   runStory({ clusters: ['payments', 'coupons', 'loyalty'] }, async (story) => {
     await story.repair();
     await story.request({ hasCanary: true });
-    await expectState(story, 'migrated, open, open');
+    await waitAndExpect(story, ['migrated', 'open', 'open']);
     expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
     await story.restart(20 * MINUTE);
     expect(story.getStatus().pauses).toMatchObject([{ reason: 'downtime' }, { reason: 'canary' }]);
     await story.click('resume');
-    await expectState(story, 'migrated, migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated', 'migrated']);
     expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH, ...ONE_OF_EACH]);
   }));
 
@@ -48,7 +48,7 @@ it('finishes a migration after the off-peak hours, and leaves the next for the f
     },
     async (story) => {
       await story.request();
-      await expectState(story, 'migrated, open', { afterMinutes: 40 });
+      await waitAndExpect(story, ['migrated', 'open'], { minutes: 40 });
       expect(story.getStatus().startsAt).toBe('2026-11-03T22:00:00.000Z');
       expect(story.listMentions().at(-1)?.notified).toContain(APPROVER);
       await story.waitHours(22);
@@ -65,8 +65,8 @@ it('finishes the running migration of a canceled batch, and frees the other clus
     await story.waitMinutes(2);
     await story.click('cancel');
     await story.request({ migrations: ['payments'] });
-    await expectState(story, 'migrated', { afterMinutes: 20 });
-    expect(story.getState(batch)).toBe('migrated, not-migrated');
+    await waitAndExpect(story, ['migrated'], { minutes: 20 });
+    expect(story.listStates(batch)).toEqual(['migrated', 'not-migrated']);
   }));
 
 it('accepts an empty source once two requests have together deleted its last hosts', () =>
@@ -76,8 +76,8 @@ it('accepts an empty source once two requests have together deleted its last hos
       story.submit({ migrations: ['billing'] }),
     ]);
     await Promise.all([story.click('approve', first), story.click('approve')]);
-    await expectState(story, 'migrated', { afterMinutes: 9 });
-    expect(story.getState(first)).toBe('migrated');
+    await waitAndExpect(story, ['migrated'], { minutes: 9 });
+    expect(story.listStates(first)).toEqual(['migrated']);
   }));
 
 it.each<[string, Action]>([
@@ -87,7 +87,7 @@ it.each<[string, Action]>([
   runStory({ isPermissive: true }, async (story) => {
     await story.cause({ do: 'fail-task', ocp: 'hz' });
     await story.request();
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     expect(story.listMentions('alert')).toHaveLength(1);
     await story.repair();
     await story.cause(action);
@@ -96,21 +96,17 @@ it.each<[string, Action]>([
   }),
 );
 
-it.each<[string, Variation, string]>([
-  ['precheck', { PreCheck: refuse }, 'blocked, blocked'],
-  [
-    'move-out',
-    { moveOut: () => reject(400, 'OBE19999', `Task ${now()} is running.`)() },
-    'rejected, rejected',
-  ],
+it.each<[string, Variation, 'blocked' | 'rejected']>([
+  ['precheck', { PreCheck: rejectCall }, 'blocked'],
+  ['move-out', { moveOut: () => rejectWith(400, 'OBE19999', `Task ${now()} is running.`)() }, 'rejected'],
 ])('repeats a rejected %s for two hours, with one alert for the batch', (_, variation, state) =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     story.vary(variation);
     await story.request();
-    await expectState(story, state, { afterMinutes: 14 });
+    await waitAndExpect(story, [state, state], { minutes: 14 });
     expect(story.listMentions('alert')).toHaveLength(1);
-    await expectState(story, state, { afterMinutes: 104 });
-    await expectState(story, 'not-migrated, not-migrated', { afterMinutes: 15 });
+    await waitAndExpect(story, [state, state], { minutes: 104 });
+    await waitAndExpect(story, ['not-migrated', 'not-migrated'], { minutes: 15 });
   }),
 );
 
@@ -134,13 +130,13 @@ it('migrates a cluster with at most 60 calls, of which 20 are lists and 2 are pr
 it('gives up at once on a cluster that OCP rejects as its metadata cluster', () =>
   runStory({ clusters: ['ocp_meta'] }, async (story) => {
     await story.request({ hasNoTarget: true });
-    await expectState(story, 'not-migrated');
+    await waitAndExpect(story, ['not-migrated']);
   }));
 
 it('goes on without a click if the approvers were warned about the missing backups', () =>
   runStory({ clusters: ['billing', 'payments'] }, async (story) => {
     await story.request();
-    await expectState(story, 'migrated, migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['migrated', 'migrated'], { minutes: 10 });
     expect(story.listFollowUps()).toEqual(expect.arrayContaining(['backups-off', 'backup-check']));
     expect(story.listMentions('unapproved-result')).toEqual([]);
   }));
@@ -150,12 +146,12 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
     { clusters: ['payments', 'logistics', 'billing'], durations: { takeoverMs: 20 * MINUTE } },
     async (story) => {
       await story.request();
-      await expectState(story, 'migrated, open, open', { afterMinutes: 25 });
+      await waitAndExpect(story, ['migrated', 'open', 'open'], { minutes: 25 });
       await story.useConsole('sh', 'move-out');
       await story.checkFollowUps();
-      await expectState(story, 'migrated, open, open');
+      await waitAndExpect(story, ['migrated', 'open', 'open']);
       expect(await story.isHealthy()).toBe(false);
-      await expectState(story, 'migrated, migrated, open', { afterMinutes: 21 });
+      await waitAndExpect(story, ['migrated', 'migrated', 'open'], { minutes: 21 });
       expect(story.getStatus()).toMatchObject({ phase: 'paused', pause: { reason: 'unapproved-result' } });
       // The second one is the reminder of the pause.
       expect(story.listMentions('unapproved-result')).toHaveLength(2);
@@ -165,7 +161,7 @@ it('finishes the running migration and then pauses, if an earlier cluster turns 
 it('reminds about an unmanaged earlier cluster while a later migration is stalled', () =>
   runStory({ clusters: ['payments', 'loyalty', 'billing'] }, async (story) => {
     await story.request();
-    await expectState(story, 'migrated, backups-failed, open');
+    await waitAndExpect(story, ['migrated', 'backups-failed', 'open']);
     await story.useConsole('sh', 'move-out');
     await story.checkFollowUps();
     await story.waitMinutes(20);

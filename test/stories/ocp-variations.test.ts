@@ -5,16 +5,16 @@ import type { ProblemCode } from '../../src/domain/status/problem.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import {
   type ApiData,
-  delay,
-  object,
-  patch,
+  delayBySeconds,
+  failPrecheck,
+  patchData,
   patchRows,
   type Responder,
-  reject,
+  rejectWith,
   replaceRows,
+  respondIf,
   respondWith,
   type Variation,
-  when,
 } from '../support/stories/ocp-variation.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
 import { MINUTE, sleep } from '../support/system/virtual-time.ts';
@@ -24,15 +24,18 @@ const STRATEGY = 'GET .*backupStrategy';
 const CLUSTER_STRATEGY = 'GET .*clusters/\\d+/backup/config/backupStrategy';
 const PROXIED = [{ migrations: ['payments'], isProxied: true }] as const;
 
-const forbid = reject(403, 'IAM11000', 'No permission.');
-const crash = reject(500, '0', 'Unhandled exception.');
-const rejectProxyro = reject(400, 'OBE11406', 'Wrong proxyro account.');
-const afterMoveOut = (respond: Responder) => when(({ since }) => since('moveOut') > 15, respond);
+const forbid = rejectWith(403, 'IAM11000', 'No permission.');
+const crash = rejectWith(500, '0', 'Unhandled exception.');
+const rejectProxyro = rejectWith(400, 'OBE11406', 'Wrong proxyro account.');
+const afterMoveOut = (respond: Responder) =>
+  respondIf(({ secondsSince }) => secondsSince('moveOut') > 15, respond);
 const rightAfterTakeover = (respond: Responder) =>
-  when(({ since }) => since('takeOver') >= 0 && since('takeOver') < 100, respond);
+  respondIf(({ secondsSince }) => secondsSince('takeOver') >= 0 && secondsSince('takeOver') < 100, respond);
 const supplyProxyro: Responder = ({ body, forward }) => forward({ ...body, proxyroPassword: PASSWORD });
 const patchSubtasks = (changes: ApiData) =>
-  patch(({ subtasks }) => ({ subtasks: subtasks.map((subtask: ApiData) => ({ ...subtask, ...changes })) }));
+  patchData(({ subtasks }) => ({
+    subtasks: subtasks.map((subtask: ApiData) => ({ ...subtask, ...changes })),
+  }));
 const withoutStrategy =
   (respond: Responder): Responder =>
   async (call) =>
@@ -47,7 +50,7 @@ function linger(seconds: number, changes: ApiData = {}): Responder {
     lastSeen = listed;
     return rows;
   });
-  return when(({ since }) => since('moveOut') < seconds, addLastSeen);
+  return respondIf(({ secondsSince }) => secondsSince('moveOut') < seconds, addLastSeen);
 }
 
 function expectMigrated({ getStatus, hz, sh, world }: Trial, strategyCount = 2): void {
@@ -64,27 +67,36 @@ it.each<[string, Conditions]>([
   ['both OCPs are V4.4.1', { ocp: { info: () => ({ buildVersion: '4.4.1-20260209120000' }) } }],
   ['it is the last cluster, and the target is empty', { isTargetEmpty: true, isSourceBare: true }],
   ['it is the last cluster of V4.3.3', { isSourceBare: true, sourceVersion: '4.3.3' }],
-  ['the lists are slow', { ocp: { 'clusters|hosts': delay(4) } }],
+  ['the lists are slow', { ocp: { 'clusters|hosts': delayBySeconds(4) } }],
   [
     'calls are rate-limited',
-    { ocp: { [TASK]: when(({ since }) => since('moveOut') < 5, reject(429, '0', 'Too many.')) } },
+    {
+      ocp: {
+        [TASK]: respondIf(
+          ({ secondsSince }) => secondsSince('moveOut') < 5,
+          rejectWith(429, '0', 'Too many.'),
+        ),
+      },
+    },
   ],
 
-  ['the precheck is slow', { ocp: { PreCheck: delay(8) } }],
+  ['the precheck is slow', { ocp: { PreCheck: delayBySeconds(8) } }],
   ['no proxyro password is needed', { ocp: { 'PreCheck|takeOver': supplyProxyro } }],
   [
     'the precheck notices the source',
     {
       ocp: {
         PreCheck: (call) =>
-          call.since('moveOut') < 0 ? reject(400, 'OBE11051', 'It is in OCP hz.')() : supplyProxyro(call),
+          call.secondsSince('moveOut') < 0
+            ? rejectWith(400, 'OBE11051', 'It is in OCP hz.')()
+            : supplyProxyro(call),
         takeOver: supplyProxyro,
       },
     },
   ],
   [
     'the precheck only warns',
-    { ocp: { PreCheck: patch(() => ({ result: { valid: true, messages: ['Take care.'] } })) } },
+    { ocp: { PreCheck: patchData(() => ({ result: { valid: true, messages: ['Take care.'] } })) } },
   ],
   ['SSH credentials are not listed', { ocp: { credentials: () => '<html>' } }],
 
@@ -97,7 +109,12 @@ it.each<[string, Conditions]>([
     'the hosts are not idle yet',
     {
       sourceVersion: '4.3.3',
-      ocp: { batchDelete: when(({ since }) => since('moveOut') < 60, reject(400, 'CMP07004', 'In use.')) },
+      ocp: {
+        batchDelete: respondIf(
+          ({ secondsSince }) => secondsSince('moveOut') < 60,
+          rejectWith(400, 'CMP07004', 'In use.'),
+        ),
+      },
     },
   ],
   [
@@ -143,11 +160,11 @@ it.each<[string, Conditions]>([
   ['tasks are unreadable', { ocp: { [TASK]: respondWith({ id: 'odd' }) } }],
   [
     'the task loses its cluster',
-    { ocp: { [`hz .*${TASK}`]: afterMoveOut(patch(() => ({ clusterId: null }))) } },
+    { ocp: { [`hz .*${TASK}`]: afterMoveOut(patchData(() => ({ clusterId: null }))) } },
   ],
   [
     'the tasks disappear',
-    { ocp: { 'hz .*instances.*': afterMoveOut(reject(404, 'OBE11001', 'No such cluster.')) } },
+    { ocp: { 'hz .*instances.*': afterMoveOut(rejectWith(404, 'OBE11001', 'No such cluster.')) } },
   ],
   ['the task becomes forbidden', { ocp: { [`hz .*${TASK}`]: afterMoveOut(forbid) } }],
 
@@ -157,7 +174,7 @@ it.each<[string, Conditions]>([
   ],
   [
     'a missing strategy is not found',
-    { ocp: { [STRATEGY]: withoutStrategy(reject(404, 'COM10002', 'No record.')) } },
+    { ocp: { [STRATEGY]: withoutStrategy(rejectWith(404, 'COM10002', 'No record.')) } },
   ],
   ['a missing strategy is an error', { ocp: { [STRATEGY]: withoutStrategy(crash) } }],
   ['the tenants appear late', { ocp: { 'sh .*tenants': rightAfterTakeover(replaceRows(() => [])) } }],
@@ -181,7 +198,10 @@ it('migrates without help if each task takes 15 minutes, during which the record
 });
 
 it.each<[string, Conditions]>([
-  ['it has no thresholds', { ocp: { [CLUSTER_STRATEGY]: patch(() => ({ obBackupThresholdConfig: null })) } }],
+  [
+    'it has no thresholds',
+    { ocp: { [CLUSTER_STRATEGY]: patchData(() => ({ obBackupThresholdConfig: null })) } },
+  ],
   ['the source is V4.2.2', { sourceVersion: '4.2.2' }],
   [
     'it is only a summary',
@@ -198,8 +218,11 @@ it.each<[string, Conditions]>([
 );
 
 it.each<[string, Variation]>([
-  ['IDC', { PreCheck: object('The IDC of zone1 differs.') }],
-  ['allowlist', { PreCheck: reject(500, 'OBE11101', 'Check the password, the allowlist and the network.') }],
+  ['IDC', { PreCheck: failPrecheck('The IDC of zone1 differs.') }],
+  [
+    'allowlist',
+    { PreCheck: rejectWith(500, 'OBE11101', 'Check the password, the allowlist and the network.') },
+  ],
   ['permission', { PreCheck: forbid }],
   ['exception', { PreCheck: crash }],
   ['host type', { hostTypes: replaceRows(() => []) }],
@@ -215,7 +238,7 @@ it.each<[string, Variation]>([
 it.each(['The config URL points to a different OCP.', 'Uninstall the agent on 10.20.1.11 first.'])(
   'quotes the objection "%s", and leads to a move-out without a target',
   (objection) =>
-    runTrial({ ocp: { PreCheck: object(objection) } }, async (trial) => {
+    runTrial({ ocp: { PreCheck: failPrecheck(objection) } }, async (trial) => {
       const form = await trial.openForm();
       expect(await trial.complete(form)).toMatch(new RegExp(`${objection}.*None.*Target OCP`, 's'));
       await form.select(FIELDS.target, NO_TARGET);
@@ -229,11 +252,11 @@ it.each<[string, Variation, ProblemCode, ActionKind]>([
   ['a forbidden move-out', { moveOut: forbid }, 'rejected', 'retry-blocked'],
   [
     'a wrong SSH setup',
-    { takeOver: reject(400, 'CMP07026', 'Cannot add the host.') },
+    { takeOver: rejectWith(400, 'CMP07026', 'Cannot add the host.') },
     'credentials-rejected',
     'retry',
   ],
-  ['an old agent', { takeOver: reject(400, 'CMP07012', 'Uninstall the agent.') }, 'rejected', 'retry'],
+  ['an old agent', { takeOver: rejectWith(400, 'CMP07012', 'Uninstall the agent.') }, 'rejected', 'retry'],
   [
     'hosts that stay DELETING',
     { 'hz .*hosts': linger(Infinity, { status: 'DELETING', services: [] }) },
@@ -269,13 +292,16 @@ it.each<[string, Variation, ProblemCode]>([
 );
 
 it('says that the login was rejected after a change of password, and resumes once it works', () =>
-  runTrial({ ocp: { 'hz .*': afterMoveOut(reject(401, 'IAM10001', 'Wrong password.')) } }, async (trial) => {
-    await trial.migrate();
-    expect(trial.readCard()).toContain('OCP_HZ_PASSWORD');
-    trial.variation.end();
-    await sleep(8 * MINUTE);
-    expectMigrated(trial);
-  }));
+  runTrial(
+    { ocp: { 'hz .*': afterMoveOut(rejectWith(401, 'IAM10001', 'Wrong password.')) } },
+    async (trial) => {
+      await trial.migrate();
+      expect(trial.readCard()).toContain('OCP_HZ_PASSWORD');
+      trial.variation.end();
+      await sleep(8 * MINUTE);
+      expectMigrated(trial);
+    },
+  ));
 
 describe.each([true, false])(
   'after a rolled-back takeover whose hosts still name the cluster (empty target: %s)',
@@ -283,8 +309,8 @@ describe.each([true, false])(
     function runAfterFailure(script: (trial: Trial) => Promise<void>) {
       const services = [{ type: 'OB_CLUSTER', name: 'payments:1001' }];
       const host = { id: 77, name: 'payments-a1', innerIpAddress: '10.20.1.11', status: 'ONLINE', services };
-      const addHost = when(
-        ({ since }) => since('takeOver') > 0,
+      const addHost = respondIf(
+        ({ secondsSince }) => secondsSince('takeOver') > 0,
         replaceRows((rows) => [...rows, host]),
       );
       return runTrial({ isTargetEmpty, ocp: { 'sh .*hosts': addHost } }, async (trial) => {
@@ -330,8 +356,8 @@ describe.each([true, false])(
 
 it('returns a cluster without a target that gives no clear answer, if an operator overrides that', () => {
   const record = { id: 5, name: 'payments', obClusterId: 1001, type: 'PRIMARY', status: 'ODD' };
-  const addRecord = when(
-    ({ since }) => since('moveOut') > 0,
+  const addRecord = respondIf(
+    ({ secondsSince }) => secondsSince('moveOut') > 0,
     replaceRows((rows) => [...rows, record]),
   );
   return runTrial({ ocp: { 'sh .*ob/clusters': addRecord } }, async ({ migrate, decide }) => {
@@ -341,7 +367,7 @@ it('returns a cluster without a target that gives no clear answer, if an operato
 });
 
 it('recommends Retry if the target rejects the cluster and an old record blocks its return', () => {
-  const ocp = { 'sh .*takeOver': crash, 'hz .*PreCheck': reject(400, 'OBE11034', 'It already exists.') };
+  const ocp = { 'sh .*takeOver': crash, 'hz .*PreCheck': rejectWith(400, 'OBE11034', 'It already exists.') };
   return runTrial({ requests: PROXIED, ocp }, async ({ migrate, decide, variation }) => {
     await migrate();
     expect(await decide('roll-back')).toMatchObject({

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
-import { breakOcp, expectState, ONE_OF_EACH, runStory, UNTIL_REPAIRED } from '../support/stories/story.ts';
+import { breakOcp, ONE_OF_EACH, runStory, UNTIL_REPAIRED, waitAndExpect } from '../support/stories/story.ts';
 import { now, SECOND, sleep } from '../support/system/virtual-time.ts';
 import type { Action, Milestone } from '../support/world/scenario.ts';
 
@@ -19,9 +19,9 @@ describe.each([
       await story.request();
       await story.waitMinutes(1);
       await story.repair();
-      await expectState(story, 'outcome-unknown', { afterMinutes: 15 });
+      await waitAndExpect(story, ['outcome-unknown'], { minutes: 15 });
       await story.click('resend');
-      await expectState(story, 'migrated');
+      await waitAndExpect(story, ['migrated']);
     }),
   );
 });
@@ -54,7 +54,7 @@ it.each<[string, Milestone, Action, ProblemCode]>([
     expect(story.listMentions('alert')).not.toEqual([]);
     expect(story.listOperations()).not.toContain('sh takeOver');
     await story.repair();
-    await expectState(story, 'migrated', { afterMinutes: 15 });
+    await waitAndExpect(story, ['migrated'], { minutes: 15 });
     expect([story.listOperations(), story.getStatus().problems]).toEqual([ONE_OF_EACH, []]);
   }),
 );
@@ -78,7 +78,7 @@ it('calls no OCP without the lease, and continues once it has the lease again', 
     await story.waitMinutes(3);
     expect(story.world.network.listCalls(since)).toEqual([]);
     isLeaseHeld.mockRestore();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }));
 
 it.each<[string, Action]>([
@@ -92,7 +92,7 @@ it.each<[string, Action]>([
     await story.waitMinutes(30);
     expect([story.getStatus().pause?.reason, story.listOperations()]).toEqual(['downtime', []]);
     await story.click('resume');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }),
 );
 
@@ -100,5 +100,5 @@ it('takes an unmanaged cluster over after downtime, and starts no other', () =>
   runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
     story.on('moved-out', { do: 'restart', seconds: 3_600 });
     await story.request();
-    await expectState(story, 'migrated, open', { afterMinutes: 75 });
+    await waitAndExpect(story, ['migrated', 'open'], { minutes: 75 });
   }));

@@ -1,7 +1,7 @@
 /** Who can pause a request, and for how long a pause pages. */
 
 import { expect, it } from 'vitest';
-import { expectState, runStory, type StoryDriver } from '../support/stories/story.ts';
+import { runStory, type StoryDriver, waitAndExpect } from '../support/stories/story.ts';
 
 /** Lets a weekend pass, in which the request must stay paused without mentioning or paging anyone. */
 async function expectQuietWeekend(story: StoryDriver): Promise<void> {
@@ -16,7 +16,7 @@ async function expectQuietWeekend(story: StoryDriver): Promise<void> {
 it('stays paused, and stops paging, once an unapproved result is fixed', () =>
   runStory({ clusters: ['coupons', 'logistics'] }, async (story) => {
     await story.request({ hasCanary: true });
-    await expectState(story, 'migrated, open');
+    await waitAndExpect(story, ['migrated', 'open']);
     await story.useConsole('sh', 'move-out');
     await story.checkFollowUps();
     await story.waitMinutes(10);
@@ -33,14 +33,14 @@ it('pauses an off-peak batch between two nights, and continues in the night afte
     { clusters: ['coupons', 'logistics'], calendar: 'off-peak-ends', durations: { takeoverMs: 120_000 } },
     async (story) => {
       await story.request();
-      await expectState(story, 'migrated, open', { afterMinutes: 10 });
+      await waitAndExpect(story, ['migrated', 'open'], { minutes: 10 });
       await story.click('pause');
       await expectQuietWeekend(story);
 
       await story.click('resume');
-      await expectState(story, 'migrated, open');
+      await waitAndExpect(story, ['migrated', 'open']);
       await story.waitHours(11);
-      expect(story.getState()).toBe('migrated, migrated');
+      expect(story.listStates()).toEqual(['migrated', 'migrated']);
     },
   ));
 

@@ -1,14 +1,14 @@
 /** An OBProxy that a user must move out before its clusters. */
 
 import { describe, expect, it } from 'vitest';
+import { rejectCall } from '../support/stories/ocp-variation.ts';
 import {
   breakOcp,
-  expectState,
   ONE_OF_EACH,
-  refuse,
   runStory,
   type StoryDriver,
   type StorySetup,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 import { MINUTE } from '../support/system/virtual-time.ts';
 import { getEndpoint, listAddresses } from '../support/world/inventory.ts';
@@ -49,10 +49,10 @@ async function requestAndWait(story: StoryDriver, form?: Partial<RequestSetup>):
 
 /** Moves the OBProxy out when asked, and has the target reject the first takeover. */
 async function stallWhileOut(story: StoryDriver): Promise<void> {
-  story.vary({ 'sh .*takeOver': refuse });
+  story.vary({ 'sh .*takeOver': rejectCall });
   await requestAndWait(story);
   await story.hz.moveProxiesOut([PROXY]);
-  await expectState(story, 'rejected, open');
+  await waitAndExpect(story, ['rejected', 'open']);
   await story.repair();
 }
 
@@ -77,7 +77,7 @@ it.each<{ version: string; setup: StorySetup }>([
     await story.waitMinutes(1);
     expect(story.listOperations()).toContain('hz moveOut');
 
-    await expectState(story, 'migrated, migrated');
+    await waitAndExpect(story, ['migrated', 'migrated']);
     const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
     expect(addresses).not.toContain(getEndpoint(COUPONS).address);
     expect(listRetainedClusters(story)).toEqual([]);
@@ -107,7 +107,7 @@ describe('the request for the move-out', () => {
       await story.submit();
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.click('approve');
-      await expectState(story, 'blocked, blocked', { afterMinutes: 15 });
+      await waitAndExpect(story, ['blocked', 'blocked'], { minutes: 15 });
       await story.restart();
       await story.waitMinutes(15);
       expect(story.getRequest().requestedProxies).toEqual([]);
@@ -123,7 +123,7 @@ describe('the request for the move-out', () => {
       await story.cause({ do: 'change', change: 'password', cluster: COUPONS });
       await story.click('approve');
 
-      await expectState(story, 'not-migrated, migrated, not-migrated', { afterMinutes: 130 });
+      await waitAndExpect(story, ['not-migrated', 'migrated', 'not-migrated'], { minutes: 130 });
       expect(story.getRequest().requestedProxies).toEqual([]);
       expectOneFailedPrecheck(story, COUPONS);
     }));
@@ -133,12 +133,12 @@ describe('the request for the move-out', () => {
       await story.submit();
       await story.cause(breakOcp('hz', 'busy'));
       await story.click('approve');
-      await expectState(story, 'blocked, blocked');
+      await waitAndExpect(story, ['blocked', 'blocked']);
 
       await story.repair();
       await story.waitMinutes(10);
       await expectWait(story);
-      expect(story.getState()).toBe('open, open');
+      expect(story.listStates()).toEqual(['open', 'open']);
     }));
 
   it('does not come after a pause during the checks', () =>
@@ -156,12 +156,12 @@ describe('the request for the move-out', () => {
       await requestAndWait(story);
 
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'migrated, open, migrated');
+      await waitAndExpect(story, ['migrated', 'open', 'migrated']);
       await expectWait(story, 'second');
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out', 'obproxy-requested']);
 
       await story.hz.moveProxiesOut(['second']);
-      await expectState(story, 'migrated, migrated, migrated');
+      await waitAndExpect(story, ['migrated', 'migrated', 'migrated']);
     }));
 
   it('does not name a second group while the first is blocked with its OBProxy out', () =>
@@ -170,12 +170,12 @@ describe('the request for the move-out', () => {
       await requestAndWait(story);
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'migrated, blocked, blocked');
+      await waitAndExpect(story, ['migrated', 'blocked', 'blocked']);
       expect(story.getRequest().requestedProxies).toEqual([PROXY]);
       expect(isProxyPaging(story)).toBe(true);
 
       await story.click('retry-blocked');
-      await expectState(story, 'migrated, open, migrated');
+      await waitAndExpect(story, ['migrated', 'open', 'migrated']);
       await expectWait(story, 'second');
     }));
 });
@@ -206,7 +206,7 @@ describe('the wait for the move-out', () => {
         expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
 
         await story.repair();
-        await expectState(story, 'migrated, migrated');
+        await waitAndExpect(story, ['migrated', 'migrated']);
       }),
   );
 
@@ -218,14 +218,14 @@ describe('the wait for the move-out', () => {
       expect(story.getStatus().proxyWait).toBeUndefined();
 
       await story.repair();
-      await expectState(story, 'open, open');
+      await waitAndExpect(story, ['open', 'open']);
       await expectWait(story);
     }));
 
   it('ends only its group at the deadline, and leaves a follow-up for a user to confirm', () =>
     runWithProxy(THREE_CLUSTERS, async (story) => {
       await requestAndWait(story);
-      await expectState(story, 'not-migrated, migrated, not-migrated', { afterMinutes: 125 });
+      await waitAndExpect(story, ['not-migrated', 'migrated', 'not-migrated'], { minutes: 125 });
       const { clusters, proxyWait } = story.getStatus();
       expect(clusters.map(({ reason }) => reason?.cause?.code)).toEqual([
         'proxy-not-moved',
@@ -245,7 +245,7 @@ describe('the wait for the move-out', () => {
       await story.waitMinutes(117);
       await story.hz.moveProxiesOut([PROXY]);
       await story.restart(4 * MINUTE);
-      await expectState(story, 'migrated, migrated');
+      await waitAndExpect(story, ['migrated', 'migrated']);
     }));
 
   it('ends with the off-peak hours, and begins again the next night', () =>
@@ -295,14 +295,14 @@ describe('while the OBProxy is out', () => {
       expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
 
       await story.click('retry');
-      await expectState(story, 'migrated, migrated');
+      await waitAndExpect(story, ['migrated', 'migrated']);
     }));
 
   it('a rollback keeps the follow-up until the source has it again', () =>
     runWithProxy({}, async (story) => {
       await stallWhileOut(story);
       await story.click('roll-back');
-      await expectState(story, 'rolled-back, open');
+      await waitAndExpect(story, ['rolled-back', 'open']);
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
 
       await takeOverProxy(story, 'hz');
@@ -316,7 +316,7 @@ describe('while the OBProxy is out', () => {
     runWithProxy({}, async (story) => {
       await requestAndWait(story, { hasCanary: true });
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'migrated, open');
+      await waitAndExpect(story, ['migrated', 'open']);
       expect(isProxyPaging(story)).toBe(false);
 
       await story.click('cancel');
@@ -332,7 +332,7 @@ describe('while the OBProxy is out', () => {
       story.on('moved-out', { do: 'restart', seconds: 60 });
       await story.hz.moveProxiesOut([PROXY]);
 
-      await expectState(story, 'migrated, migrated', { afterMinutes: 6 });
+      await waitAndExpect(story, ['migrated', 'migrated'], { minutes: 6 });
       expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH]);
       expect(listProxyFollowUps(story)).toEqual(['obproxy-unmanaged']);
     }));
@@ -341,11 +341,11 @@ describe('while the OBProxy is out', () => {
     runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
       const first = await requestAndWait(story, { migrations: ['coupons'] });
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'migrated');
+      await waitAndExpect(story, ['migrated']);
       expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
 
       await story.request({ migrations: ['logistics'] });
-      await expectState(story, 'migrated');
+      await waitAndExpect(story, ['migrated']);
       expect(story.getStatus(first).proxies).toMatchObject([{ clustersInSource: [] }]);
       expect(await story.fetchVerdict()).toBe('no');
 
@@ -357,7 +357,7 @@ describe('while the OBProxy is out', () => {
     runWithProxy({}, async (story) => {
       await requestAndWait(story);
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'migrated, migrated');
+      await waitAndExpect(story, ['migrated', 'migrated']);
       await story.cause({ do: 'remove-ocp', ocp: 'hz' });
       await story.waitMinutes(2);
       expect(isProxyPaging(story)).toBe(true);
@@ -370,7 +370,7 @@ describe('while the OBProxy is out', () => {
     runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
       await requestAndWait(story, { hasNoTarget: true });
       await story.hz.moveProxiesOut([PROXY]);
-      await expectState(story, 'moved-out, moved-out');
+      await waitAndExpect(story, ['moved-out', 'moved-out']);
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
       expect(await story.isHealthy()).toBe(true);
 

@@ -1,14 +1,19 @@
 /** Failed tasks, rollbacks, hosts that stay, and what people do in the consoles meanwhile. */
 
 import { expect, it } from 'vitest';
-import { object, patchRows, type Variation, when } from '../support/stories/ocp-variation.ts';
+import {
+  failPrecheck,
+  patchRows,
+  rejectCall,
+  respondIf,
+  type Variation,
+} from '../support/stories/ocp-variation.ts';
 import {
   breakOcp,
-  expectState,
   ONE_OF_EACH,
-  refuse,
   runStory,
   stallOnRejectedTakeover,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 
 it.each([
@@ -22,7 +27,7 @@ it.each([
     runStory({}, async (story) => {
       await story.cause({ do: 'fail-task', ocp });
       await story.request();
-      await expectState(story, 'task-failed');
+      await waitAndExpect(story, ['task-failed']);
       const fetchReport = () => story.getEngine().fetchTaskReport(story.getRequest());
       const report = await fetchReport();
       expect(report).toMatchObject({ ocp, task: { state: 'failed' } });
@@ -30,27 +35,27 @@ it.each([
       expect(await fetchReport()).toEqual({ ...report, error: expect.any(Error) });
       await story.repair();
       await story.click(button);
-      await expectState(story, outcome);
+      await waitAndExpect(story, [outcome]);
       expect(story.listOperations()).toEqual(operations);
     }),
 );
 
 it('returns a standby whose primary cannot move out, although the request has no target', () =>
   runStory({ clusters: ['orders'] }, async (story) => {
-    story.vary({ moveOut: when(({ since }) => since('moveOut') > 0, refuse) });
+    story.vary({ moveOut: respondIf(({ secondsSince }) => secondsSince('moveOut') > 0, rejectCall) });
     await story.request({ hasNoTarget: true });
-    await expectState(story, 'rejected');
+    await waitAndExpect(story, ['rejected']);
     await story.click('roll-back');
-    await expectState(story, 'rolled-back');
+    await waitAndExpect(story, ['rolled-back']);
   }));
 
 it('aborts a takeover that OCP cannot roll back, and returns the cluster', () =>
   runStory({ clusters: ['logistics'] }, async (story) => {
     await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
     await story.request();
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     await story.click('roll-back');
-    await expectState(story, 'rolled-back');
+    await waitAndExpect(story, ['rolled-back']);
     expect(story.listOperations()).toEqual([...ONE_OF_EACH, 'sh abort', 'hz takeOver']);
   }));
 
@@ -58,18 +63,18 @@ it('returns a primary with its standby, and pauses the rest of the batch', () =>
   runStory({ clusters: ['orders', 'payments'] }, async (story) => {
     await stallOnRejectedTakeover(story);
     await story.click('roll-back');
-    await expectState(story, 'rolled-back, open', { afterMinutes: 10 });
+    await waitAndExpect(story, ['rolled-back', 'open'], { minutes: 10 });
     expect(story.listOperations()).toEqual(['hz moveOut', 'hz moveOut', 'hz takeOver', 'hz takeOver']);
   }));
 
 it('rolls forward if the source rejects the cluster too', () =>
   runStory({}, async (story) => {
     await stallOnRejectedTakeover(story);
-    story.vary({ 'hz .*takeOver': refuse });
+    story.vary({ 'hz .*takeOver': rejectCall });
     await story.click('roll-back');
-    await expectState(story, 'rejected');
+    await waitAndExpect(story, ['rejected']);
     await story.click('roll-forward');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }));
 
 it.each([
@@ -81,7 +86,7 @@ it.each([
     await stallOnRejectedTakeover(story);
     await story.useConsole(ocp, 'takeover');
     expect(await story.attempt('retry')).toBeDefined();
-    await expectState(story, state);
+    await waitAndExpect(story, [state]);
     expect(story.listOperations()).toEqual(['hz moveOut']);
   }),
 );
@@ -91,10 +96,10 @@ it('alerts about a move-out in the console before the start, and deletes the hos
     await story.request({ startsInMinutes: 600 });
     await story.waitMinutes(2);
     await story.useConsole('hz', 'move-out');
-    await expectState(story, 'moved-externally');
+    await waitAndExpect(story, ['moved-externally']);
     expect(story.listMentions('alert')).not.toEqual([]);
     await story.click('retry');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listOperations()).toEqual(['hz batchDelete', 'sh takeOver']);
     expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
   }));
@@ -107,12 +112,12 @@ it.each<[string, Variation, string[]]>([
   ],
   [
     'the precheck objects only to the source',
-    { PreCheck: object('The cluster is managed by another OCP.') },
+    { PreCheck: failPrecheck('The cluster is managed by another OCP.') },
     ['hz moveOut'],
   ],
   [
     'the precheck objects to the source and more',
-    { PreCheck: object('The cluster is managed by another OCP. A disk is full.') },
+    { PreCheck: failPrecheck('The cluster is managed by another OCP. A disk is full.') },
     [],
   ],
 ])('stops in time if %s', (_, variation, operations) =>
@@ -136,7 +141,7 @@ it.each([
     await story.waitMinutes(20);
     expect(story.getStatus()).toMatchObject({ phase: 'needs-attention', severity: 'critical' });
     await story.repair();
-    await expectState(story, 'migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['migrated'], { minutes: 10 });
     expect(story.listOperations()).toEqual(['hz moveOut', 'hz batchDelete', 'sh takeOver']);
     expect(JSON.stringify(story.hz.state().hosts)).not.toContain('payments');
   }),
@@ -153,6 +158,6 @@ it('moves the right cluster after a reinstalled source has given its ID to anoth
       })),
     }));
     await story.click('approve');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.sh.state().clusters).toMatchObject([{ name: 'payments' }]);
   }));

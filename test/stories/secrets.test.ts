@@ -1,8 +1,8 @@
 /** When passwords are used, replaced and deleted. Every story checks that none of them leaks. */
 
 import { expect, it, vi } from 'vitest';
-import { reject, respondWith } from '../support/stories/ocp-variation.ts';
-import { expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { rejectWith, respondWith } from '../support/stories/ocp-variation.ts';
+import { runStory, stallOnRejectedTakeover, waitAndExpect } from '../support/stories/story.ts';
 import { PASSWORDS } from '../support/world/changes.ts';
 
 it.each([
@@ -10,7 +10,7 @@ it.each([
   ['a password that the takeover rejects', 400, 'OBE11406', 'hosts,root@sys,strategies'],
 ])('deletes %s, orphans at startup, and the rest at the end', (_, status, code, remaining) =>
   runStory({}, async (story) => {
-    await stallOnRejectedTakeover(story, reject(status, code, 'Check the password.'));
+    await stallOnRejectedTakeover(story, rejectWith(status, code, 'Check the password.'));
     const { put, listIds } = story.getContext().secretStore;
     await put('MO-ORPHAN', '{}');
     await story.restart();
@@ -20,7 +20,7 @@ it.each([
         .join(),
     ).toBe(remaining);
     await story.click('retry');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(await listIds()).toEqual([]);
   }),
 );
@@ -29,11 +29,11 @@ it('stops logging in with an outdated password, and starts once an operator ente
   runStory({}, async (story) => {
     story.on('approved', { do: 'change', change: 'password' });
     await story.request();
-    await expectState(story, 'blocked', { afterMinutes: 60 });
+    await waitAndExpect(story, ['blocked'], { minutes: 60 });
     // Each of the three hosts may be tried once. More logins could lock the account.
     expect(story.world.journal.list('write').length).toBeLessThanOrEqual(3);
     await story.click('retry-blocked');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
   }));
 
 it('neither starts nor overwrites secrets that it cannot decrypt', () =>
@@ -60,7 +60,7 @@ it.each([
     await story.cause({ do: failure, ocp: 'sh' });
     await story.submit();
     await story.attempt('approve', { secrets: { 'proxyro@sys': { 'logistics:1005': 'of-proxyro' } } });
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     expect(JSON.stringify(story.getStatus().problems).includes('/home')).toBe(isQuoted);
     if (isQuoted) expect(JSON.stringify(story.getStatus())).not.toContain('of-proxyro');
   }),

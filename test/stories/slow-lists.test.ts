@@ -2,22 +2,22 @@
 import { expect, it } from 'vitest';
 import { createOcpChecks } from '../../src/app/ocp-checks.ts';
 import { groupResults, runChecks } from '../../src/lib/diagnostics.ts';
-import { delay } from '../support/stories/ocp-variation.ts';
+import { delayBySeconds } from '../support/stories/ocp-variation.ts';
 import {
   breakOcp,
-  expectState,
   runAfterMigration,
   runStory,
   stallOnRejectedTakeover,
+  waitAndExpect,
 } from '../support/stories/story.ts';
 
-const SLOW_TARGET = { 'sh GET .*/ob/clusters': delay(12) };
+const SLOW_TARGET = { 'sh GET .*/ob/clusters': delayBySeconds(12) };
 
 it('checks a migrated cluster in a slow target', () =>
   runStory({}, async (story) => {
     story.vary(SLOW_TARGET);
     await story.request();
-    await expectState(story, 'migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['migrated'], { minutes: 10 });
 
     expect(Object.values(story.getRequest().checks)).toMatchObject([{ ocps: ['sh'] }]);
     expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
@@ -30,7 +30,7 @@ it('rolls back without waiving a slow target', () =>
 
     await story.click('roll-back');
     expect(story.world.journal.list('click').at(-1)).toMatchObject({ waivedOcps: [] });
-    await expectState(story, 'rolled-back', { afterMinutes: 10 });
+    await waitAndExpect(story, ['rolled-back'], { minutes: 10 });
   }));
 
 it('finds a migrated cluster in a slow target when it assesses the source', () =>

@@ -1,7 +1,12 @@
 /** What reaches Slack when it rejects content, or Moveout restarts. */
 
 import { expect, it } from 'vitest';
-import { expectState, runStory, stallOnRejectedTakeover, UNTIL_REPAIRED } from '../support/stories/story.ts';
+import {
+  runStory,
+  stallOnRejectedTakeover,
+  UNTIL_REPAIRED,
+  waitAndExpect,
+} from '../support/stories/story.ts';
 import { APPROVER, REQUESTER, toResponse } from '../support/world/slack.ts';
 
 it('posts nothing again after a restart, and only one reminder while the disk is full', () =>
@@ -28,7 +33,7 @@ it('finishes the thread in the channel although Slack rejects all blocks', () =>
       String(body).includes(`blocks=${encodeURIComponent('[{')}`)
         ? toResponse(200, { ok: false, error: 'msg_too_long' })
         : call(method, body);
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listMentions().at(-1)).toMatchObject({ place: 'thread', notified: [REQUESTER, APPROVER] });
   }));
 
@@ -41,7 +46,7 @@ it('keeps the card current during a slow subtask, alerts once, and gives the all
     expect(story.listMentions('alert')).toEqual([]);
     await story.waitMinutes(3);
     expect(story.world.slack.findCard(id)?.blocks).not.toBe(blocks);
-    await expectState(story, 'migrated', { afterMinutes: 10 });
+    await waitAndExpect(story, ['migrated'], { minutes: 10 });
     expect(story.listMentions('alert')).toMatchObject([{ topic: { code: 'slow-subtask' } }]);
     expect(story.listMentions('all-clear')).toHaveLength(1);
   }));

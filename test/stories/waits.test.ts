@@ -1,16 +1,16 @@
 /** Every wait for an OCP ends or alerts in time, even across a restart. */
 
 import { expect, it } from 'vitest';
-import { breakOcp, expectState, runStory, stallOnRejectedTakeover } from '../support/stories/story.ts';
+import { breakOcp, runStory, stallOnRejectedTakeover, waitAndExpect } from '../support/stories/story.ts';
 import { MINUTE } from '../support/system/virtual-time.ts';
 
 it('offers the rollback within five minutes of a hanging precheck, and starts it at once', () =>
   runStory({}, async (story) => {
     story.on('moved-out', breakOcp('sh', 'timeout', 'precheck'));
     await story.request();
-    await expectState(story, 'unreachable', { afterMinutes: 5 });
+    await waitAndExpect(story, ['unreachable'], { minutes: 5 });
     await story.click('roll-back');
-    await expectState(story, 'rolled-back', { afterMinutes: 1 });
+    await waitAndExpect(story, ['rolled-back'], { minutes: 1 });
   }));
 
 it('counts a wait from the start of the first call that hangs', () =>
@@ -18,7 +18,7 @@ it('counts a wait from the start of the first call that hangs', () =>
     await story.submit();
     await story.cause(breakOcp('sh', 'timeout', 'precheck'));
     await story.click('approve');
-    await expectState(story, 'unreachable', { afterMinutes: 10 });
+    await waitAndExpect(story, ['unreachable'], { minutes: 10 });
   }));
 
 it('reports a slow takeover in the console, instead of recommending a button', () =>
@@ -31,14 +31,14 @@ it('reports a slow takeover in the console, instead of recommending a button', (
       problems: [{ code: 'console-task', task: { ocp: 'sh' } }],
       recommendedAction: undefined,
     });
-    await expectState(story, 'migrated', { afterMinutes: 15 });
+    await waitAndExpect(story, ['migrated'], { minutes: 15 });
   }));
 
 it('counts downtime during a move-out as time without an OCP', () =>
   runStory({}, async (story) => {
     story.on('move-out-accepted', { do: 'restart', seconds: 600 });
     await story.request();
-    await expectState(story, 'migrated', { afterMinutes: 14 });
+    await waitAndExpect(story, ['migrated'], { minutes: 14 });
     const { moveOutSentAt = '', managedAgainAt = '' } = story.getStatus().clusters[0] ?? {};
     expect(Math.ceil((Date.parse(managedAgainAt) - Date.parse(moveOutSentAt)) / MINUTE)).toBe(11);
   }));

@@ -21,12 +21,12 @@ it.each([
         await story.request({ hasNoTarget: outcome === 'moved-out' });
         await story.cause({ do: 'crash', crashPoint });
         story.on('ended', { do: 'crash', crashPoint: 0 });
-        for (let round = 0; round < 10 && story.getState() !== outcome; round += 1) {
+        for (let round = 0; round < 10 && story.listStates()[0] !== outcome; round += 1) {
           await story.waitMinutes(10);
-          if (story.getState() === 'outcome-unknown') await story.click('resend');
-          if (story.getState() === 'backups-failed') await story.click('retry-backups');
+          if (story.listStates()[0] === 'outcome-unknown') await story.click('resend');
+          if (story.listStates()[0] === 'backups-failed') await story.click('retry-backups');
         }
-        expect([story.getState(), story.listOperations()], `crash point ${crashPoint}`).toEqual([
+        expect([story.listStates()[0], story.listOperations()], `crash point ${crashPoint}`).toEqual([
           outcome,
           operations,
         ]);

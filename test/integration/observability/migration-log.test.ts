@@ -1,6 +1,6 @@
 /** What the log says about a migration. */
 import { expect, it, vi } from 'vitest';
-import { breakOcp, expectState, runStory } from '../../support/stories/story.ts';
+import { breakOcp, runStory, waitAndExpect } from '../../support/stories/story.ts';
 
 it('shows the observation behind each transition, without a warning or a secret', () =>
   runStory({}, async (story) => {
@@ -9,7 +9,7 @@ it('shows the observation behind each transition, without a warning or a secret'
     const { log } = story.getContext();
     const [debug, warn] = [vi.spyOn(log, 'debug'), vi.spyOn(log, 'warn')];
     await story.request();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(debug).toHaveBeenCalledWith(
       'observed',
       expect.objectContaining({
@@ -27,7 +27,7 @@ it('warns once about each outage, even if it ends before the migration stalls', 
     story.on('approved', { ...breakOcp('hz', 'gateway'), seconds: 20 });
     story.on('moved-out', { ...breakOcp('sh', 'gateway', 'precheck'), seconds: 20 });
     await story.request();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     expect(story.listLogged('migration delayed')).toMatchObject([{ ocp: 'hz' }, { ocp: 'sh' }]);
   }));
 
@@ -35,8 +35,8 @@ it('warns once about a failed task, and again if its retry fails', () =>
   runStory({}, async (story) => {
     await story.cause({ do: 'fail-task', ocp: 'hz' });
     const warning = { request: await story.request(), clusters: 'payments:1001', reason: 'task-failed' };
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     await story.click('retry');
-    await expectState(story, 'task-failed');
+    await waitAndExpect(story, ['task-failed']);
     expect(story.listLogged('migration stalled')).toMatchObject([warning, warning]);
   }));

@@ -9,7 +9,7 @@ export type ApiData = Record<string, any>;
 interface Call {
   readonly body: ApiData;
   /** The seconds since an OCP first accepted this operation; negative until then. */
-  since(operation: 'moveOut' | 'takeOver'): number;
+  secondsSince(operation: 'moveOut' | 'takeOver'): number;
   /** Returns the simulator's response, optionally to another body. */
   forward(body?: ApiData): Promise<ApiData>;
 }
@@ -22,24 +22,27 @@ export type Variation = Readonly<Record<string, Responder>>;
 
 export const respondWith = (data?: unknown) => () => ({ successful: true, status: 200, data });
 
-export const reject = (status: number, code: string, message: string) => () => ({
+export const rejectWith = (status: number, code: string, message: string) => () => ({
   successful: false,
   status,
   error: { code, message },
 });
 
-export const delay =
+/** A rejection whose cause Moveout does not recognize. */
+export const rejectCall = rejectWith(400, 'OBE19999', 'Not today.');
+
+export const delayBySeconds =
   (seconds: number): Responder =>
   ({ forward }) =>
     sleep(seconds * SECOND).then(() => forward());
 
-export const when =
+export const respondIf =
   (condition: (call: Call) => boolean, respond: Responder): Responder =>
   (call) =>
     condition(call) ? respond(call) : undefined;
 
 /** Overwrites fields in the data of a successful response. */
-export const patch =
+export const patchData =
   (getChanges: (data: ApiData) => ApiData | false): Responder =>
   async ({ forward }) => {
     const response = await forward();
@@ -49,7 +52,7 @@ export const patch =
   };
 
 /** OCP's acceptance of a strategy. Its samples have a task for that of a cluster. */
-export const accepting = (...taskIdList: number[]) => ({
+export const buildAcceptance = (...taskIdList: number[]) => ({
   backupObjectOpsResultList: [{ beSuccessful: true, taskIdList }],
 });
 
@@ -63,10 +66,11 @@ export const showTask = (id: number, status: string): Variation => ({
 });
 
 /** Makes a precheck fail with this objection. */
-export const object = (message: string) => patch(() => ({ result: { valid: false, messages: [message] } }));
+export const failPrecheck = (message: string) =>
+  patchData(() => ({ result: { valid: false, messages: [message] } }));
 
 export const replaceRows = (replace: (rows: ApiData[]) => ApiData[]) =>
-  patch((data) => {
+  patchData((data) => {
     const contents = replace(data.contents);
     return { contents, page: { ...data.page, totalElements: contents.length } };
   });
@@ -79,7 +83,7 @@ export function applyVariation({ network }: World, variation: Variation) {
   const { send } = network;
   const acceptedAt = new Map<string | undefined, number>();
   const unused = new Set(Object.keys(variation));
-  const since = (operation: string) => (now() - (acceptedAt.get(operation) ?? Infinity)) / SECOND;
+  const secondsSince = (operation: string) => (now() - (acceptedAt.get(operation) ?? Infinity)) / SECOND;
 
   network.send = async (ocp, request: OcpHttpRequest, timeoutMs) => {
     const { method, path } = request;
@@ -94,7 +98,7 @@ export function applyVariation({ network }: World, variation: Variation) {
       [];
     const response = await respond?.({
       body: request.body ?? {},
-      since,
+      secondsSince,
       forward: async (body) => JSON.parse(String((await forward(body)).body)),
     });
     if (response === undefined) return forward();

@@ -3,7 +3,7 @@
 import { assert, expect } from 'vitest';
 import { assertNoStalledRequests } from '../../../src/app/health-checks.ts';
 import { type ActionInput, createVersionToken } from '../../../src/domain/actions/decision.ts';
-import type { ActionKind } from '../../../src/domain/events/events.ts';
+import type { ActionKind, MigrationOutcome, StallReason } from '../../../src/domain/events/events.ts';
 import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
@@ -25,7 +25,7 @@ import type {
 import { APPROVER, REQUESTER } from '../world/slack.ts';
 import { formatTrace } from '../world/trace.ts';
 import { createWorld, type World } from '../world/world.ts';
-import { applyVariation, reject, type Variation } from './ocp-variation.ts';
+import { applyVariation, rejectCall, type Variation } from './ocp-variation.ts';
 
 export interface StorySetup extends Omit<Setup, 'requests'> {
   /** What hz manages besides its metadata cluster. Defaults to `payments`. */
@@ -36,12 +36,13 @@ export interface StorySetup extends Omit<Setup, 'requests'> {
 /** Its methods apply to the newest request, unless they are given an ID. */
 export type StoryDriver = ReturnType<typeof createStory>;
 
+/** A migration's outcome, or else the reason why it is blocked or stalled. One that is waiting or running is `open`. */
+export type StoryState = MigrationOutcome | StallReason | 'open';
+
 /** The operations of a migration in which nothing is repeated. */
 export const ONE_OF_EACH = ['hz moveOut', 'sh takeOver'];
 /** The duration of a fault that lasts until {@link StoryDriver.repair}. */
 export const UNTIL_REPAIRED = { seconds: 1_000_000 };
-/** A rejection whose cause Moveout does not recognize. */
-export const refuse = reject(400, 'OBE19999', 'Not today.');
 
 export function breakOcp(ocp: OcpName, mode: OcpFault['mode'], scope?: OcpFault['scope']): OcpFault {
   return { do: 'ocp', ocp, mode, ...(scope && { scope }), ...UNTIL_REPAIRED };
@@ -97,11 +98,9 @@ function createQueries({ bot, journal, ocps, storage }: World) {
     getContext,
     getRequest,
     getStatus,
-    /** Returns the outcome or stall reason of each migration, such as `migrated, blocked, open`. */
-    getState: (id?: string) =>
-      getRequest(id)
-        .migrations.map(({ outcome, stallReason }) => outcome ?? stallReason ?? 'open')
-        .join(', '),
+    /** Lists the state of each migration, in the order of the request. */
+    listStates: (id?: string): StoryState[] =>
+      getRequest(id).migrations.map(({ outcome, stallReason }) => outcome ?? stallReason ?? 'open'),
     isArchived: () => !storage.files.has(`active/${getRequest().id}.json`),
     loadSecrets: () => loadRequestSecrets(getContext().secretStore, getRequest().id),
     /** Whether the requests let `/healthz` pass. */
@@ -218,7 +217,7 @@ function createSurroundings(world: World) {
 }
 
 /** Requests a migration whose takeover sh rejects. Afterward, the cluster is unmanaged and sh works again. */
-export async function stallOnRejectedTakeover(story: StoryDriver, rejection = refuse): Promise<void> {
+export async function stallOnRejectedTakeover(story: StoryDriver, rejection = rejectCall): Promise<void> {
   story.vary({ 'sh .*takeOver': rejection });
   await story.request();
   await story.waitMinutes(4);
@@ -230,7 +229,7 @@ export async function stallOnRejectedTakeover(story: StoryDriver, rejection = re
 export function runAfterMigration(setup: StorySetup, script: (story: StoryDriver) => Promise<void>) {
   return runStory(setup, async (story) => {
     await story.request();
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     await script(story);
   });
 }
@@ -258,12 +257,12 @@ export async function skipBackups(story: Pick<StoryDriver, 'waitMinutes' | 'atte
   await story.waitMinutes(1);
 }
 
-/** Waits some minutes, after which the migrations must be in this state; see {@link StoryDriver.getState}. */
-export async function expectState(
+/** Waits some minutes, after which the migrations must be in these states. The default is enough for three migrations. */
+export async function waitAndExpect(
   story: StoryDriver,
-  state: string,
-  { afterMinutes = 4 } = {},
+  states: readonly StoryState[],
+  { minutes = 4 } = {},
 ): Promise<void> {
-  await story.waitMinutes(afterMinutes);
-  expect(story.getState()).toBe(state);
+  await story.waitMinutes(minutes);
+  expect(story.listStates()).toEqual(states);
 }

@@ -1,7 +1,7 @@
 /** Checks that the inventory in docs/examples works as docs/tutorial.md describes it. */
 import { expect, it } from 'vitest';
 import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
-import { expectState, runStory } from '../../../support/stories/story.ts';
+import { runStory, waitAndExpect } from '../../../support/stories/story.ts';
 import { fillForm } from '../../../support/world/actors/slack-user.ts';
 
 async function migrate(cluster: string, password: string) {
@@ -12,7 +12,7 @@ async function migrate(cluster: string, password: string) {
     const secrets = { ...form.secrets, 'root@sys': passwords, 'proxyro@sys': passwords };
     await story.getEngine().submitRequest({ ...form, secrets });
     await story.click('approve');
-    await expectState(story, 'migrated');
+    await waitAndExpect(story, ['migrated']);
     return story;
   });
 }
