@@ -1,8 +1,51 @@
-/** An OCP's inventory, from short descriptions. A cluster has the ID 1, unless it is written like `a:2`. */
-import { type ClusterSummary, parseClusterKey } from '../../../src/domain/cluster/cluster.ts';
+/** Builders for what an OCP lists: its clusters, hosts and OBProxies. */
+import { type ClusterSummary, getClusterKey, parseClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import type { ListedProxy } from '../../../src/domain/cluster/proxy.ts';
 import type { OcpResources } from '../../../src/domain/inventory/ocp-resources.ts';
 import { ORDERS_CLUSTER } from './clusters.ts';
 import { splitList } from './rule-table.ts';
+
+/** Builds a RUNNING primary in OCP hz, with the key `<name>:1` and one server at the address `<name>.example`. */
+export function buildListedCluster(name: string, overrides: Partial<ClusterSummary> = {}): ClusterSummary {
+  return {
+    ocp: 'hz',
+    id: 1,
+    name,
+    obClusterId: 1,
+    type: 'PRIMARY',
+    status: 'RUNNING',
+    standbys: [],
+    addresses: [`${name}.example`],
+    ...overrides,
+  };
+}
+
+/** Makes one cluster the standby of another, and returns both in that order. As in OCP, each lists the other. */
+export function pairClusters({
+  standby,
+  primary,
+}: Record<'standby' | 'primary', ClusterSummary>): [standby: ClusterSummary, primary: ClusterSummary] {
+  return [
+    { ...standby, type: 'STANDBY', standbys: [primary] },
+    { ...primary, standbys: [standby] },
+  ];
+}
+
+/** Builds a host on which these clusters run. */
+export function buildHostRunning(...clusters: readonly ClusterSummary[]): OcpResources['hosts'][number] {
+  const services = clusters.map((cluster) => ({ type: 'OB_CLUSTER', name: getClusterKey(cluster) }));
+  return { name: 'host', address: '10.0.0.1', services };
+}
+
+/** Builds the OBProxy `odp`, through which applications reach these clusters. */
+export function buildProxyServing(...clusters: readonly ClusterSummary[]): ListedProxy {
+  return { name: 'odp', serves: clusters.map(getClusterKey) };
+}
+
+/** Builds what an OCP manages besides its clusters. By default, that is nothing. */
+export function buildOcpResources(resources: Partial<OcpResources> = {}): OcpResources {
+  return { hosts: [], proxies: [], arbitration: [], ...resources };
+}
 
 /** Parses `a, b STOPPED, s+c`, where `s` is the standby of `c` and gets any status. A name is also an address. */
 export function parseClusters(cell: string): ClusterSummary[] {
@@ -19,18 +62,4 @@ export function parseClusters(cell: string): ClusterSummary[] {
       { ...primary, standbys: [first] },
     ];
   });
-}
-
-/** Each entry names what runs on one host, or the clusters behind one OBProxy. OBProxies are `odp0`, `odp1`, ... */
-export function parseResources(hosts: string, proxies: string): OcpResources {
-  const toService = (name: string) =>
-    name.startsWith('odp') ? { type: 'OB_PROXY', name } : { type: 'OB_CLUSTER', name: `${name}:1` };
-  return {
-    hosts: splitList(hosts).map((name) => ({ name, address: '', services: name.split(' ').map(toService) })),
-    proxies: splitList(proxies).map((names, index) => ({
-      name: `odp${index}`,
-      serves: names.split(' ').map((name) => `${name}:1`),
-    })),
-    arbitration: [],
-  };
 }

@@ -1,103 +1,115 @@
-import { expect, it } from 'vitest';
+/**
+ * How many of OCP hz's clusters have been migrated (`done`), out of those and the ones that are left (`total`).
+ * A request migrates `payments` from hz to sh.
+ */
+import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
-import { countRetirementProgress } from '../../../../src/domain/inventory/retirement-progress.ts';
-import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
-import { atMinute } from '../../../support/domain/requests.ts';
-import { buildExample, type ExampleName } from '../../../support/views/example-requests.ts';
+import {
+  countRetirementProgress,
+  type RetirementProgress,
+} from '../../../../src/domain/inventory/retirement-progress.ts';
+import { buildListedCluster } from '../../../support/domain/inventory.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { atMinute, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const PAYMENTS = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
+/** The entry of the requests' cluster in a cluster list. */
+const payments = buildListedCluster('payments', { obClusterId: 1001, addresses: ['10.0.1.1'] });
+const migrated = buildRequest().approve().migrate().closeFollowUps();
+const AN_HOUR_LATER = { requestedAt: atMinute(60) };
 
-interface ProgressCase {
-  readonly title: string;
-  /** The requests for `payments`, the oldest first. */
-  readonly states: readonly ExampleName[];
-  readonly listed?: readonly ClusterSummary[];
-  readonly done: number;
-  readonly total: number;
+/** Counts the progress of hz. Both OCPs respond, and list only the given clusters. */
+function countProgress(
+  builders: readonly RequestBuilder[],
+  { inHz = [], inSh = [] }: { inHz?: ClusterSummary[]; inSh?: ClusterSummary[] } = {},
+): RetirementProgress {
+  const requests = builders.map(({ request }) => request);
+  return countRetirementProgress('hz', requests, [
+    { ocp: 'hz', clusters: inHz },
+    { ocp: 'sh', clusters: inSh.map((cluster) => ({ ...cluster, ocp: 'sh' })) },
+  ]);
 }
 
-it.each<ProgressCase>([
-  {
-    title: 'adds the migrated clusters to the listed ones',
-    states: ['completed'],
-    listed: [ORDERS_CLUSTER],
-    done: 1,
-    total: 2,
-  },
-  {
-    title: 'counts a cluster once that was migrated twice',
-    states: ['completed', 'completed'],
-    done: 1,
-    total: 1,
-  },
-  { title: 'counts a queued cluster once', states: ['scheduled'], listed: [PAYMENTS], done: 0, total: 1 },
-  {
-    title: 'counts a cluster that came back as left',
-    states: ['completed'],
-    listed: [PAYMENTS],
-    done: 0,
-    total: 1,
-  },
-  {
-    title: 'lets the newest request decide',
-    states: ['completed', 'problem-task-failed'],
-    done: 0,
-    total: 1,
-  },
-  {
-    title: 'does not call an unmanaged cluster migrated',
-    states: ['follow-up-unmanaged'],
-    done: 0,
-    total: 1,
-  },
-  { title: 'counts a confirmed manual takeover', states: ['closed-without-target'], done: 1, total: 1 },
-  { title: 'ignores a request that was rolled back', states: ['rolled-back'], done: 0, total: 0 },
-  {
-    title: 'ignores a Moved Out record',
-    states: ['completed'],
-    listed: [{ ...PAYMENTS, status: 'MOVED_OUT' }],
-    done: 1,
-    total: 1,
-  },
-  {
-    title: 'ignores a stale record',
-    states: ['completed'],
-    listed: [
-      { ...PAYMENTS, status: 'TAKINGOVER' },
-      { ...PAYMENTS, ocp: 'sh' },
-    ],
-    done: 1,
-    total: 1,
-  },
-  {
-    title: 'leaves out a suspected metadata cluster',
-    states: ['completed'],
-    listed: [{ ...ORDERS_CLUSTER, name: 'ocp_meta' }],
-    done: 1,
-    total: 1,
-  },
-])('$title', ({ states, listed = [], done, total }) => {
-  const requests = states.map((state, minute) => ({
-    ...buildExample(state).request,
-    requestedAt: atMinute(minute).toISOString(),
-  }));
-  const listings = ['hz', 'sh'].map((ocp) => ({
-    ocp,
-    clusters: listed.filter((cluster) => cluster.ocp === ocp),
-  }));
+describe("the progress of an OCP's retirement", () => {
+  it('adds the migrated clusters to those that the OCP still lists', () => {
+    const progress = countProgress([migrated], { inHz: [buildListedCluster('orders')] });
 
-  expect(countRetirementProgress('hz', requests, listings)).toEqual({
-    kind: 'counted',
-    ocp: 'hz',
-    done,
-    total,
+    expect(progress).toEqual({ kind: 'counted', ocp: 'hz', done: 1, total: 2 });
   });
-});
 
-it('has no count while the OCP cannot be read', () => {
-  const listings = [{ ocp: 'hz', unreadable: { message: 'No response.' } }];
-  expect(countRetirementProgress('hz', [buildExample('completed').request], listings)).toEqual({
-    kind: 'unknown',
-    ocp: 'hz',
+  it('is unknown while the OCP cannot be read', () => {
+    const listings = [{ ocp: 'hz', unreadable: { message: 'No response.' } }];
+
+    expect(countRetirementProgress('hz', [migrated.request], listings)).toEqual({
+      kind: 'unknown',
+      ocp: 'hz',
+    });
+  });
+
+  it('counts a cluster once although two requests have migrated it', () => {
+    const migratedAgain = buildRequest({}, AN_HOUR_LATER).approve().migrate().closeFollowUps();
+
+    expect(countProgress([migrated, migratedAgain])).toMatchObject({ done: 1, total: 1 });
+  });
+
+  it('counts a cluster once that is both listed and waiting in a request', () => {
+    const waiting = buildRequest().approve();
+
+    expect(countProgress([waiting], { inHz: [payments] })).toMatchObject({ done: 0, total: 1 });
+  });
+
+  it('counts only the finished one of two migrations in a request as done', () => {
+    const halfway = buildRequest(TWO_MIGRATIONS).approve().migrate().nextMigration().moveOut();
+
+    expect(countProgress([halfway])).toMatchObject({ done: 1, total: 2 });
+  });
+
+  it('does not count a migrated cluster as done if the OCP lists it again', () => {
+    expect(countProgress([migrated], { inHz: [payments] })).toMatchObject({ done: 0, total: 1 });
+  });
+
+  it('does not count a migrated cluster as done while a newer request is migrating it again', () => {
+    const stalledAgain = buildRequest({}, AN_HOUR_LATER).approve().moveOut().stall({ reason: 'task-failed' });
+
+    expect(countProgress([migrated, stalledAgain])).toMatchObject({ done: 0, total: 1 });
+  });
+
+  it('does not count a cluster as done that was moved out without a target and is still unmanaged', () => {
+    const movedOut = buildRequest({ target: undefined }).approve().migrate();
+
+    expect(countProgress([movedOut])).toMatchObject({ done: 0, total: 1 });
+  });
+
+  it('counts a cluster without a target as done once a user has confirmed its manual takeover', () => {
+    const confirmed = buildRequest({ target: undefined }).approve().migrate().closeFollowUps();
+
+    expect(countProgress([confirmed])).toMatchObject({ done: 1, total: 1 });
+  });
+
+  it('counts nothing for a migration that was rolled back', () => {
+    const rolledBack = buildRequest().approve().moveOut().chooseRecovery('roll-back').takeOver('source');
+    rolledBack.check({ ocps: ['hz'], hasLeft: false }).end('rolled-back');
+
+    expect(countProgress([rolledBack])).toMatchObject({ done: 0, total: 0 });
+  });
+
+  it('counts a migrated cluster as done although the OCP keeps its Moved Out record', () => {
+    const progress = countProgress([migrated], { inHz: [{ ...payments, status: 'MOVED_OUT' }] });
+
+    expect(progress).toMatchObject({ done: 1, total: 1 });
+  });
+
+  it('counts a cluster that runs in the target as done although the OCP has a stale record of it', () => {
+    const progress = countProgress([migrated], {
+      inHz: [{ ...payments, status: 'TAKINGOVER' }],
+      inSh: [payments],
+    });
+
+    expect(progress).toMatchObject({ done: 1, total: 1 });
+  });
+
+  it('leaves a suspected metadata cluster out of the total, because it has to stay', () => {
+    const progress = countProgress([migrated], { inHz: [buildListedCluster('ocp_meta')] });
+
+    expect(progress).toMatchObject({ done: 1, total: 1 });
   });
 });
