@@ -86,7 +86,7 @@ function formatManualSteps(): string {
   return formatAdviceLines({ ...view, status: { ...view.status, manualSteps } }).join('\n');
 }
 
-const EMPTY_OCP: DecommissionReport = {
+const EMPTY_OCP_REPORT: DecommissionReport = {
   ...CONTEXT,
   ocp: 'hz',
   verdict: 'yes',
@@ -100,15 +100,15 @@ const EMPTY_OCP: DecommissionReport = {
   listings: [],
 };
 const ONE_CLUSTER_LEFT: DecommissionReport = {
-  ...EMPTY_OCP,
+  ...EMPTY_OCP_REPORT,
   verdict: 'one-cluster-left',
   eligibleKeys: ['orders:1002'],
-  remaining: { ...EMPTY_OCP.remaining, clusters: [ORDERS_CLUSTER] },
+  remaining: { ...EMPTY_OCP_REPORT.remaining, clusters: [ORDERS_CLUSTER] },
 };
 const LOST_CLUSTER = { key: PAYMENTS, ocps: [] };
 const ORDERS_PROXY = { name: 'odp-orders', serves: ['orders:1002'] };
 const BUSY_OCP: DecommissionReport = {
-  ...EMPTY_OCP,
+  ...EMPTY_OCP_REPORT,
   verdict: 'no',
   remaining: {
     clusters: [
@@ -129,10 +129,10 @@ const BUSY_OCP: DecommissionReport = {
 };
 
 const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionReport>({
-  empty: EMPTY_OCP,
-  'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
+  empty: EMPTY_OCP_REPORT,
+  'arbitration unknown': { ...EMPTY_OCP_REPORT, isArbitrationUnknown: true },
   'one cluster left': ONE_CLUSTER_LEFT,
-  'a cluster in no OCP': { ...EMPTY_OCP, verdict: 'check-clusters', strayClusters: [LOST_CLUSTER] },
+  'a cluster in no OCP': { ...EMPTY_OCP_REPORT, verdict: 'check-clusters', strayClusters: [LOST_CLUSTER] },
   'the last cluster in two OCPs': {
     ...ONE_CLUSTER_LEFT,
     verdict: 'check-clusters',
@@ -144,23 +144,23 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries<DecommissionRepor
     strayClusters: [LOST_CLUSTER],
   },
   'backups off': {
-    ...EMPTY_OCP,
+    ...EMPTY_OCP_REPORT,
     verdict: 'no',
     unsettledRequests: [listed('follow-up-backups-off')],
   },
   'backups not checked': {
-    ...EMPTY_OCP,
+    ...EMPTY_OCP_REPORT,
     verdict: 'no',
     unsettledRequests: [listed('follow-up-backup-check')],
   },
-  'damaged file': { ...EMPTY_OCP, verdict: 'no', hasSkippedRecords: true },
+  'damaged file': { ...EMPTY_OCP_REPORT, verdict: 'no', hasSkippedRecords: true },
   'steps left': BUSY_OCP,
   'steps left, and arbitration unknown': { ...ONE_CLUSTER_LEFT, verdict: 'no', isArbitrationUnknown: true },
   'unusual OBProxies': {
-    ...EMPTY_OCP,
+    ...EMPTY_OCP_REPORT,
     verdict: 'no',
     remaining: {
-      ...EMPTY_OCP.remaining,
+      ...EMPTY_OCP_REPORT.remaining,
       clusters: BUSY_OCP.remaining.clusters,
       proxies: [
         { name: 'odp-pay', serves: [PAYMENTS] },

@@ -2,8 +2,7 @@
 import { type Cluster, UNREPORTED_SERVICES } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/preflight/cluster-plan.ts';
 import type { ClusterFacts, MigrationPlan } from '../../../src/domain/preflight/preflight.ts';
-import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from './clusters.ts';
-import { buildTask } from './planner.ts';
+import { buildClusterFacts, buildExampleHost, buildTask, ORDERS_CLUSTER } from './clusters.ts';
 import { combine } from './rule-table.ts';
 
 const STANDBY = { name: 'orders', obClusterId: 1003, type: 'STANDBY' };

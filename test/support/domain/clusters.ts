@@ -1,6 +1,8 @@
-/** An example cluster with three hosts, and builders for its facts. */
+/** Example clusters as OCP reports them: `orders` with three hosts, `payments` with one, and its standby `replica`. */
 import type { Cluster, Host, Service } from '../../../src/domain/cluster/cluster.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { ClusterFacts } from '../../../src/domain/preflight/preflight.ts';
+import { buildClusterSpec, PAYMENTS } from './requests.ts';
 
 const ORDERS_SERVICE: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
 
@@ -42,3 +44,51 @@ export function buildClusterFacts(
   const listings = [{ ocp: 'hz', clusters: [cluster] }];
   return { cluster, listings, hasMoveOutOptions: true, tenantNames: [], unreadBackups: [], ...factOverrides };
 }
+
+/** Host 11, `payments-a1`, as after a move-out: it is online, and runs nothing. */
+export const IDLE_HOST: Host = {
+  ...buildExampleHost(11),
+  name: 'payments-a1',
+  address: '10.0.1.1',
+  services: [],
+};
+/** The same host while it runs `payments`. */
+export const PAYMENTS_HOST: Host = { ...IDLE_HOST, services: [{ type: 'OB_CLUSTER', name: PAYMENTS }] };
+export const OFFLINE_HOST: Host = { ...PAYMENTS_HOST, status: 'OFFLINE' };
+/** The same host while it runs another cluster. */
+export const SHARED_HOST: Host = { ...PAYMENTS_HOST, services: [{ type: 'OB_CLUSTER', name: 'other:7' }] };
+export const PAYMENTS_CLUSTER: Cluster = {
+  ...ORDERS_CLUSTER,
+  name: 'payments',
+  obClusterId: 1001,
+  addresses: [PAYMENTS_HOST.address],
+  hosts: [PAYMENTS_HOST],
+};
+const REPLICA_HOST = { ...buildExampleHost(12), services: [] };
+/** The standby of `payments`, which runs on host 12. */
+export const REPLICA_CLUSTER: Cluster = {
+  ...PAYMENTS_CLUSTER,
+  id: 2,
+  name: 'replica',
+  type: 'STANDBY',
+  addresses: [],
+  hosts: [REPLICA_HOST],
+};
+export const REPLICA_SPEC = buildClusterSpec({
+  id: 2,
+  name: 'replica',
+  type: 'STANDBY',
+  hostsToDelete: [REPLICA_HOST],
+});
+
+/** Builds an OCP task, by default without a name or subtasks. */
+export const buildTask = (id: number, state: Task['state'], task?: Partial<Task>): Task => ({
+  id,
+  state,
+  name: '',
+  status: '',
+  isRollback: false,
+  prohibitRollback: false,
+  subtasks: [],
+  ...task,
+});

@@ -1,4 +1,9 @@
-/** States of the example migration, written out so that they do not depend on the code that folds events. */
+/**
+ * States of the example migration, in which `payments` moves from the source to the target.
+ *
+ * They are written out by hand on purpose. Tests use them as the expected values of the code that folds events, so they
+ * must not depend on that code, as a state from `buildRequest` would.
+ */
 
 import type {
   ClusterLocation,
@@ -21,7 +26,7 @@ import { buildClusterSpec, MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } fr
 export const STANDBY = 'payments:1002';
 
 /** The location of `payments`, and of its standby if it has one. */
-export function located(primary: ClusterLocation, standby?: ClusterLocation): ClusterLocations {
+export function buildLocations(primary: ClusterLocation, standby?: ClusterLocation): ClusterLocations {
   return { [PAYMENTS]: primary, ...(standby && { [STANDBY]: standby }) };
 }
 
@@ -30,7 +35,7 @@ export const WAITING: Migration = {
   clusterSpecs: [buildClusterSpec()],
   approvedDestination: 'target',
   destination: 'target',
-  knownLocations: located('source'),
+  knownLocations: buildLocations('source'),
   operation: { kind: 'none' },
   hostDeletion: NO_HOST_DELETION,
   history: EMPTY_HISTORY,
@@ -49,7 +54,7 @@ export const MOVE_OUT_SUCCEEDED: Migration = {
   operation: { kind: 'succeeded', intent: MOVE_OUT_OPERATION },
 };
 /** The move-out is confirmed, and the source has not been seen without the hosts yet. */
-export const UNMANAGED: Migration = { ...WAITING, knownLocations: located('none') };
+export const UNMANAGED: Migration = { ...WAITING, knownLocations: buildLocations('none') };
 export const TAKEOVER_SENT: Migration = {
   ...UNMANAGED,
   operation: { kind: 'sent', intent: TAKEOVER_OPERATION },
@@ -62,9 +67,9 @@ export const TAKEOVER_SUCCEEDED: Migration = {
   ...UNMANAGED,
   operation: { kind: 'succeeded', intent: TAKEOVER_OPERATION },
 };
-export const IN_TARGET: Migration = { ...WAITING, knownLocations: located('target') };
+export const MANAGED_BY_TARGET: Migration = { ...WAITING, knownLocations: buildLocations('target') };
 
-export const stalled = (migration: Migration, stallReason: StallReason): Migration => ({
+export const withStall = (migration: Migration, stallReason: StallReason): Migration => ({
   ...migration,
   stallReason,
 });
@@ -76,10 +81,10 @@ export const withoutTarget = (migration: Migration): Migration => ({
 });
 
 /** A primary and its standby, between two operations and with no hosts to wait for. */
-export const pair = (primary: ClusterLocation, standby: ClusterLocation): Migration => ({
+export const buildPairMigration = (primary: ClusterLocation, standby: ClusterLocation): Migration => ({
   ...withDeletion({ cleared: { [PAYMENTS]: 'overridden', [STANDBY]: 'overridden' } }),
   clusters: [STANDBY, PAYMENTS],
-  knownLocations: located(primary, standby),
+  knownLocations: buildLocations(primary, standby),
 });
 
 /** An unmanaged cluster whose host deletion has come this far. */
@@ -87,11 +92,11 @@ export function withDeletion(progress: Partial<HostDeletion>): Migration {
   return { ...UNMANAGED, hostDeletion: { ...NO_HOST_DELETION, ...progress } };
 }
 
-export const cleared = (clearance: HostDeletion['cleared'][string]) =>
+export const withClearance = (clearance: HostDeletion['cleared'][string]) =>
   withDeletion({ cleared: { [PAYMENTS]: clearance } });
 
 /** Adds an operator's choice for the failed task, which has not been sent to OCP yet. */
-export function pending(
+export function withPendingAction(
   migration: Migration,
   pendingAction: 'retry' | 'roll-back',
   skip?: number[],
@@ -100,28 +105,31 @@ export function pending(
   return { ...migration, operation: { ...migration.operation, ...choice } };
 }
 
-export const HOST = { cluster: PAYMENTS, name: 'payments-a1' };
+export const PAYMENTS_HOST_REF = { cluster: PAYMENTS, name: 'payments-a1' };
 
-export function buildHost(
+export function buildRemainingHost(
   status: RemainingHost['status'],
   disposition: RemainingHost['disposition'] = { kind: 'delete' },
 ): RemainingHost {
-  return { ...HOST, id: 11, status, disposition };
+  return { ...PAYMENTS_HOST_REF, id: 11, status, disposition };
 }
 
-export const buildTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATION): ObservedTask => ({
+export const buildObservedTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATION): ObservedTask => ({
   id: 8,
   intent,
   kind,
 });
 
-export const stall = (reason: StallReason, details?: Partial<EventFields<'stalled'>>): MigrationEvent => ({
+export const buildStalledEvent = (
+  reason: StallReason,
+  details?: Partial<EventFields<'stalled'>>,
+): MigrationEvent => ({
   type: 'stalled',
   reason,
   ...details,
 });
 
-export function choose(
+export function buildRecoveryEvent(
   action: RecoveryAction,
   details?: Partial<EventFields<'recovery-chosen'>>,
 ): MigrationEvent {

@@ -1,21 +1,25 @@
 /** Runs the planner on a described situation, in which `payments` moves from `hz` to `sh`, and `bj` is a third OCP. */
 
 import { expect, it } from 'vitest';
-import type { BackupReport, BackupStrategy } from '../../../src/domain/backup/backup-strategy.ts';
-import type { Cluster, Host } from '../../../src/domain/cluster/cluster.ts';
-import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { MigrationEvent, RequestSpec, StallReason } from '../../../src/domain/events/events.ts';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
-import type { PrecheckStage } from '../../../src/domain/observation/precheck.ts';
-import type { Query, QueryKind, QueryResult, ReadResult } from '../../../src/domain/observation/snapshot.ts';
+import type { Query, ReadResult } from '../../../src/domain/observation/snapshot.ts';
 import { getQueryKey } from '../../../src/domain/observation/snapshot.ts';
 import type { Plan, PlannerContext } from '../../../src/domain/planner/plan.ts';
 import { planMigration } from '../../../src/domain/planner/planner.ts';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { findLane, type Lane } from '../../../src/domain/planner/turns.ts';
 import type { Receipt } from '../../../src/domain/planner/write.ts';
-import { getMigration, type MigrationRequest } from '../../../src/domain/request/request.ts';
-import { buildExampleHost, ORDERS_CLUSTER } from './clusters.ts';
+import { getMigration } from '../../../src/domain/request/request.ts';
+import { PAYMENTS_CLUSTER, REPLICA_CLUSTER, REPLICA_SPEC } from './clusters.ts';
+import {
+  answerQuery,
+  EXAMPLE_FAILURE,
+  managing,
+  movingOut,
+  type ReadableState,
+  takingOver,
+} from './ocp-states.ts';
 import {
   atMinute,
   buildClusterSpec,
@@ -29,30 +33,11 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from './requests.ts';
 
-/** What an OCP reports. Unless it `isEmpty`, it also has an unrelated cluster. */
-export interface OcpState {
-  readonly clusters?: readonly Cluster[];
-  /** The hosts besides those of its clusters. */
-  readonly hosts?: readonly Host[];
-  readonly isEmpty?: true;
-  readonly tasks?: readonly Task[];
-  readonly backups?: Partial<BackupReport>;
-  readonly overrides?: { readonly [Kind in QueryKind]?: QueryResult<Kind> };
-  /** Why the precheck of `payments` fails. */
-  readonly objections?: Partial<Record<PrecheckStage['kind'], Failure>>;
-  readonly failing?: readonly QueryKind[];
-}
-
-export interface PlannerCase extends Partial<Pick<PlannerContext, 'isRefreshed' | 'ocps'>> {
+export interface PlannerCase extends ReadableState, Partial<Pick<PlannerContext, 'isRefreshed' | 'ocps'>> {
   readonly spec?: Partial<RequestSpec>;
   /** The events since the approval, or since the previous situation. */
   readonly events?: readonly MigrationEvent[];
   readonly isPaused?: true;
-  readonly hz?: OcpState;
-  readonly sh?: OcpState;
-  readonly bj?: OcpState;
-  readonly savedStrategies?: Record<string, readonly BackupStrategy[]>;
-  readonly otherRequests?: readonly MigrationRequest[];
   readonly lane?: Lane;
   /** Whether Moveout has just started, long after the last event. */
   readonly isRestarted?: true;
@@ -99,7 +84,7 @@ function planSituation(situation: PlannerCase, previous: Plan) {
     context = { ...context, memory: plan.memory ?? {} };
     if (command?.kind !== 'observe') return { situation, plan, context, queries };
     queries.push(...command.queries);
-    for (const query of command.queries) reads.set(getQueryKey(query), answer(situation, query));
+    for (const query of command.queries) reads.set(getQueryKey(query), answerQuery(situation, query));
   }
 }
 
@@ -129,43 +114,6 @@ export function buildContext(
     now: wallClock.getTime() + readSeconds * 1_000,
     wallClock,
   };
-}
-
-export function answer(
-  { hz, sh, bj, savedStrategies, otherRequests = [] }: PlannerCase,
-  query: Query,
-): ReadResult<unknown> {
-  if (query.kind === 'saved-strategies') return { value: savedStrategies };
-  if (query.kind === 'active-requests') return { value: [foldEventBodies([]), ...otherRequests] };
-  const state = { hz, sh, bj }[query.ocp] ?? {};
-  if (state.failing?.includes(query.kind)) return { failure: FAILURE };
-  const objection =
-    query.kind === 'precheck' &&
-    query.clusterSpec.name === 'payments' &&
-    state.objections?.[query.stage.kind];
-  if (objection) return { value: { failure: objection } };
-  const unrelated = state.isEmpty ? [] : [{ ...ORDERS_CLUSTER, id: 90 }];
-  const clusters = [...unrelated, ...(state.clusters ?? [])].map((cluster) => ({
-    ...cluster,
-    ocp: query.ocp,
-  }));
-  const hasId = ({ id }: { id: number }) => 'id' in query && query.id === id;
-  const strategies = query.ocp === 'hz' ? buildClusterSpec().backups.strategies : [];
-  const backups = clusters.some(hasId) ? { strategies, unreadable: [], ...state.backups } : undefined;
-  const values = {
-    clusters,
-    hosts: [...clusters.flatMap(({ hosts }) => hosts), ...(state.hosts ?? [])],
-    cluster: clusters.find(hasId),
-    tasks: state.tasks ?? [],
-    task: state.tasks?.find(hasId),
-    backups,
-    proxies: [],
-    'backup-support': { hasTenantStrategyApi: true, needsFirstBackups: false },
-    'move-out-options': true,
-    precheck: TAKEOVER_PARAMS,
-    ...state.overrides,
-  };
-  return { value: values[query.kind] };
 }
 
 /** A title, a situation, and every event, write, other command or wait of the plan: its name, or some of its fields. */
@@ -202,84 +150,18 @@ export const stalls = (reason: StallReason, code: string) => ({
   failure: { cause: { code } },
 });
 
-export const FAILURE = { detail: 'An example error' };
-export const NOT_SENT = { response: { outcome: 'not-sent', failure: FAILURE } } as const;
-export const UNANSWERED = { response: { outcome: 'unknown', failure: FAILURE } } as const;
-export const rejected = (failure: Failure = FAILURE): PlannerCase => ({
+export const NOT_SENT = { response: { outcome: 'not-sent', failure: EXAMPLE_FAILURE } } as const;
+export const UNANSWERED = { response: { outcome: 'unknown', failure: EXAMPLE_FAILURE } } as const;
+export const writeRejected = (failure: Failure = EXAMPLE_FAILURE): PlannerCase => ({
   response: { outcome: 'rejected', failure },
 });
-export const accepted = (receipt?: Receipt): PlannerCase => ({
+export const writeAccepted = (receipt?: Receipt): PlannerCase => ({
   response: { outcome: 'accepted', ...receipt },
 });
-export const stalled = (reason: StallReason, failure?: Failure): MigrationEvent => ({
+export const buildEarlierStall = (reason: StallReason, failure?: Failure): MigrationEvent => ({
   type: 'stalled',
   reason,
   ...(failure && { failure }),
-});
-export const TAKEOVER_PARAMS = {
-  address: '10.0.1.1',
-  port: 2881,
-  rootSysPassword: 'root',
-  proxyroPassword: 'proxyro',
-  newHosts: { credentialId: 3, typeId: 1, sshPort: 22 },
-};
-export const IDLE_HOST: Host = {
-  ...buildExampleHost(11),
-  name: 'payments-a1',
-  address: '10.0.1.1',
-  services: [],
-};
-export const HOST: Host = { ...IDLE_HOST, services: [{ type: 'OB_CLUSTER', name: PAYMENTS }] };
-export const OFFLINE_HOST: Host = { ...HOST, status: 'OFFLINE' };
-export const SHARED_HOST: Host = { ...HOST, services: [{ type: 'OB_CLUSTER', name: 'other:7' }] };
-export const CLUSTER: Cluster = {
-  ...ORDERS_CLUSTER,
-  name: 'payments',
-  obClusterId: 1001,
-  addresses: [HOST.address],
-  hosts: [HOST],
-};
-const REPLICA_HOST = { ...buildExampleHost(12), services: [] };
-export const REPLICA: Cluster = {
-  ...CLUSTER,
-  id: 2,
-  name: 'replica',
-  type: 'STANDBY',
-  addresses: [],
-  hosts: [REPLICA_HOST],
-};
-export const REPLICA_SPEC = buildClusterSpec({
-  id: 2,
-  name: 'replica',
-  type: 'STANDBY',
-  hostsToDelete: [REPLICA_HOST],
-});
-
-export const DOWN: OcpState = { failing: ['clusters', 'hosts', 'cluster', 'tasks', 'task', 'precheck'] };
-export const EMPTY: OcpState = { isEmpty: true };
-export const managing = (cluster?: Partial<Cluster>): OcpState => ({
-  clusters: [{ ...CLUSTER, ...cluster }],
-});
-export const objecting = (stage: PrecheckStage['kind'], failure: Failure = FAILURE): OcpState => ({
-  objections: { [stage]: failure },
-});
-export const buildTask = (id: number, state: Task['state'], task?: Partial<Task>): Task => ({
-  id,
-  state,
-  name: '',
-  status: '',
-  isRollback: false,
-  prohibitRollback: false,
-  subtasks: [],
-  ...task,
-});
-export const movingOut = (state: Task['state'], task?: Partial<Task>): OcpState => ({
-  ...managing({ status: 'MOVINGOUT' }),
-  tasks: [buildTask(8, state, task)],
-});
-export const takingOver = (state: Task['state'], task?: Partial<Task>): OcpState => ({
-  ...managing({ id: 5, status: 'TAKINGOVER' }),
-  tasks: [buildTask(9, state, task)],
 });
 export const approving = (cluster: Parameters<typeof buildClusterSpec>[0]) => ({
   migrations: [[buildClusterSpec(cluster)]],
@@ -299,18 +181,18 @@ export const PREPARED = withEvents(
   { ...STARTED, isRefreshed: true },
   { type: 'credentials-delivered', cluster: PAYMENTS, file: 'a.zip' },
 );
-export const MOVE_OUT_SENT = withEvents(PREPARED, {
+export const AFTER_SENDING_MOVE_OUT = withEvents(PREPARED, {
   type: 'operation-intended',
   intent: MOVE_OUT_OPERATION,
   lastTaskId: 7,
   clusterId: 1,
 });
-export const MOVING_OUT = withEvents(
-  { ...MOVE_OUT_SENT, hz: movingOut('running') },
+export const DURING_MOVE_OUT = withEvents(
+  { ...AFTER_SENDING_MOVE_OUT, hz: movingOut('running') },
   { type: 'operation-accepted', taskId: 8 },
 );
 export const MOVED_OUT = withEvents(
-  { ...MOVING_OUT, hz: {}, isRefreshed: false },
+  { ...DURING_MOVE_OUT, hz: {}, isRefreshed: false },
   ...MOVE_OUT_EVENTS.slice(2),
 );
 export const HOSTS_DELETED = withEvents(MOVED_OUT, {
@@ -318,27 +200,27 @@ export const HOSTS_DELETED = withEvents(MOVED_OUT, {
   clusters: [PAYMENTS],
   remainingHosts: [],
 });
-export const TAKEOVER_SENT = withEvents(HOSTS_DELETED, {
+export const AFTER_SENDING_TAKEOVER = withEvents(HOSTS_DELETED, {
   type: 'operation-intended',
   intent: TAKEOVER_OPERATION,
   lastTaskId: 0,
 });
-export const TAKING_OVER = withEvents(
-  { ...TAKEOVER_SENT, sh: takingOver('running') },
+export const DURING_TAKEOVER = withEvents(
+  { ...AFTER_SENDING_TAKEOVER, sh: takingOver('running') },
   { type: 'operation-accepted', taskId: 9, clusterId: 5 },
 );
 export const TAKEN_OVER = withEvents(
-  { ...TAKING_OVER, sh: managing({ id: 5 }) },
+  { ...DURING_TAKEOVER, sh: managing({ id: 5 }) },
   ...TAKEOVER_EVENTS.slice(2),
 );
 
 /** A primary and its standby. */
-export const PAIR: PlannerCase = {
+export const APPROVED_PAIR: PlannerCase = {
   spec: { migrations: [[REPLICA_SPEC, buildClusterSpec()]], exportedInConsole: true },
-  hz: { clusters: [REPLICA, CLUSTER] },
+  hz: { clusters: [REPLICA_CLUSTER, PAYMENTS_CLUSTER] },
 };
 export const STANDBY_MOVED_OUT = withEvents(
-  { ...PAIR, hz: managing() },
+  { ...APPROVED_PAIR, hz: managing() },
   { type: 'started', clusters: ['replica:1001', PAYMENTS] },
   { type: 'operation-intended', intent: { ...MOVE_OUT_OPERATION, cluster: 'replica:1001' }, lastTaskId: 0 },
   ...MOVE_OUT_EVENTS.slice(1),

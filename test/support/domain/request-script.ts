@@ -12,9 +12,8 @@ import { eventSchema, type RequestSpec } from '../../../src/domain/events/events
 import { applyEvent, getMigration } from '../../../src/domain/request/request.ts';
 import type { MigrationObservation } from '../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
-import { buildExampleHost } from './clusters.ts';
-import { located } from './migration-states.ts';
-import { buildTask, REPLICA_SPEC } from './planner.ts';
+import { buildExampleHost, buildTask, REPLICA_SPEC } from './clusters.ts';
+import { buildLocations } from './migration-states.ts';
 import {
   atMinute,
   buildClusterSpec,
@@ -110,9 +109,9 @@ const slowTask = buildTask(1, 'running', {
   subtasks: [{ id: 1, name: 'install', status: '', startTime: since, timeoutSeconds: 0 }],
 });
 const OBSERVATIONS: Record<string, MigrationObservation> = {
-  gone: { locations: located('none') },
-  'in-source': { locations: located('source') },
-  'in-both': { locations: located('both') },
+  gone: { locations: buildLocations('none') },
+  'in-source': { locations: buildLocations('source') },
+  'in-both': { locations: buildLocations('both') },
   'in-bj': { thirdOcps: { [PAYMENTS]: 'bj' } },
   missing: { missingClusters: [PAYMENTS] },
   unavailable: { databaseStates: { [PAYMENTS]: 'UNAVAILABLE' } },

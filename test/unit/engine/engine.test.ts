@@ -5,8 +5,7 @@ import { createEngine } from '../../../src/engine/engine.ts';
 import { fetchTaskReport } from '../../../src/engine/observation/task-reader.ts';
 import { getActivity } from '../../../src/engine/status-reader.ts';
 import { APPROVAL, createIdleEngine, NO_RESPONSE } from '../../support/app/idle-engine.ts';
-import { ORDERS_CLUSTER } from '../../support/domain/clusters.ts';
-import { buildTask } from '../../support/domain/planner.ts';
+import { buildTask, ORDERS_CLUSTER } from '../../support/domain/clusters.ts';
 import {
   foldEventBodies,
   inFirstMigration,

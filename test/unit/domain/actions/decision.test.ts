@@ -16,7 +16,7 @@ import type { Actor } from '../../../../src/domain/actions/permissions.ts';
 import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/events/events.ts';
 import { followUpRefSchema } from '../../../../src/domain/events/follow-up-ref.ts';
 import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
-import { located } from '../../../support/domain/migration-states.ts';
+import { buildLocations } from '../../../support/domain/migration-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import {
   ADA,
@@ -129,11 +129,11 @@ const CLICKS: Record<string, ClickOverrides> = {
     unreachableOcps: ['hz'],
     seen: { unreachableOcps: ['hz'], isOperationOcpUnreachable: true },
   },
-  'roles switched': { seen: { locations: located('source'), clusters: [PAYMENTS, 'replica:1001'] } },
+  'roles switched': { seen: { locations: buildLocations('source'), clusters: [PAYMENTS, 'replica:1001'] } },
   unconfirmed: { seen: { isUnconfirmed: true } },
   'two are down': { seen: { unreachableOcps: ['hz', 'bj'] } },
-  'in target': { seen: { locations: located('target') } },
-  'in source': { seen: { locations: located('source') } },
+  'in target': { seen: { locations: buildLocations('target') } },
+  'in source': { seen: { locations: buildLocations('source') } },
   'blank reason': { reason: ' ' },
   'no reason': { reason: undefined },
   'other spec': { spec: { ...EXAMPLE_SPEC, target: 'bj' } },

@@ -12,20 +12,20 @@ import type { FailureKind } from '../../../../src/domain/failure/failure.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
 import {
-  located,
+  buildLocations,
+  buildPairMigration,
+  buildStalledEvent,
   MOVE_OUT_SENT,
   MOVE_OUT_SUCCEEDED,
   MOVING_OUT,
-  pair,
   rollingBack,
-  stall,
-  stalled,
   TAKEOVER_SENT,
   TAKEOVER_SUCCEEDED,
   TAKING_OVER,
   UNMANAGED,
   WAITING,
   withoutTarget,
+  withStall,
 } from '../../../support/domain/migration-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import { foldEventBodies, inFirstMigration } from '../../../support/domain/requests.ts';
@@ -33,27 +33,42 @@ import { testRule } from '../../../support/domain/rule-table.ts';
 
 it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
   ['nothing has left the source', WAITING, {}, ['retry']],
-  ['only the standby has left', pair('source', 'none'), {}, ['retry', 'roll-back']],
-  ['all clusters have returned', pair('source', 'none'), located('source', 'source'), []],
-  ['both OCPs manage the cluster', UNMANAGED, located('both'), []],
-  ['a third OCP manages the cluster', UNMANAGED, located('other'), []],
-  ['the primary was last seen in the target', pair('target', 'none'), located('unknown'), ['retry']],
+  ['only the standby has left', buildPairMigration('source', 'none'), {}, ['retry', 'roll-back']],
+  [
+    'all clusters have returned',
+    buildPairMigration('source', 'none'),
+    buildLocations('source', 'source'),
+    [],
+  ],
+  ['both OCPs manage the cluster', UNMANAGED, buildLocations('both'), []],
+  ['a third OCP manages the cluster', UNMANAGED, buildLocations('other'), []],
+  [
+    'the primary was last seen in the target',
+    buildPairMigration('target', 'none'),
+    buildLocations('unknown'),
+    ['retry'],
+  ],
   ['a move-out without a target is open', withoutTarget(MOVING_OUT), {}, ['retry', 'roll-back']],
-  ['the source has the cluster during its takeover', TAKING_OVER, located('source'), ['roll-back']],
-  ['a successful takeover is listed', TAKEOVER_SUCCEEDED, located('target'), []],
+  ['the source has the cluster during its takeover', TAKING_OVER, buildLocations('source'), ['roll-back']],
+  ['a successful takeover is listed', TAKEOVER_SUCCEEDED, buildLocations('target'), []],
   ['a successful takeover is not listed', TAKEOVER_SUCCEEDED, {}, ['retry']],
-  ['a move-out has succeeded despite a rollback', rollingBack(MOVE_OUT_SUCCEEDED), located('none'), []],
+  [
+    'a move-out has succeeded despite a rollback',
+    rollingBack(MOVE_OUT_SUCCEEDED),
+    buildLocations('none'),
+    [],
+  ],
 ])('offers only safe actions in an outage when %s', (_, migration, locations, expected) => {
-  expect(listRecoveryActions(stalled(migration, 'unreachable'), locations)).toEqual(expected);
+  expect(listRecoveryActions(withStall(migration, 'unreachable'), locations)).toEqual(expected);
 });
 
 /** The second migration must not affect any result. */
 const toRequest = (migration: Migration) => ({
   ...foldEventBodies([]),
-  migrations: [migration, stalled(WAITING, 'blocked')],
+  migrations: [migration, withStall(WAITING, 'blocked')],
 });
 const blockedBy = (kind: FailureKind) =>
-  getMigration(foldEventBodies(inFirstMigration(stall('blocked', { failure: { kind } }))), 0);
+  getMigration(foldEventBodies(inFirstMigration(buildStalledEvent('blocked', { failure: { kind } }))), 0);
 
 it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
   ['retry', 'after a rejected takeover', 'target', UNMANAGED],
@@ -72,16 +87,16 @@ it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
 });
 
 it.each<[ActionKind, string, Migration, boolean]>([
-  ['retry', 'needs no confirmation for a move-out', stalled(MOVING_OUT, 'task-failed'), true],
-  ['retry', 'must be confirmed for a takeover', stalled(TAKING_OVER, 'task-failed'), false],
+  ['retry', 'needs no confirmation for a move-out', withStall(MOVING_OUT, 'task-failed'), true],
+  ['retry', 'must be confirmed for a takeover', withStall(TAKING_OVER, 'task-failed'), false],
   ['retry-blocked', 'needs no confirmation without inputs', blockedBy('clock-skew'), true],
   ['retry-blocked', 'must be confirmed with a new password', blockedBy('wrong-password'), false],
-  ['resume', 'needs no confirmation if nothing can start', stalled(WAITING, 'blocked'), true],
+  ['resume', 'needs no confirmation if nothing can start', withStall(WAITING, 'blocked'), true],
   ['resume', 'must be confirmed if a migration can start', WAITING, false],
   [
     'retry',
     'must be confirmed while a standby is unmanaged',
-    { ...stalled(MOVE_OUT_SENT, 'unreachable'), knownLocations: located('source', 'none') },
+    { ...withStall(MOVE_OUT_SENT, 'unreachable'), knownLocations: buildLocations('source', 'none') },
     false,
   ],
 ])('%s %s', (action, _, migration, expected) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findSlowSince, type Subtask } from '../../../../src/domain/cluster/task.ts';
-import { buildTask } from '../../../support/domain/planner.ts';
+import { buildTask } from '../../../support/domain/clusters.ts';
 import { atMinute } from '../../../support/domain/requests.ts';
 
 const at = (minute: number) => atMinute(minute).toISOString();

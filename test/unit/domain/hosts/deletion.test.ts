@@ -6,17 +6,17 @@ import {
   type RemainingHost,
   toDeletionRequests,
 } from '../../../../src/domain/hosts/deletion.ts';
-import { buildHost } from '../../../support/domain/migration-states.ts';
+import { buildRemainingHost } from '../../../support/domain/migration-states.ts';
 
-const ONLINE = buildHost('online');
-const OFFLINE = buildHost('offline');
+const ONLINE = buildRemainingHost('online');
+const OFFLINE = buildRemainingHost('offline');
 
 it.each<[string, RemainingHost, requested: RemainingHost[], isRepeatDue: boolean, expected: boolean]>([
   ['is requested for each host', ONLINE, [{ ...ONLINE, name: 'a2' }], false, true],
   ['is not repeated within a minute', ONLINE, [ONLINE], false, false],
   ['is repeated a third time', ONLINE, [OFFLINE, ONLINE, ONLINE, ONLINE], true, true],
   ['is not repeated a fourth time', ONLINE, Array(4).fill(ONLINE), true, false],
-  ['is not repeated while it runs', buildHost('deleting'), [ONLINE], true, false],
+  ['is not repeated while it runs', buildRemainingHost('deleting'), [ONLINE], true, false],
   ['is not repeated for an offline host', OFFLINE, [OFFLINE], true, false],
   ['is repeated at once when the host is back online', ONLINE, [OFFLINE], false, true],
 ])('a deletion %s', (_, host, requested, isRepeatDue, expected) => {

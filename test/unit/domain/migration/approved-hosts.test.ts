@@ -8,7 +8,7 @@ import {
   retainUnknownHosts,
 } from '../../../../src/domain/migration/approved-hosts.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
-import { buildHost, withDeletion } from '../../../support/domain/migration-states.ts';
+import { buildRemainingHost, withDeletion } from '../../../support/domain/migration-states.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
 
 const CHECKED = buildExampleHost(1);
@@ -52,8 +52,10 @@ it.each<[string, InventoryHost[] | undefined, Partial<RemainingHost>[]]>([
 });
 
 it('retains only the hosts whose use is unknown, and names the unreadable OCP', () => {
-  expect(retainUnknownHosts([buildHost('online')])).toBeUndefined();
-  expect(retainUnknownHosts([buildHost('online'), buildHost('online', UNKNOWN.disposition)])).toEqual({
+  expect(retainUnknownHosts([buildRemainingHost('online')])).toBeUndefined();
+  expect(
+    retainUnknownHosts([buildRemainingHost('online'), buildRemainingHost('online', UNKNOWN.disposition)]),
+  ).toEqual({
     type: 'hosts-retained',
     hosts: ['payments-a1'],
     reason: { code: 'unknown', unreadableOcps: ['hz'] },

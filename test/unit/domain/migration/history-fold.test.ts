@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import type { MigrationHistory } from '../../../../src/domain/migration/history.ts';
-import { choose, stall } from '../../../support/domain/migration-states.ts';
+import { buildRecoveryEvent, buildStalledEvent } from '../../../support/domain/migration-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import {
   atMinute,
@@ -24,8 +24,8 @@ const SENT: MigrationEvent = {
   clusterId: 1,
   status: 'STOPPED',
 };
-const BLOCKED = stall('blocked');
-const OUTAGE = stall('unreachable');
+const BLOCKED = buildStalledEvent('blocked');
+const OUTAGE = buildStalledEvent('unreachable');
 const RETAINED: MigrationEvent = { type: 'hosts-retained', hosts: ['a2'], reason: { code: 'in-use' } };
 const deleted = (...remainingHosts: string[]): MigrationEvent => ({
   type: 'hosts-deleted',
@@ -61,7 +61,7 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
   ],
   [
     'counts a move to a third OCP as a departure',
-    [stall('moved-externally', { locations: { [PAYMENTS]: 'other' } })],
+    [buildStalledEvent('moved-externally', { locations: { [PAYMENTS]: 'other' } })],
     { departed: [PAYMENTS] },
   ],
   [
@@ -86,22 +86,31 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
   ],
   [
     'starts over when a blocked migration is retried',
-    [STARTED, BLOCKED, choose('retry-blocked')],
+    [STARTED, BLOCKED, buildRecoveryEvent('retry-blocked')],
     { startedAt: undefined, firstFailureAt: undefined, retriedAt: minute(3) },
   ],
   [
     'counts the time of stalls since the start',
-    [BLOCKED, STARTED, SENT, OUTAGE, OUTAGE, choose('retry'), OUTAGE, choose('resend')],
+    [
+      BLOCKED,
+      STARTED,
+      SENT,
+      OUTAGE,
+      OUTAGE,
+      buildRecoveryEvent('retry'),
+      OUTAGE,
+      buildRecoveryEvent('resend'),
+    ],
     { startedAt: minute(2), firstStallAt: minute(4), stalledMs: 180_000, retriedAt: minute(8) },
   ],
   [
     'notes a move-out that was given up',
-    [SENT, OUTAGE, choose('roll-forward', { isOcpAbandoned: true })],
+    [SENT, OUTAGE, buildRecoveryEvent('roll-forward', { isOcpAbandoned: true })],
     { isMoveOutUnconfirmed: true, firstStallAt: undefined },
   ],
   [
     'notes a takeover that was given up',
-    [...TAKEOVER_EVENTS.slice(0, 2), choose('roll-back', { isOcpAbandoned: true })],
+    [...TAKEOVER_EVENTS.slice(0, 2), buildRecoveryEvent('roll-back', { isOcpAbandoned: true })],
     { isMoveOutUnconfirmed: false, unconfirmedTakeovers: ['target'] },
   ],
   [
@@ -124,8 +133,8 @@ it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?
     [
       RETAINED,
       { ...RETAINED, hosts: ['a3'] },
-      stall('hosts-not-deleted', { hosts: ['a1'] }),
-      choose('take-over-anyway'),
+      buildStalledEvent('hosts-not-deleted', { hosts: ['a1'] }),
+      buildRecoveryEvent('take-over-anyway'),
     ],
     { remainingHosts: ['a2', 'a3', 'a1'] },
   ],

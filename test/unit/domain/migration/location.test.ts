@@ -13,22 +13,22 @@ import {
 } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import {
-  buildTask,
-  IN_TARGET,
-  located,
+  buildLocations,
+  buildObservedTask,
+  buildPairMigration,
+  MANAGED_BY_TARGET,
   MOVE_OUT_SENT,
   MOVING_OUT,
-  pair,
   RESENDING,
   rollingBack,
   STANDBY,
-  stalled,
   TAKEOVER_SENT,
   TAKEOVER_SUCCEEDED,
   TAKING_OVER,
   UNMANAGED,
   WAITING,
   withoutTarget,
+  withStall,
 } from '../../../support/domain/migration-states.ts';
 import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
@@ -52,13 +52,25 @@ it.each<
   ['unknown', 'the target is silent after the move-out', UNMANAGED, false, SILENT],
   ['unknown', 'the source is silent during a rollback', rollingBack(UNMANAGED), SILENT, false],
   ['unknown', 'the OCP of the open operation is silent', rollingBack(TAKING_OVER), false, SILENT],
-  ['unknown', 'one of two managers is silent', stalled(UNMANAGED, 'managed-twice'), SILENT, true],
-  ['target', 'one of two managers has released the cluster', stalled(WAITING, 'managed-twice'), false, true],
+  ['unknown', 'one of two managers is silent', withStall(UNMANAGED, 'managed-twice'), SILENT, true],
+  [
+    'target',
+    'one of two managers has released the cluster',
+    withStall(WAITING, 'managed-twice'),
+    false,
+    true,
+  ],
   ['target', 'the source is silent after a manual migration', WAITING, SILENT, true],
   ['none', 'the source is silent after releasing the cluster', TAKING_OVER, SILENT, false],
   ['none', 'the target is silent during a rollback', rollingBack(UNMANAGED), false, SILENT],
   ['none', 'the cluster leaves the source while the target is silent', WAITING, false, SILENT],
-  ['none', 'the cluster leaves a third OCP while the target is silent', pair('other', 'none'), false, SILENT],
+  [
+    'none',
+    'the cluster leaves a third OCP while the target is silent',
+    buildPairMigration('other', 'none'),
+    false,
+    SILENT,
+  ],
 ])('the location is %s when %s', (expected, _, migration, source, target, other = false) => {
   expect(resolveLocation(migration, PAYMENTS, { source, target, other })).toBe(expected);
 });
@@ -66,15 +78,23 @@ it.each<
 it.each<[number, string, Migration, ClusterLocation, Partial<Observation>?]>([
   [0, 'an unknown location', WAITING, 'unknown'],
   [1, 'a move in a console', WAITING, 'none'],
-  [0, 'the result of a running move-out', MOVING_OUT, 'none', { task: buildTask('running') }],
+  [0, 'the result of a running move-out', MOVING_OUT, 'none', { task: buildObservedTask('running') }],
   [0, 'the result of a successful takeover', TAKEOVER_SUCCEEDED, 'target', { isListed: true }],
   [1, 'another location after a takeover', TAKEOVER_SUCCEEDED, 'source'],
-  [1, 'the result of a rolled-back task', MOVING_OUT, 'none', { task: buildTask('rolled-back') }],
+  [1, 'the result of a rolled-back task', MOVING_OUT, 'none', { task: buildObservedTask('rolled-back') }],
   [0, 'a lost operation without a result', MOVE_OUT_SENT, 'source', { isListed: true }],
   [1, 'a result without a task', MOVE_OUT_SENT, 'unknown', { isListed: false }],
-  [1, 'an inferred task', MOVING_OUT, 'none', { task: { ...buildTask('succeeded'), isInferred: true } }],
+  [
+    1,
+    'an inferred task',
+    MOVING_OUT,
+    'none',
+    { task: { ...buildObservedTask('succeeded'), isInferred: true } },
+  ],
 ])('finds %i surprises in %s', (count, _, migration, location, observation = {}) => {
-  expect(listSurprises(migration, { locations: located(location), ...observation })).toHaveLength(count);
+  expect(listSurprises(migration, { locations: buildLocations(location), ...observation })).toHaveLength(
+    count,
+  );
 });
 
 it.each<[string, Migration, OcpRole[]]>([
@@ -82,7 +102,7 @@ it.each<[string, Migration, OcpRole[]]>([
   ['nowhere during its move-out', MOVING_OUT, []],
   ['nowhere until its takeover is accepted', TAKEOVER_SENT, []],
   ['in the target during its takeover', TAKING_OVER, ['target']],
-  ['in the target during a stall', stalled(UNMANAGED, 'rejected'), ['target']],
+  ['in the target during a stall', withStall(UNMANAGED, 'rejected'), ['target']],
   [
     'in its recorded location while its standby moves out',
     { ...WAITING, operation: { kind: 'sent', intent: { ...MOVE_OUT_OPERATION, cluster: STANDBY } } },
@@ -94,33 +114,39 @@ it.each<[string, Migration, OcpRole[]]>([
 });
 
 it('tells moves to different locations apart', () => {
-  const listFor = (location: ClusterLocation) => listSurprises(WAITING, { locations: located(location) });
+  const listFor = (location: ClusterLocation) =>
+    listSurprises(WAITING, { locations: buildLocations(location) });
   expect(listFor('none')).not.toEqual(listFor('target'));
 });
 
-const FAILED_TAKEOVER = buildTask('failed', TAKEOVER_OPERATION);
+const FAILED_TAKEOVER = buildObservedTask('failed', TAKEOVER_OPERATION);
 
 it.each<[string, Migration, ObservedTask[], ObservedTask['kind'] | undefined]>([
   [
     'a running task comes before a failed one',
     WAITING,
-    [buildTask('failed'), buildTask('running')],
+    [buildObservedTask('failed'), buildObservedTask('running')],
     'running',
   ],
-  ['a failed move-out obstructs a migration', WAITING, [buildTask('failed')], 'failed'],
-  ['a failed move-out does not obstruct a rollback', rollingBack(WAITING), [buildTask('failed')], undefined],
+  ['a failed move-out obstructs a migration', WAITING, [buildObservedTask('failed')], 'failed'],
+  [
+    'a failed move-out does not obstruct a rollback',
+    rollingBack(WAITING),
+    [buildObservedTask('failed')],
+    undefined,
+  ],
   ['a failed takeover obstructs a rollback', rollingBack(UNMANAGED), [FAILED_TAKEOVER], 'failed'],
   ['a failed takeover is ignored without a target', withoutTarget(UNMANAGED), [FAILED_TAKEOVER], undefined],
   [
     'a failed takeover is ignored if both OCPs have the cluster',
-    pair('both', 'none'),
+    buildPairMigration('both', 'none'),
     [FAILED_TAKEOVER],
     undefined,
   ],
   [
     'a failed return is ignored if the target has the cluster',
-    IN_TARGET,
-    [buildTask('failed', { ...TAKEOVER_OPERATION, ocp: 'source' })],
+    MANAGED_BY_TARGET,
+    [buildObservedTask('failed', { ...TAKEOVER_OPERATION, ocp: 'source' })],
     undefined,
   ],
 ])('%s', (_, migration, tasks, expected) => {
@@ -128,8 +154,12 @@ it.each<[string, Migration, ObservedTask[], ObservedTask['kind'] | undefined]>([
 });
 
 it.each([
-  ['has succeeded if the cluster is gone', false, { ...buildTask('succeeded'), isInferred: true }],
-  ['was rolled back if the cluster is listed', true, { ...buildTask('rolled-back'), isInferred: true }],
+  ['has succeeded if the cluster is gone', false, { ...buildObservedTask('succeeded'), isInferred: true }],
+  [
+    'was rolled back if the cluster is listed',
+    true,
+    { ...buildObservedTask('rolled-back'), isInferred: true },
+  ],
   ['stays unknown without the cluster list', SILENT, undefined],
 ])('an unreadable move-out task %s', (_, isListed, expected) => {
   expect(inferTask(8, MOVE_OUT_OPERATION, isListed)).toEqual(expected);
@@ -141,7 +171,7 @@ it.each([
   ['cannot end as not migrated once a move-out was sent', MOVE_OUT_SENT, true, false],
   ['cannot end as not migrated before a resend', RESENDING, true, false],
   ['cannot end as not migrated during a rollback', rollingBack(WAITING), true, false],
-  ['cannot end as not migrated with two managers', stalled(WAITING, 'managed-twice'), true, false],
+  ['cannot end as not migrated with two managers', withStall(WAITING, 'managed-twice'), true, false],
 ])('a migration %s', (_, migration, areAllInSource, expected) => {
   expect(canEndUnmigrated(migration, { areAllInSource })).toBe(expected);
 });

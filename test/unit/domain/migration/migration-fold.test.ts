@@ -5,27 +5,27 @@ import { type HostDeletion, NO_HOST_DELETION } from '../../../../src/domain/host
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import { foldMigration } from '../../../../src/domain/migration/migration-fold.ts';
 import {
-  choose,
-  cleared,
-  HOST,
-  IN_TARGET,
-  located,
+  buildLocations,
+  buildPairMigration,
+  buildRecoveryEvent,
+  buildStalledEvent,
+  MANAGED_BY_TARGET,
   MOVE_OUT_SENT,
   MOVE_OUT_SUCCEEDED,
   MOVING_OUT,
-  pair,
-  pending,
+  PAYMENTS_HOST_REF,
   RESENDING,
   rollingBack,
   STANDBY,
-  stall,
-  stalled,
   TAKEOVER_SENT,
   TAKEOVER_SUCCEEDED,
   TAKING_OVER,
   UNMANAGED,
   WAITING,
+  withClearance,
   withDeletion,
+  withPendingAction,
+  withStall,
 } from '../../../support/domain/migration-states.ts';
 import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
@@ -36,8 +36,8 @@ const rolledBackTo = (location: ClusterLocation): MigrationEvent => ({
   type: 'operation-rolled-back',
   location,
 });
-const FAILED = stalled(MOVING_OUT, 'task-failed');
-const LOST = stalled(MOVE_OUT_SENT, 'outcome-unknown');
+const FAILED = withStall(MOVING_OUT, 'task-failed');
+const LOST = withStall(MOVE_OUT_SENT, 'outcome-unknown');
 const WITHOUT_OCP = { isOcpAbandoned: true } as const;
 const STANDBY_HOST = { cluster: STANDBY, name: 'standby-a1' };
 const IN_HZ = { ocp: 'hz', cluster: PAYMENTS };
@@ -56,7 +56,7 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
     'a rejected operation stalls',
     TAKEOVER_SENT,
     { type: 'operation-rejected', failure: rejection },
-    stalled(UNMANAGED, 'rejected'),
+    withStall(UNMANAGED, 'rejected'),
   ],
   [
     'a successful task does not change the location',
@@ -74,26 +74,26 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
     'a confirmed takeover puts it in the target',
     TAKEOVER_SUCCEEDED,
     { type: 'operation-confirmed' },
-    IN_TARGET,
+    MANAGED_BY_TARGET,
   ],
   [
     'backups are recreated once',
-    IN_TARGET,
+    MANAGED_BY_TARGET,
     { type: 'backups-recreated' },
-    { ...IN_TARGET, areBackupsRecreated: true },
+    { ...MANAGED_BY_TARGET, areBackupsRecreated: true },
   ],
   ['a rolled-back move-out is not repeated', MOVING_OUT, rolledBackTo('source'), rollingBack(WAITING)],
   [
     'a rolled-back move-out stalls if the standby has left',
-    { ...pair('source', 'none'), operation: MOVING_OUT.operation },
+    { ...buildPairMigration('source', 'none'), operation: MOVING_OUT.operation },
     rolledBackTo('source'),
-    stalled(pair('source', 'none'), 'task-rolled-back'),
+    withStall(buildPairMigration('source', 'none'), 'task-rolled-back'),
   ],
   [
     'a rolled-back takeover stalls',
     TAKING_OVER,
     rolledBackTo('none'),
-    stalled(UNMANAGED, 'task-rolled-back'),
+    withStall(UNMANAGED, 'task-rolled-back'),
   ],
   [
     'a requested rollback does not stall',
@@ -101,26 +101,36 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
     rolledBackTo('none'),
     rollingBack(UNMANAGED),
   ],
-  ['a stall keeps the open operation', MOVING_OUT, stall('task-failed'), FAILED],
-  ['a stall withdraws a resend', RESENDING, stall('unreachable'), stalled(WAITING, 'unreachable')],
+  ['a stall keeps the open operation', MOVING_OUT, buildStalledEvent('task-failed'), FAILED],
+  [
+    'a stall withdraws a resend',
+    RESENDING,
+    buildStalledEvent('unreachable'),
+    withStall(WAITING, 'unreachable'),
+  ],
   [
     'a move in a console changes the location',
     WAITING,
-    stall('moved-externally', { locations: located('none') }),
-    stalled(UNMANAGED, 'moved-externally'),
+    buildStalledEvent('moved-externally', { locations: buildLocations('none') }),
+    withStall(UNMANAGED, 'moved-externally'),
   ],
   [
     'a second manager does not change the location',
     WAITING,
-    stall('managed-twice', { locations: located('both') }),
-    stalled(WAITING, 'managed-twice'),
+    buildStalledEvent('managed-twice', { locations: buildLocations('both') }),
+    withStall(WAITING, 'managed-twice'),
   ],
-  ['the end of a stall withdraws a retry', pending(FAILED, 'retry'), { type: 'stall-cleared' }, MOVING_OUT],
+  [
+    'the end of a stall withdraws a retry',
+    withPendingAction(FAILED, 'retry'),
+    { type: 'stall-cleared' },
+    MOVING_OUT,
+  ],
   [
     'the end of a stall keeps a rollback',
-    pending(FAILED, 'roll-back'),
+    withPendingAction(FAILED, 'roll-back'),
     { type: 'stall-cleared' },
-    pending(MOVING_OUT, 'roll-back'),
+    withPendingAction(MOVING_OUT, 'roll-back'),
   ],
   [
     'a sighting does not end a stall',
@@ -128,125 +138,138 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
     { type: 'sightings-changed', sightings: [IN_BJ] },
     { ...FAILED, sightings: [IN_BJ] },
   ],
-  ['a retry is sent only once', pending(MOVING_OUT, 'retry'), { type: 'task-recovery-sent' }, MOVING_OUT],
+  [
+    'a retry is sent only once',
+    withPendingAction(MOVING_OUT, 'retry'),
+    { type: 'task-recovery-sent' },
+    MOVING_OUT,
+  ],
   [
     'an unsent skip stays pending',
     MOVING_OUT,
     { type: 'operation-deferred', pendingAction: 'retry', skip: [81] },
-    pending(MOVING_OUT, 'retry', [81]),
+    withPendingAction(MOVING_OUT, 'retry', [81]),
   ],
 
   [
     'a skip retries the task without those subtasks',
     FAILED,
-    choose('skip', { skip: [81] }),
-    pending(MOVING_OUT, 'retry', [81]),
+    buildRecoveryEvent('skip', { skip: [81] }),
+    withPendingAction(MOVING_OUT, 'retry', [81]),
   ],
   [
     'a rollback undoes the failed task first',
     FAILED,
-    choose('roll-back'),
-    rollingBack(pending(MOVING_OUT, 'roll-back')),
+    buildRecoveryEvent('roll-back'),
+    rollingBack(withPendingAction(MOVING_OUT, 'roll-back')),
   ],
   [
     'a retry during a rollback repeats the rollback',
     rollingBack(FAILED),
-    choose('retry'),
-    rollingBack(pending(MOVING_OUT, 'roll-back')),
+    buildRecoveryEvent('retry'),
+    rollingBack(withPendingAction(MOVING_OUT, 'roll-back')),
   ],
   [
     'rolling forward withdraws an unsent rollback',
-    stalled(rollingBack(pending(TAKING_OVER, 'roll-back')), 'unreachable'),
-    choose('roll-forward'),
+    withStall(rollingBack(withPendingAction(TAKING_OVER, 'roll-back')), 'unreachable'),
+    buildRecoveryEvent('roll-forward'),
     TAKING_OVER,
   ],
   [
     'a retry during an outage resends nothing',
-    stalled(MOVE_OUT_SENT, 'unreachable'),
-    choose('retry'),
+    withStall(MOVE_OUT_SENT, 'unreachable'),
+    buildRecoveryEvent('retry'),
     MOVE_OUT_SENT,
   ],
-  ['a resend permits another move-out', LOST, choose('resend', { locations: located('none') }), RESENDING],
+  [
+    'a resend permits another move-out',
+    LOST,
+    buildRecoveryEvent('resend', { locations: buildLocations('none') }),
+    RESENDING,
+  ],
   [
     'a resend permits another takeover',
-    stalled(TAKEOVER_SENT, 'outcome-unknown'),
-    choose('resend'),
+    withStall(TAKEOVER_SENT, 'outcome-unknown'),
+    buildRecoveryEvent('resend'),
     UNMANAGED,
   ],
-  ['a rollback resends nothing', LOST, choose('roll-back'), rollingBack(WAITING)],
-  ['a rollback withdraws a resend', RESENDING, choose('roll-back'), rollingBack(WAITING)],
+  ['a rollback resends nothing', LOST, buildRecoveryEvent('roll-back'), rollingBack(WAITING)],
+  ['a rollback withdraws a resend', RESENDING, buildRecoveryEvent('roll-back'), rollingBack(WAITING)],
   [
     'a decision accepts the current order and the known locations, and ends earlier waivers',
-    { ...pair('source', 'source'), clusters: [PAYMENTS, STANDBY], waivedOcps: ['hz'] },
-    choose('retry', { clusters: [STANDBY, PAYMENTS], locations: located('unknown', 'none') }),
-    pair('source', 'none'),
+    { ...buildPairMigration('source', 'source'), clusters: [PAYMENTS, STANDBY], waivedOcps: ['hz'] },
+    buildRecoveryEvent('retry', {
+      clusters: [STANDBY, PAYMENTS],
+      locations: buildLocations('unknown', 'none'),
+    }),
+    buildPairMigration('source', 'none'),
   ],
   [
     'a decision ends only the sightings that it waives',
     { ...UNMANAGED, sightings: [IN_HZ, IN_BJ] },
-    choose('retry', { waivedOcps: ['hz'] }),
+    buildRecoveryEvent('retry', { waivedOcps: ['hz'] }),
     { ...UNMANAGED, sightings: [IN_BJ], waivedOcps: ['hz'] },
   ],
   [
     'continuing without the source gives up its task and hosts',
     MOVING_OUT,
-    choose('roll-forward', WITHOUT_OCP),
-    cleared('overridden'),
+    buildRecoveryEvent('roll-forward', WITHOUT_OCP),
+    withClearance('overridden'),
   ],
   [
     'returning without the target gives up its task',
     TAKING_OVER,
-    choose('roll-back', WITHOUT_OCP),
+    buildRecoveryEvent('roll-back', WITHOUT_OCP),
     rollingBack(UNMANAGED),
   ],
   [
     'a task in the destination is never given up',
     rollingBack(TAKING_OVER),
-    choose('roll-forward', WITHOUT_OCP),
+    buildRecoveryEvent('roll-forward', WITHOUT_OCP),
     TAKING_OVER,
   ],
 
   [
     'Take Over Anyway ends the wait for hosts',
-    stalled(UNMANAGED, 'hosts-not-deleted'),
-    choose('take-over-anyway'),
-    cleared('overridden'),
+    withStall(UNMANAGED, 'hosts-not-deleted'),
+    buildRecoveryEvent('take-over-anyway'),
+    withClearance('overridden'),
   ],
   [
     'Take Over Anyway does not cover hosts that were seen gone',
-    cleared('confirmed'),
-    choose('take-over-anyway'),
-    cleared('confirmed'),
+    withClearance('confirmed'),
+    buildRecoveryEvent('take-over-anyway'),
+    withClearance('confirmed'),
   ],
   [
     'deleted hosts end the stall',
-    stalled(UNMANAGED, 'hosts-not-deleted'),
+    withStall(UNMANAGED, 'hosts-not-deleted'),
     { type: 'hosts-deleted', clusters, remainingHosts: [] },
-    cleared('confirmed'),
+    withClearance('confirmed'),
   ],
   [
     'an offline host must be checked again',
     UNMANAGED,
     { type: 'hosts-deleted', clusters, remainingHosts: ['a1'], isProvisional: true },
-    cleared('provisional'),
+    withClearance('provisional'),
   ],
   [
     'a reappeared host delays only its own cluster',
     withDeletion({ cleared: { [PAYMENTS]: 'confirmed', [STANDBY]: 'confirmed' } }),
     { type: 'hosts-reappeared', clusters: [STANDBY] },
-    cleared('confirmed'),
+    withClearance('confirmed'),
   ],
   [
     'a deletion must be confirmed',
-    cleared('provisional'),
-    { type: 'host-deletion-requested', hosts: [STANDBY_HOST, HOST] },
-    withDeletion({ requests: [STANDBY_HOST, HOST] }),
+    withClearance('provisional'),
+    { type: 'host-deletion-requested', hosts: [STANDBY_HOST, PAYMENTS_HOST_REF] },
+    withDeletion({ requests: [STANDBY_HOST, PAYMENTS_HOST_REF] }),
   ],
   [
     'an unsent deletion does not count',
-    withDeletion({ requests: [HOST, HOST, STANDBY_HOST] }),
-    { type: 'host-deletion-deferred', hosts: [HOST, STANDBY_HOST] },
-    withDeletion({ requests: [HOST] }),
+    withDeletion({ requests: [PAYMENTS_HOST_REF, PAYMENTS_HOST_REF, STANDBY_HOST] }),
+    { type: 'host-deletion-deferred', hosts: [PAYMENTS_HOST_REF, STANDBY_HOST] },
+    withDeletion({ requests: [PAYMENTS_HOST_REF] }),
   ],
   [
     'a rejected deletion keeps its reason',
@@ -263,14 +286,17 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
   [
     'a stall remembers unreadable hosts',
     UNMANAGED,
-    stall('hosts-not-deleted', { isInventoryUnreadable: true }),
-    stalled(withDeletion({ wasInventoryUnreadable: true }), 'hosts-not-deleted'),
+    buildStalledEvent('hosts-not-deleted', { isInventoryUnreadable: true }),
+    withStall(withDeletion({ wasInventoryUnreadable: true }), 'hosts-not-deleted'),
   ],
   [
     'a rollback during an outage stays pending',
-    stalled(MOVING_OUT, 'unreachable'),
-    choose('roll-back', { locations: located('none', 'none') }),
-    { ...rollingBack(pending(MOVING_OUT, 'roll-back')), knownLocations: located('source', 'none') },
+    withStall(MOVING_OUT, 'unreachable'),
+    buildRecoveryEvent('roll-back', { locations: buildLocations('none', 'none') }),
+    {
+      ...rollingBack(withPendingAction(MOVING_OUT, 'roll-back')),
+      knownLocations: buildLocations('source', 'none'),
+    },
   ],
 ])('%s', (_, before, event, after) => {
   expect(foldMigration(before, event)).toEqual(after);
@@ -278,7 +304,7 @@ it.each<[title: string, before: Migration, event: MigrationEvent, after: Migrati
 
 const EARLIER: HostDeletion = {
   retained: ['a2'],
-  requests: [HOST, STANDBY_HOST],
+  requests: [PAYMENTS_HOST_REF, STANDBY_HOST],
   cleared: { [PAYMENTS]: 'overridden' },
 };
 
@@ -286,7 +312,7 @@ it.each<[string, Migration, MigrationEvent, HostDeletion]>([
   ['is forgotten at a new start', WAITING, { type: 'started', clusters }, NO_HOST_DELETION],
   [
     'survives the start if a standby has left',
-    pair('source', 'none'),
+    buildPairMigration('source', 'none'),
     { type: 'started', clusters },
     EARLIER,
   ],
@@ -294,8 +320,8 @@ it.each<[string, Migration, MigrationEvent, HostDeletion]>([
   [
     'starts over for a cluster that moves out again',
     WAITING,
-    { ...intend(MOVE_OUT_OPERATION), hostsToDelete: [HOST] },
-    { ...EARLIER, requests: [STANDBY_HOST, HOST], cleared: {} },
+    { ...intend(MOVE_OUT_OPERATION), hostsToDelete: [PAYMENTS_HOST_REF] },
+    { ...EARLIER, requests: [STANDBY_HOST, PAYMENTS_HOST_REF], cleared: {} },
   ],
 ])('an earlier host deletion %s', (_, migration, event, expected) => {
   expect(foldMigration({ ...migration, hostDeletion: EARLIER }, event).hostDeletion).toEqual(expected);

@@ -10,23 +10,23 @@ import {
   needsPreparation,
 } from '../../../../src/domain/migration/migration.ts';
 import {
+  buildPairMigration,
   MOVE_OUT_SENT,
   MOVING_OUT,
-  pair,
   rollingBack,
-  stalled,
   TAKING_OVER,
   UNMANAGED,
   WAITING,
   withoutTarget,
+  withStall,
 } from '../../../support/domain/migration-states.ts';
 
 it.each<[string, Migration, boolean]>([
   ['precede the first move-out', WAITING, true],
-  ['follow the manual move-out of a standby', pair('source', 'none'), true],
+  ['follow the manual move-out of a standby', buildPairMigration('source', 'none'), true],
   [
     'are not repeated for the primary',
-    { ...pair('source', 'none'), history: { ...EMPTY_HISTORY, hasMovedOut: true } },
+    { ...buildPairMigration('source', 'none'), history: { ...EMPTY_HISTORY, hasMovedOut: true } },
     false,
   ],
   ['do not interrupt an operation', MOVING_OUT, false],
@@ -54,5 +54,5 @@ it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
   ['roll-forward', 'during a move-out', 'source', MOVING_OUT],
   ['roll-forward', 'without a target', undefined, rollingBack(withoutTarget(UNMANAGED))],
 ])('the OCP that competes with %s %s is %s', (action, _, expected, migration) => {
-  expect(findCompetingOcp(stalled(migration, 'unreachable'), action)).toBe(expected);
+  expect(findCompetingOcp(withStall(migration, 'unreachable'), action)).toBe(expected);
 });

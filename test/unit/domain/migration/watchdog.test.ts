@@ -9,40 +9,45 @@ import {
   type WatchdogObservation,
 } from '../../../../src/domain/migration/watchdog.ts';
 import {
-  buildHost,
-  buildTask,
-  located,
+  buildLocations,
+  buildObservedTask,
+  buildPairMigration,
+  buildRemainingHost,
   MOVE_OUT_SENT,
-  pair,
-  stalled,
   UNMANAGED,
   WAITING,
   withoutTarget,
+  withStall,
 } from '../../../support/domain/migration-states.ts';
 import { atMinute } from '../../../support/domain/requests.ts';
 
 it.each<[string, Migration, Partial<Observation>, boolean]>([
-  ['trusts a running task', UNMANAGED, { task: buildTask('running') }, true],
-  ['trusts a running rollback', UNMANAGED, { task: buildTask('rolling-back') }, true],
-  ['does not trust a task that has ended', UNMANAGED, { task: buildTask('succeeded') }, false],
+  ['trusts a running task', UNMANAGED, { task: buildObservedTask('running') }, true],
+  ['trusts a running rollback', UNMANAGED, { task: buildObservedTask('rolling-back') }, true],
+  ['does not trust a task that has ended', UNMANAGED, { task: buildObservedTask('succeeded') }, false],
   [
     'trusts a host deletion',
     UNMANAGED,
-    { hosts: { remaining: [buildHost('deleting'), buildHost('online')] } },
+    { hosts: { remaining: [buildRemainingHost('deleting'), buildRemainingHost('online')] } },
     true,
   ],
   [
     'does not trust a host that is still online',
     UNMANAGED,
-    { hosts: { remaining: [buildHost('online')] } },
+    { hosts: { remaining: [buildRemainingHost('online')] } },
     false,
   ],
-  ['trusts a managed cluster', UNMANAGED, { locations: located('source') }, true],
-  ['notices an unmanaged standby', pair('target', 'none'), { locations: located('target', 'none') }, false],
+  ['trusts a managed cluster', UNMANAGED, { locations: buildLocations('source') }, true],
+  [
+    'notices an unmanaged standby',
+    buildPairMigration('target', 'none'),
+    { locations: buildLocations('target', 'none') },
+    false,
+  ],
   ['does not trust an unknown location', WAITING, {}, false],
   ['trusts the source alone before the move-out', WAITING, { areAllInSource: true }, true],
 ])('the watchdog %s', (_, migration, observation, expected) => {
-  expect(isUnderControl(migration, { locations: located('unknown'), ...observation })).toBe(expected);
+  expect(isUnderControl(migration, { locations: buildLocations('unknown'), ...observation })).toBe(expected);
 });
 
 const ago = (seconds: number) => atMinute(-seconds / 60).toISOString();
@@ -75,11 +80,11 @@ it.each<[string, Migration, WatchdogObservation, idleSeconds: number | undefined
     { watchedSince: ago(14) },
     undefined,
   ],
-  ['leaves a stall to its own alert', stalled(UNMANAGED, 'unreachable'), {}, undefined],
+  ['leaves a stall to its own alert', withStall(UNMANAGED, 'unreachable'), {}, undefined],
   ['ignores a request without a target', withoutTarget(UNMANAGED), {}, undefined],
   ['ignores a cluster that has not moved', WAITING, {}, undefined],
   ['covers a move-out that was sent', MOVE_OUT_SENT, {}, 600],
-  ['covers a cluster that was only seen gone', WAITING, { locations: located('none') }, 600],
+  ['covers a cluster that was only seen gone', WAITING, { locations: buildLocations('none') }, 600],
 ])('the watchdog %s', (_, migration, observation, idleSeconds) => {
   const idleSince = findIdleSince(migration, { watchedSince: ago(600), ...observation }, atMinute(0));
   expect(idleSince).toBe(idleSeconds && ago(idleSeconds));

@@ -16,7 +16,8 @@ import {
   TASK_RUNNING,
   TENANT_STRATEGY,
 } from '../../../support/domain/backups.ts';
-import { answer, buildTask, CLUSTER, managing, type OcpState } from '../../../support/domain/planner.ts';
+import { buildTask, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { answerQuery, managing, type OcpState } from '../../../support/domain/ocp-states.ts';
 
 interface CheckCase {
   sh?: OcpState;
@@ -31,7 +32,7 @@ function runCheck({ sh, lastStates = {}, lastCheck }: CheckCase): {
   result: Partial<ClusterCheck>;
   queries: QueryKind[];
 } {
-  const subject = { entry: { ...CLUSTER, ocp: 'sh' }, strategies: [TENANT_STRATEGY], lastStates };
+  const subject = { entry: { ...PAYMENTS_CLUSTER, ocp: 'sh' }, strategies: [TENANT_STRATEGY], lastStates };
   const reads = new Map<string, ReadResult<unknown>>();
   const queries: QueryKind[] = [];
 
@@ -43,7 +44,7 @@ function runCheck({ sh, lastStates = {}, lastCheck }: CheckCase): {
 
       for (const query of error.queries) {
         queries.push(query.kind);
-        reads.set(getQueryKey(query), answer({ sh: { ...managing(), ...sh } }, query));
+        reads.set(getQueryKey(query), answerQuery({ sh: { ...managing(), ...sh } }, query));
       }
     }
   }

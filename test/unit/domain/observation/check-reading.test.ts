@@ -2,17 +2,16 @@ import { checkCluster, listExpectedOcps } from '../../../../src/domain/observati
 import { getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
 import { getMigration } from '../../../../src/domain/request/request.ts';
 import { TENANT_STRATEGY } from '../../../support/domain/backups.ts';
+import { OFFLINE_HOST, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
 import {
-  answer,
-  DOWN,
-  EMPTY,
-  HOST,
+  answerQuery,
+  EMPTY_OCP,
   managing,
   movingOut,
   type OcpState,
-  OFFLINE_HOST,
   takingOver,
-} from '../../../support/domain/planner.ts';
+  UNREACHABLE_OCP,
+} from '../../../support/domain/ocp-states.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
 import { combine, testRule } from '../../../support/domain/rule-table.ts';
@@ -28,11 +27,11 @@ const REPORTS: Record<string, OcpState> = {
   'unread backups': { ...managing(), failing: ['backups'] },
   offline: managing({ hosts: [OFFLINE_HOST] }),
   'odd status': managing({ status: 'ODD' }),
-  hidden: { ...EMPTY, hosts: [HOST] },
+  hidden: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] },
   arriving: takingOver('running'),
   leaving: movingOut('running'),
-  down: DOWN,
-  empty: EMPTY,
+  down: UNREACHABLE_OCP,
+  empty: EMPTY_OCP,
 };
 
 function buildSubject(script: string) {
@@ -49,7 +48,7 @@ function check(script: string, hz: string, sh: string, bj: string) {
     { kind: 'backup-support', ocp },
     ...(['cluster', 'tasks', 'backups'] as const).flatMap((kind) => [1, 5].map((id) => ({ kind, ocp, id }))),
   ]);
-  const reads = new Map(queries.map((query) => [getQueryKey(query), answer(situation, query)]));
+  const reads = new Map(queries.map((query) => [getQueryKey(query), answerQuery(situation, query)]));
   const reading = checkCluster({ scope: {}, startedAt: 0, reads }, SOURCES, buildSubject(script));
   if (reading === undefined) return 'no result';
   const {

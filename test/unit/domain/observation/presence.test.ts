@@ -10,47 +10,54 @@ import {
 } from '../../../../src/domain/observation/presence.ts';
 import { getPrechecks, getQueryKey, read, readEach } from '../../../../src/domain/observation/snapshot.ts';
 import {
-  answer,
   buildTask,
-  CLUSTER,
-  DOWN,
-  EMPTY,
-  HOST,
   IDLE_HOST,
+  OFFLINE_HOST,
+  PAYMENTS_CLUSTER,
+  PAYMENTS_HOST,
+} from '../../../support/domain/clusters.ts';
+import {
+  answerQuery,
+  EMPTY_OCP,
   managing,
   movingOut,
   type OcpState,
-  OFFLINE_HOST,
-} from '../../../support/domain/planner.ts';
+  UNREACHABLE_OCP,
+} from '../../../support/domain/ocp-states.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
 import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
 const HZ = { ocp: 'hz', id: 1 };
-const NAMESAKE = { ...CLUSTER, id: 2, addresses: ['10.99.0.1'] };
+const NAMESAKE = { ...PAYMENTS_CLUSTER, id: 2, addresses: ['10.99.0.1'] };
 const REPORTS: Record<string, OcpState> = {
-  running: managing({ hosts: [OFFLINE_HOST, HOST] }),
+  running: managing({ hosts: [OFFLINE_HOST, PAYMENTS_HOST] }),
   offline: managing({ hosts: [OFFLINE_HOST] }),
   'no ID': managing({ obClusterId: 0 }),
   'no addresses': managing({ addresses: [] }),
   'no hosts': managing({ hosts: [] }),
   namesake: managing(NAMESAKE),
-  'namesake without addresses': managing({ addresses: [], hosts: [{ ...HOST, address: '10.99.0.1' }] }),
-  'after a namesake': { clusters: [NAMESAKE, CLUSTER] },
-  'no ID after a namesake': { clusters: [NAMESAKE, { ...CLUSTER, obClusterId: 0 }] },
-  'host of a namesake': { hosts: [{ ...HOST, services: [{ type: 'OB_CLUSTER', name: 'payments:10011' }] }] },
+  'namesake without addresses': managing({
+    addresses: [],
+    hosts: [{ ...PAYMENTS_HOST, address: '10.99.0.1' }],
+  }),
+  'after a namesake': { clusters: [NAMESAKE, PAYMENTS_CLUSTER] },
+  'no ID after a namesake': { clusters: [NAMESAKE, { ...PAYMENTS_CLUSTER, obClusterId: 0 }] },
+  'host of a namesake': {
+    hosts: [{ ...PAYMENTS_HOST, services: [{ type: 'OB_CLUSTER', name: 'payments:10011' }] }],
+  },
   'other without ID': managing({ name: 'other', obClusterId: 0 }),
   takeover: managing({ status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }),
   'move-out': managing({ status: 'MOVINGOUT' }),
   'task failed': { tasks: [buildTask(9, 'failed'), buildTask(8, 'aborted')] },
   'task aborted': { tasks: [buildTask(9, 'aborted'), buildTask(8, 'failed')] },
   'older task runs': { tasks: [buildTask(9, 'aborted'), buildTask(8, 'running')] },
-  'no clusters': EMPTY,
-  'its host': { hosts: [IDLE_HOST, HOST] },
+  'no clusters': EMPTY_OCP,
+  'its host': { hosts: [IDLE_HOST, PAYMENTS_HOST] },
   'its offline host': { hosts: [OFFLINE_HOST] },
   'idle host': { hosts: [IDLE_HOST] },
   'empty host list': { overrides: { hosts: [] } },
   'details fail': { failing: ['cluster'] },
-  down: DOWN,
+  down: UNREACHABLE_OCP,
 };
 const EXPECTATIONS: Record<string, Expectation> = {
   here: { location: 'here', mayBeHidden: true },
@@ -67,7 +74,7 @@ function buildSnapshot(hz: OcpState) {
   return {
     scope: {},
     startedAt: 0,
-    reads: new Map(queries.map((query) => [getQueryKey(query), answer({ hz }, query)])),
+    reads: new Map(queries.map((query) => [getQueryKey(query), answerQuery({ hz }, query)])),
   };
 }
 

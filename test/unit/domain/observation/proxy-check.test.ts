@@ -6,7 +6,8 @@ import {
   type QueryResult,
   type ReadResult,
 } from '../../../../src/domain/observation/snapshot.ts';
-import { CLUSTER, FAILURE, HOST } from '../../../support/domain/planner.ts';
+import { PAYMENTS_CLUSTER, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
+import { EXAMPLE_FAILURE } from '../../../support/domain/ocp-states.ts';
 import {
   BACK_IN_SOURCE,
   IN_NO_OCP,
@@ -30,7 +31,7 @@ interface ProxyCheckCase {
 }
 
 const LISTED: ListedProxy = { name: PROXY.name, servers: listServersIn('hz'), serves: PROXY.serves };
-const WITH_CLUSTER: Lists = { clusters: [CLUSTER], hosts: [HOST] };
+const WITH_CLUSTER: Lists = { clusters: [PAYMENTS_CLUSTER], hosts: [PAYMENTS_HOST] };
 const WITH_BOTH: Lists = { ...WITH_CLUSTER, proxies: [LISTED] };
 const RENAMED: Lists = { ...WITH_CLUSTER, proxies: [{ ...LISTED, name: 'renamed' }] };
 const DOWN: Lists = { proxies: 'unreadable', clusters: 'unreadable', hosts: 'unreadable' };
@@ -40,7 +41,10 @@ it.each<ProxyCheckCase>([
   { title: 'finds it in the source under a new name', hz: RENAMED, expected: IN_SOURCE },
   {
     title: 'finds it among the services of a host',
-    hz: { ...WITH_CLUSTER, hosts: [{ ...HOST, services: [{ type: 'OB_PROXY', name: PROXY.name }] }] },
+    hz: {
+      ...WITH_CLUSTER,
+      hosts: [{ ...PAYMENTS_HOST, services: [{ type: 'OB_PROXY', name: PROXY.name }] }],
+    },
     expected: { ...IN_SOURCE, servers: [] },
   },
   { title: 'sees that it has left', hz: WITH_CLUSTER, expected: IN_NO_OCP },
@@ -66,7 +70,7 @@ it.each<ProxyCheckCase>([
   },
   {
     title: 'ignores a Moved Out record',
-    hz: { clusters: [{ ...CLUSTER, status: 'MOVED_OUT' }] },
+    hz: { clusters: [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }] },
     sh: WITH_BOTH,
     expected: IN_TARGET,
   },
@@ -101,7 +105,10 @@ it.each<ProxyCheckCase>([
   for (const [ocp, lists] of Object.entries({ hz, sh })) {
     for (const kind of LIST_KINDS) {
       const value = lists[kind] ?? [];
-      reads.set(getQueryKey({ kind, ocp }), value === 'unreadable' ? { failure: FAILURE } : { value });
+      reads.set(
+        getQueryKey({ kind, ocp }),
+        value === 'unreadable' ? { failure: EXAMPLE_FAILURE } : { value },
+      );
     }
   }
 

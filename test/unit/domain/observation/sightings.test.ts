@@ -6,18 +6,17 @@ import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import type { Presence } from '../../../../src/domain/observation/presence.ts';
 import { isSightingUnresolved, updateSightings } from '../../../../src/domain/observation/sightings.ts';
-import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildTask, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import {
-  IN_TARGET,
+  buildPairMigration,
+  MANAGED_BY_TARGET,
   MOVING_OUT,
-  pair,
   STANDBY,
   TAKING_OVER,
   UNMANAGED,
   WAITING,
   withoutTarget,
 } from '../../../support/domain/migration-states.ts';
-import { buildTask } from '../../../support/domain/planner.ts';
 import { PAYMENTS } from '../../../support/domain/requests.ts';
 
 const entry = ORDERS_CLUSTER;
@@ -56,7 +55,13 @@ const buildReport = (role: OcpRole | 'third', presence: Presence) => ({
 it.each<SightingRow<'begins' | 'ends' | 'is unchanged'>>([
   ['the source lists the cluster again', UNMANAGED, 'source', MANAGED, 'begins'],
   ['the source may be hiding the cluster', UNMANAGED, 'source', HIDDEN, 'begins'],
-  ['the source lists a cluster that a third OCP had', pair('other', 'none'), 'source', MANAGED, 'begins'],
+  [
+    'the source lists a cluster that a third OCP had',
+    buildPairMigration('other', 'none'),
+    'source',
+    MANAGED,
+    'begins',
+  ],
   ['a third OCP lists the cluster during an operation', MOVING_OUT, 'third', MANAGED, 'begins'],
   ['a third OCP uses the ID of the removed record', REMOVED, 'third', MANAGED, 'begins'],
   ['a waived OCP manages the cluster', WAIVED, 'source', MANAGED, 'begins'],
@@ -83,7 +88,7 @@ it.each<SightingRow<boolean>>([
   ['is unresolved during a takeover by a third OCP', UNMANAGED, 'third', arriving('running'), true],
   ['is explained by a takeover by the source', UNMANAGED, 'source', arriving('running'), false],
   ['is explained if its OCP manages the cluster', UNMANAGED, 'third', MANAGED, false],
-  ['does not matter after the takeover', IN_TARGET, 'source', SILENT, false],
+  ['does not matter after the takeover', MANAGED_BY_TARGET, 'source', SILENT, false],
 ])('a sighting %s', (_, migration, role, presence, expected) => {
   const report = buildReport(role, presence);
   expect(isSightingUnresolved(migration, SIGHTED, report)).toBe(expected);

@@ -7,23 +7,24 @@ import {
   REJECTED,
   TENANT_STRATEGY,
 } from '../../../support/domain/backups.ts';
-import { choose } from '../../../support/domain/migration-states.ts';
 import {
-  accepted,
-  approving,
   buildTask,
-  CLUSTER,
-  managing,
-  type OcpState,
-  type PlannerCase,
-  REPLICA,
+  PAYMENTS_CLUSTER,
+  REPLICA_CLUSTER,
   REPLICA_SPEC,
+} from '../../../support/domain/clusters.ts';
+import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
+import { managing, type OcpState } from '../../../support/domain/ocp-states.ts';
+import {
+  approving,
+  type PlannerCase,
   RETRIES,
   STAYS_STALLED,
   TAKEN_OVER,
   testPlans,
   UNANSWERED,
   withEvents,
+  writeAccepted,
 } from '../../../support/domain/planner.ts';
 import { atMinute, buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
@@ -40,10 +41,10 @@ function arrivedWith(...saved: BackupStrategy[]): PlannerCase {
 }
 
 const reporting = (backups: Partial<BackupReport>): OcpState => ({ ...TAKEN_OVER.sh, backups });
-const SETTING_UP = accepted({ strategy: { kind: 'accepted', taskId: 20 } });
+const SETTING_UP = writeAccepted({ strategy: { kind: 'accepted', taskId: 20 } });
 
-const ACCEPTANCE = accepted({ strategy: { kind: 'accepted' } });
-const REJECTION = accepted({ strategy: REJECTED });
+const ACCEPTANCE = writeAccepted({ strategy: { kind: 'accepted' } });
+const REJECTION = writeAccepted({ strategy: REJECTED });
 const THREE_REJECTIONS = [REJECTION, { atSecond: 30 }, REJECTION, { atSecond: 60 }, REJECTION];
 
 describe('a backup strategy', () => {
@@ -54,7 +55,7 @@ describe('a backup strategy', () => {
     {
       savedStrategies: { [PAYMENTS]: [TENANT_STRATEGY], 'replica:1001': [OTHER_STRATEGY] },
       spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
-      sh: { clusters: [CLUSTER, REPLICA] },
+      sh: { clusters: [PAYMENTS_CLUSTER, REPLICA_CLUSTER] },
     },
     { atSecond: 60 },
   ];
@@ -232,7 +233,7 @@ describe('a rejected strategy', () => {
     ],
     [
       'is sent again after Retry Backups',
-      [...STALLED, { events: [choose('retry-backups')] }],
+      [...STALLED, { events: [buildRecoveryEvent('retry-backups')] }],
       'create-strategy',
     ],
   ]);

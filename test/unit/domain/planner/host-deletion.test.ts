@@ -1,33 +1,32 @@
 import { describe, expect, it } from 'vitest';
-import { buildExampleHost } from '../../../support/domain/clusters.ts';
+import {
+  buildExampleHost,
+  IDLE_HOST,
+  PAYMENTS_HOST,
+  REPLICA_CLUSTER,
+  REPLICA_SPEC,
+  SHARED_HOST,
+} from '../../../support/domain/clusters.ts';
+import { EMPTY_OCP, EXAMPLE_FAILURE, managing, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
 import {
   approving,
-  DOWN,
-  EMPTY,
-  FAILURE,
-  HOST,
   HOSTS_DELETED,
-  IDLE_HOST,
   MOVED_OUT,
-  managing,
   NOT_SENT,
-  REPLICA,
-  REPLICA_SPEC,
   RETRIES,
-  rejected,
   runPlanner,
-  SHARED_HOST,
   STANDBY_MOVED_OUT,
   stalls,
   testPlans,
   withEvents,
+  writeRejected,
 } from '../../../support/domain/planner.ts';
 import { playScript } from '../../../support/domain/request-script.ts';
 import { foldEventBodies, MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
 
 describe('the deletion of hosts', () => {
   const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };
-  const LAST_HOST_LEFT = { ...MOVED_OUT, hz: { ...EMPTY, hosts: [IDLE_HOST] } };
+  const LAST_HOST_LEFT = { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } };
   const ONE_OFFLINE = {
     ...MOVED_OUT,
     spec: approving({ retainedHosts: [{ ...buildExampleHost(20), deleteIfOnline: true }] }),
@@ -42,21 +41,25 @@ describe('the deletion of hosts', () => {
   ];
   testPlans([
     ['is requested for an approved host that is left', HOST_LEFT, ...DELETES],
-    ['survives a failed read after a restart', { ...MOVED_OUT, hz: DOWN, isRestarted: true }, RETRIES],
+    [
+      'survives a failed read after a restart',
+      { ...MOVED_OUT, hz: UNREACHABLE_OCP, isRestarted: true },
+      RETRIES,
+    ],
     [
       'keeps its deadline across a restart',
-      [{ ...MOVED_OUT, hz: DOWN, isRestarted: true }, { atSecond: 60 }],
+      [{ ...MOVED_OUT, hz: UNREACHABLE_OCP, isRestarted: true }, { atSecond: 60 }],
       { reason: 'hosts-not-deleted' },
     ],
     [
       'keeps the deadline of an outage across a restart',
-      [{ ...MOVED_OUT, sh: DOWN, isRestarted: true }, { atSecond: 60 }],
+      [{ ...MOVED_OUT, sh: UNREACHABLE_OCP, isRestarted: true }, { atSecond: 60 }],
       { reason: 'unreachable' },
     ],
     ['is complete once the host is gone', MOVED_OUT, { type: 'hosts-deleted', remainingHosts: [] }],
     [
       'needs no source if none was approved',
-      { ...MOVED_OUT, hz: DOWN, spec: approving({ hostsToDelete: [] }) },
+      { ...MOVED_OUT, hz: UNREACHABLE_OCP, spec: approving({ hostsToDelete: [] }) },
       'hosts-deleted',
     ],
     [
@@ -64,7 +67,7 @@ describe('the deletion of hosts', () => {
       { ...ONE_OFFLINE, bj: { hosts: [SHARED_HOST] } },
       'hosts-retained',
     ],
-    ['does not wait for a third OCP', { ...HOST_LEFT, bj: DOWN }, ...DELETES],
+    ['does not wait for a third OCP', { ...HOST_LEFT, bj: UNREACHABLE_OCP }, ...DELETES],
     ['waits for the hosts of the target', { ...HOST_LEFT, sh: { failing: ['hosts'] } }, RETRIES],
     [
       'waits until the source confirms the release',
@@ -73,38 +76,48 @@ describe('the deletion of hosts', () => {
     ],
     [
       'distrusts an empty cluster list while a host runs the cluster',
-      [{ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST, ...REPLICA.hosts] } }, { atSecond: 600 }],
+      [
+        { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST, ...REPLICA_CLUSTER.hosts] } },
+        { atSecond: 600 },
+      ],
       stalls('hosts-not-deleted', 'empty-cluster-list'),
     ],
     [
       'trusts an empty cluster list if only an offline host runs the cluster',
       {
         ...MOVED_OUT,
-        hz: { ...EMPTY, hosts: [{ ...HOST, id: 20, name: 'other', address: '10.9.9.9', status: 'OFFLINE' }] },
+        hz: {
+          ...EMPTY_OCP,
+          hosts: [{ ...PAYMENTS_HOST, id: 20, name: 'other', address: '10.9.9.9', status: 'OFFLINE' }],
+        },
       },
       'hosts-deleted',
     ],
-    ['trusts a list of other clusters', { ...MOVED_OUT, hz: { hosts: [HOST] }, sh: EMPTY }, ...DELETES],
+    [
+      'trusts a list of other clusters',
+      { ...MOVED_OUT, hz: { hosts: [PAYMENTS_HOST] }, sh: EMPTY_OCP },
+      ...DELETES,
+    ],
     [
       'distrusts an empty host list',
-      [HOST_LEFT, { hz: EMPTY }, { atSecond: 600 }],
+      [HOST_LEFT, { hz: EMPTY_OCP }, { atSecond: 600 }],
       stalls('hosts-not-deleted', 'empty-host-list'),
     ],
     [
       'expects an empty list after the last host',
-      [LAST_HOST_LEFT, { hz: EMPTY, otherRequests: pendingIn('bj') }],
+      [LAST_HOST_LEFT, { hz: EMPTY_OCP, otherRequests: pendingIn('bj') }],
       'hosts-deleted',
     ],
     [
       'expects the hosts of a pending request to remain',
-      [LAST_HOST_LEFT, { hz: EMPTY, otherRequests: pendingIn('hz') }],
+      [LAST_HOST_LEFT, { hz: EMPTY_OCP, otherRequests: pendingIn('hz') }],
       RETRIES,
     ],
     [
       'allows for the hosts that another request deletes',
       {
         ...MOVED_OUT,
-        hz: { ...EMPTY, hosts: [IDLE_HOST, ...REPLICA.hosts] },
+        hz: { ...EMPTY_OCP, hosts: [IDLE_HOST, ...REPLICA_CLUSTER.hosts] },
         otherRequests: pendingIn('hz'),
       },
       { hasOnlyTheseHosts: true },
@@ -114,7 +127,7 @@ describe('the deletion of hosts', () => {
       'expects the hosts of an ended migration to remain',
       {
         ...MOVED_OUT,
-        hz: { ...EMPTY, hosts: [IDLE_HOST, ...REPLICA.hosts] },
+        hz: { ...EMPTY_OCP, hosts: [IDLE_HOST, ...REPLICA_CLUSTER.hosts] },
         otherRequests: [{ ...playScript('pair: ended not-migrated').request, id: 'MO-OTHER1' }],
       },
       { hasOnlyTheseHosts: undefined },
@@ -122,12 +135,12 @@ describe('the deletion of hosts', () => {
     ],
     [
       'is reopened only for the cluster whose host is back',
-      { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA.hosts } },
+      { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
       { type: 'hosts-reappeared', clusters: ['replica:1001'] },
     ],
     [
       'notices a host that is back',
-      { ...HOSTS_DELETED, hz: { ...EMPTY, hosts: [HOST] } },
+      { ...HOSTS_DELETED, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
       'hosts-reappeared',
     ],
     [
@@ -143,26 +156,30 @@ describe('the deletion of hosts', () => {
     ['is repeated after a minute', [ONE_OFFLINE, {}, { atSecond: 60 }], ...DELETES],
     [
       'stalls only on the online host',
-      [ONE_OFFLINE, rejected({ certainty: 'definite' }), {}],
-      { type: 'stalled', hosts: [HOST.name] },
+      [ONE_OFFLINE, writeRejected({ certainty: 'definite' }), {}],
+      { type: 'stalled', hosts: [PAYMENTS_HOST.name] },
     ],
-    ['does not stall on a guess', [HOST_LEFT, rejected({ certainty: 'probable' }), {}], RETRIES],
+    ['does not stall on a guess', [HOST_LEFT, writeRejected({ certainty: 'probable' }), {}], RETRIES],
     ['is withdrawn if it was not sent', [HOST_LEFT, NOT_SENT], 'host-deletion-deferred'],
     ['backs off if it was not sent', [HOST_LEFT, NOT_SENT, {}], RETRIES],
-    ['records a rejection', [HOST_LEFT, rejected()], { type: 'host-deletion-answered', rejection: FAILURE }],
+    [
+      'records a rejection',
+      [HOST_LEFT, writeRejected()],
+      { type: 'host-deletion-answered', rejection: EXAMPLE_FAILURE },
+    ],
     [
       'records a rejection despite an empty list',
-      [HOST_LEFT, { ...rejected(), hz: EMPTY }],
-      { rejection: FAILURE },
+      [HOST_LEFT, { ...writeRejected(), hz: EMPTY_OCP }],
+      { rejection: EXAMPLE_FAILURE },
     ],
     [
       'ignores the rejection of a duplicate',
-      [HOST_LEFT, { ...rejected(), hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
+      [HOST_LEFT, { ...writeRejected(), hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
       ACCEPTANCE,
     ],
     [
       'distrusts an empty list unless the hosts of each cluster were requested',
-      withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY }, ...MOVE_OUT_EVENTS, {
+      withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
         type: 'host-deletion-requested',
         hosts: [{ cluster: 'replica:1001', name: 'orders-12' }],
         hasOnlyTheseHosts: true,
@@ -171,7 +188,7 @@ describe('the deletion of hosts', () => {
     ],
     [
       'waits for an unreadable inventory even if the hosts of the standby are gone',
-      withEvents({ ...STANDBY_MOVED_OUT, hz: DOWN }, ...MOVE_OUT_EVENTS),
+      withEvents({ ...STANDBY_MOVED_OUT, hz: UNREACHABLE_OCP }, ...MOVE_OUT_EVENTS),
       RETRIES,
     ],
     [

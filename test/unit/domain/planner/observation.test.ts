@@ -4,68 +4,76 @@ import type { ActionKind } from '../../../../src/domain/events/events.ts';
 import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
-import { choose } from '../../../support/domain/migration-states.ts';
 import {
-  APPROVED,
-  answer,
-  buildContext,
   buildTask,
-  CLUSTER,
-  DOWN,
-  EMPTY,
-  FAILURE,
-  type Given,
-  HOST,
-  HOSTS_DELETED,
   IDLE_HOST,
-  MOVE_OUT_SENT,
-  MOVING_OUT,
+  OFFLINE_HOST,
+  PAYMENTS_CLUSTER,
+  PAYMENTS_HOST,
+  REPLICA_CLUSTER,
+} from '../../../support/domain/clusters.ts';
+import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
+import {
+  answerQuery,
+  EMPTY_OCP,
+  EXAMPLE_FAILURE,
   managing,
   movingOut,
-  OFFLINE_HOST,
-  PAIR,
+  takingOver,
+  UNREACHABLE_OCP,
+} from '../../../support/domain/ocp-states.ts';
+import {
+  AFTER_SENDING_MOVE_OUT,
+  AFTER_SENDING_TAKEOVER,
+  APPROVED,
+  APPROVED_PAIR,
+  buildContext,
+  buildEarlierStall,
+  DURING_MOVE_OUT,
+  DURING_TAKEOVER,
+  type Given,
+  HOSTS_DELETED,
   type PlannerCase,
   POLLS,
   PREPARED,
-  REPLICA,
   RETRIES,
   runPlanner,
   STANDBY_MOVED_OUT,
   STAYS_STALLED,
-  stalled,
   stalls,
-  TAKEOVER_SENT,
   TAKES_OVER,
-  TAKING_OVER,
-  takingOver,
   testPlans,
   withEvents,
 } from '../../../support/domain/planner.ts';
 import { atMinute, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
 describe('an open operation', () => {
-  const MOVE_OUT_DONE = withEvents(MOVING_OUT, { type: 'operation-succeeded' });
-  const TAKEOVER_DONE = withEvents(TAKING_OVER, { type: 'operation-succeeded' });
+  const MOVE_OUT_DONE = withEvents(DURING_MOVE_OUT, { type: 'operation-succeeded' });
+  const TAKEOVER_DONE = withEvents(DURING_TAKEOVER, { type: 'operation-succeeded' });
   testPlans([
-    ['adopts a new task', { ...TAKEOVER_SENT, sh: takingOver('running') }, { taskId: 9, clusterId: 5 }],
-    ['ignores an older task', { ...MOVE_OUT_SENT, hz: movingOut('failed', { id: 7 }) }, RETRIES],
+    [
+      'adopts a new task',
+      { ...AFTER_SENDING_TAKEOVER, sh: takingOver('running') },
+      { taskId: 9, clusterId: 5 },
+    ],
+    ['ignores an older task', { ...AFTER_SENDING_MOVE_OUT, hz: movingOut('failed', { id: 7 }) }, RETRIES],
     [
       'goes by the list if the task is of another kind',
-      [{ ...TAKEOVER_SENT, sh: movingOut('running') }, { atSecond: 60 }],
+      [{ ...AFTER_SENDING_TAKEOVER, sh: movingOut('running') }, { atSecond: 60 }],
       'operation-succeeded',
     ],
-    ['ignores a task in another OCP', { ...TAKEOVER_SENT, hz: takingOver('running') }, RETRIES],
-    ['polls a running task despite a surprise', { ...MOVING_OUT, sh: managing() }, POLLS],
-    ['succeeds with its task', [MOVING_OUT, { hz: movingOut('succeeded') }], 'operation-succeeded'],
+    ['ignores a task in another OCP', { ...AFTER_SENDING_TAKEOVER, hz: takingOver('running') }, RETRIES],
+    ['polls a running task despite a surprise', { ...DURING_MOVE_OUT, sh: managing() }, POLLS],
+    ['succeeds with its task', [DURING_MOVE_OUT, { hz: movingOut('succeeded') }], 'operation-succeeded'],
     [
       'ignores the task of another cluster',
-      { ...MOVING_OUT, hz: movingOut('succeeded', { clusterId: 90 }) },
+      { ...DURING_MOVE_OUT, hz: movingOut('succeeded', { clusterId: 90 }) },
       RETRIES,
     ],
-    ['does not guess at an unknown task state', { ...MOVING_OUT, hz: movingOut('unknown') }, RETRIES],
+    ['does not guess at an unknown task state', { ...DURING_MOVE_OUT, hz: movingOut('unknown') }, RETRIES],
     [
       'is closed if its task was aborted',
-      [MOVING_OUT, { hz: movingOut('aborted') }],
+      [DURING_MOVE_OUT, { hz: movingOut('aborted') }],
       { type: 'operation-rolled-back', location: 'source' },
     ],
     [
@@ -75,39 +83,39 @@ describe('an open operation', () => {
     ],
     [
       'stalls if the read of its task keeps failing',
-      [{ ...MOVING_OUT, hz: { failing: ['task'] } }, { atSecond: 300 }],
-      stalled('unreachable', { ...FAILURE, ocp: 'hz' }),
+      [{ ...DURING_MOVE_OUT, hz: { failing: ['task'] } }, { atSecond: 300 }],
+      buildEarlierStall('unreachable', { ...EXAMPLE_FAILURE, ocp: 'hz' }),
     ],
     [
       'goes by the list if OCP has no such task',
-      [{ ...MOVING_OUT, hz: {}, sh: EMPTY }, { atSecond: 60 }],
+      [{ ...DURING_MOVE_OUT, hz: {}, sh: EMPTY_OCP }, { atSecond: 60 }],
       'operation-succeeded',
     ],
     [
       'is slow to infer a rollback from an empty list',
-      [{ ...TAKING_OVER, sh: EMPTY }, { atSecond: 60 }],
+      [{ ...DURING_TAKEOVER, sh: EMPTY_OCP }, { atSecond: 60 }],
       RETRIES,
     ],
     [
       'infers nothing from a busy cluster',
-      [{ ...TAKING_OVER, sh: managing({ status: 'OPERATING' }) }, { atSecond: 60 }],
+      [{ ...DURING_TAKEOVER, sh: managing({ status: 'OPERATING' }) }, { atSecond: 60 }],
       RETRIES,
     ],
     [
       'infers nothing while the target hides the cluster',
-      [{ ...TAKING_OVER, sh: { hosts: [HOST] } }, { atSecond: 60 }],
+      [{ ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST] } }, { atSecond: 60 }],
       RETRIES,
     ],
     [
       'ignores the hosts that a rollback has left',
-      { ...TAKING_OVER, sh: { hosts: [HOST], tasks: [buildTask(9, 'rolled-back')] } },
+      { ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST], tasks: [buildTask(9, 'rolled-back')] } },
       'operation-rolled-back',
     ],
-    ['is confirmed by an empty source', { ...MOVE_OUT_DONE, hz: EMPTY }, 'operation-confirmed'],
+    ['is confirmed by an empty source', { ...MOVE_OUT_DONE, hz: EMPTY_OCP }, 'operation-confirmed'],
     [
       'is not confirmed while the source lists the cluster',
       [{ ...MOVE_OUT_DONE, hz: managing() }, { atSecond: 300 }],
-      stalled('listing-mismatch'),
+      buildEarlierStall('listing-mismatch'),
     ],
     [
       'is confirmed if the source has taken the cluster over again',
@@ -133,8 +141,11 @@ describe('an open operation', () => {
       'ignores a listed task of the standby',
       withEvents(
         {
-          ...PAIR,
-          hz: { ...movingOut('running'), clusters: [CLUSTER, { ...REPLICA, status: 'MOVINGOUT' }] },
+          ...APPROVED_PAIR,
+          hz: {
+            ...movingOut('running'),
+            clusters: [PAYMENTS_CLUSTER, { ...REPLICA_CLUSTER, status: 'MOVINGOUT' }],
+          },
         },
         ...MOVE_OUT_EVENTS.slice(0, 1),
       ),
@@ -143,14 +154,14 @@ describe('an open operation', () => {
     [
       'accepts its task if OCP returned no cluster ID',
       withEvents(
-        { ...TAKEOVER_SENT, sh: takingOver('succeeded', { clusterId: 5 }) },
+        { ...AFTER_SENDING_TAKEOVER, sh: takingOver('succeeded', { clusterId: 5 }) },
         { type: 'operation-accepted', taskId: 9 },
       ),
       'operation-succeeded',
     ],
     [
       'does not take a new ID for a success',
-      [{ ...MOVE_OUT_SENT, hz: managing({ id: 4 }) }, { atSecond: 60 }],
+      [{ ...AFTER_SENDING_MOVE_OUT, hz: managing({ id: 4 }) }, { atSecond: 60 }],
       RETRIES,
     ],
     [
@@ -160,12 +171,15 @@ describe('an open operation', () => {
     ],
     [
       'is not superseded by a source that reaches no host',
-      { ...TAKING_OVER, sh: takingOver('failed'), hz: managing({ hosts: [OFFLINE_HOST] }) },
-      stalled('task-failed'),
+      { ...DURING_TAKEOVER, sh: takingOver('failed'), hz: managing({ hosts: [OFFLINE_HOST] }) },
+      buildEarlierStall('task-failed'),
     ],
     [
       'reads the lists with each poll of a stall',
-      [withEvents({ ...TAKING_OVER, sh: DOWN }, stalled('unreachable')), { bj: managing() }],
+      [
+        withEvents({ ...DURING_TAKEOVER, sh: UNREACHABLE_OCP }, buildEarlierStall('unreachable')),
+        { bj: managing() },
+      ],
       'sightings-changed',
     ],
   ]);
@@ -174,21 +188,21 @@ describe('an open operation', () => {
 describe('an unmanaged cluster', () => {
   const SIGHTED = { ...HOSTS_DELETED, bj: managing() };
   const IN_THIRD_OCP = [SIGHTED, { atSecond: 60 }];
-  const HIDDEN = { ...HOSTS_DELETED, sh: { hosts: [HOST] } };
+  const HIDDEN = { ...HOSTS_DELETED, sh: { hosts: [PAYMENTS_HOST] } };
   testPlans([
     [
       'is taken over even if only the target responds',
-      { ...HOSTS_DELETED, hz: DOWN, bj: DOWN },
+      { ...HOSTS_DELETED, hz: UNREACHABLE_OCP, bj: UNREACHABLE_OCP },
       ...TAKES_OVER,
     ],
     [
       'stalls on the target after two minutes',
-      [{ ...HOSTS_DELETED, hz: DOWN, sh: DOWN }, { atSecond: 120 }],
-      stalled('unreachable', { ...FAILURE, ocp: 'sh' }),
+      [{ ...HOSTS_DELETED, hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP }, { atSecond: 120 }],
+      buildEarlierStall('unreachable', { ...EXAMPLE_FAILURE, ocp: 'sh' }),
     ],
     [
       'is sighted in a third OCP even if the target is down',
-      { ...SIGHTED, sh: DOWN },
+      { ...SIGHTED, sh: UNREACHABLE_OCP },
       { type: 'sightings-changed', sightings: [{ ocp: 'bj' }] },
     ],
     [
@@ -198,19 +212,19 @@ describe('an unmanaged cluster', () => {
     ],
     [
       'waits for an OCP that was seen with it, even a removed one',
-      [SIGHTED, { bj: DOWN, ocps: ['hz', 'sh'] }, { atSecond: 120 }],
+      [SIGHTED, { bj: UNREACHABLE_OCP, ocps: ['hz', 'sh'] }, { atSecond: 120 }],
       stalls('unreachable', 'sighting-unresolved'),
     ],
-    ['waits while that OCP lists nothing', [SIGHTED, { bj: EMPTY }], RETRIES],
+    ['waits while that OCP lists nothing', [SIGHTED, { bj: EMPTY_OCP }], RETRIES],
     ['is taken over once that OCP is seen without it', [SIGHTED, { bj: {} }, {}], ...TAKES_OVER],
     [
       'is taken over if an operator waives that OCP',
-      [SIGHTED, { bj: DOWN, events: [choose('retry', { waivedOcps: ['bj'] })] }],
+      [SIGHTED, { bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry', { waivedOcps: ['bj'] })] }],
       ...TAKES_OVER,
     ],
     [
       'still waits after a decision without a waiver',
-      [SIGHTED, { bj: DOWN, events: [choose('retry')] }],
+      [SIGHTED, { bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry')] }],
       RETRIES,
     ],
     [
@@ -232,13 +246,23 @@ describe('an unmanaged cluster', () => {
     ],
     [
       'leaves old hosts in the target to the precheck',
-      { ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } },
+      { ...HOSTS_DELETED, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
       ...TAKES_OVER,
     ],
-    ['may be hidden in the target after a stall', withEvents(HIDDEN, stalled('unreachable')), STAYS_STALLED],
+    [
+      'may be hidden in the target after a stall',
+      withEvents(HIDDEN, buildEarlierStall('unreachable')),
+      STAYS_STALLED,
+    ],
     [
       'is not taken back while the target may hide it',
-      [withEvents({ ...HOSTS_DELETED, sh: { ...EMPTY, hosts: [HOST] } }, choose('roll-back')), {}],
+      [
+        withEvents(
+          { ...HOSTS_DELETED, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
+          buildRecoveryEvent('roll-back'),
+        ),
+        {},
+      ],
       RETRIES,
     ],
     [
@@ -249,30 +273,38 @@ describe('an unmanaged cluster', () => {
     [
       'is taken back despite the hosts of a rolled-back takeover',
       withEvents(
-        { ...TAKING_OVER, sh: { ...EMPTY, hosts: [HOST] } },
+        { ...DURING_TAKEOVER, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
         { type: 'operation-rolled-back', location: 'none' },
-        choose('roll-back'),
+        buildRecoveryEvent('roll-back'),
       ),
       ...TAKES_OVER,
     ],
-    ['stays in a third OCP that is down', [...IN_THIRD_OCP, { bj: DOWN }, { atSecond: 360 }], STAYS_STALLED],
+    [
+      'stays in a third OCP that is down',
+      [...IN_THIRD_OCP, { bj: UNREACHABLE_OCP }, { atSecond: 360 }],
+      STAYS_STALLED,
+    ],
     [
       'has left a third OCP that lists nothing for five minutes',
-      [...IN_THIRD_OCP, { bj: EMPTY }, { atSecond: 359 }, { atSecond: 360 }],
+      [...IN_THIRD_OCP, { bj: EMPTY_OCP }, { atSecond: 359 }, { atSecond: 360 }],
       { locations: { [PAYMENTS]: 'none' } },
     ],
   ]);
 });
 
 describe('a change in a console', () => {
-  const RETURNED = withEvents(APPROVED, choose('roll-back'), { type: 'backups-recreated' });
+  const RETURNED = withEvents(APPROVED, buildRecoveryEvent('roll-back'), { type: 'backups-recreated' });
   testPlans([
     ['does not count within a minute', [{ hz: {}, readSeconds: 5 }, { atSecond: 64 }], RETRIES],
-    ['counts after a minute', [{ ...APPROVED, sh: managing() }, { atSecond: 60 }], stalled('managed-twice')],
+    [
+      'counts after a minute',
+      [{ ...APPROVED, sh: managing() }, { atSecond: 60 }],
+      buildEarlierStall('managed-twice'),
+    ],
     [
       'needs its own minute for each cluster',
       [
-        { ...PAIR, hz: managing() },
+        { ...APPROVED_PAIR, hz: managing() },
         { hz: {}, atSecond: 60 },
       ],
       RETRIES,
@@ -280,7 +312,7 @@ describe('a change in a console', () => {
     ['needs a new minute for another location', [{ hz: {} }, { sh: managing(), atSecond: 60 }], RETRIES],
     [
       'needs five minutes if the list is empty',
-      [{ hz: { ...EMPTY, hosts: [IDLE_HOST] } }, { atSecond: 299 }],
+      [{ hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } }, { atSecond: 299 }],
       RETRIES,
     ],
     ['shows in a new ID', { hz: managing({ id: 4 }) }, 'cluster-returned'],
@@ -300,7 +332,7 @@ describe('a change in a console', () => {
 describe('the observation for the status', () => {
   const START = atMinute(30).toISOString();
   const SLOW = {
-    ...MOVING_OUT,
+    ...DURING_MOVE_OUT,
     hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING' }] }),
   };
   it.each<[string, Given, object]>([
@@ -329,17 +361,17 @@ describe('the observation for the status', () => {
     ],
     [
       'keeps a confirmed move during an outage',
-      [{ ...MOVING_OUT, sh: managing() }, { atSecond: 60 }, { sh: DOWN }],
+      [{ ...DURING_MOVE_OUT, sh: managing() }, { atSecond: 60 }, { sh: UNREACHABLE_OCP }],
       { locations: { [PAYMENTS]: 'both' } },
     ],
     [
       'does not warn of a brief outage',
-      [{ hz: DOWN }, { atSecond: 29 }],
+      [{ hz: UNREACHABLE_OCP }, { atSecond: 29 }],
       { delay: { isLasting: false }, underControlAt: START, missingClusters: [] },
     ],
     [
       'warns of an outage after 30 seconds',
-      [{ ...MOVING_OUT, hz: DOWN }, { atSecond: 30 }],
+      [{ ...DURING_MOVE_OUT, hz: UNREACHABLE_OCP }, { atSecond: 30 }],
       {
         delay: { isLasting: true, since: START },
         inconclusiveOcps: ['hz'],
@@ -349,37 +381,37 @@ describe('the observation for the status', () => {
     ],
     [
       'forgets an outage that is over',
-      [{ ...MOVING_OUT, hz: DOWN }, { hz: movingOut('running') }],
+      [{ ...DURING_MOVE_OUT, hz: UNREACHABLE_OCP }, { hz: movingOut('running') }],
       { delay: undefined, inconclusiveOcps: undefined, underControlAt: START, task: { id: 8 } },
     ],
     [
       'names the OCP that does not show an operation',
-      TAKEOVER_SENT,
+      AFTER_SENDING_TAKEOVER,
       { delay: { failure: { cause: { code: 'operation-unlisted', ocp: 'sh' } } } },
     ],
     [
       'skips the lists for a minute during a task',
-      [SLOW, { sh: DOWN, atSecond: 59 }],
+      [SLOW, { sh: UNREACHABLE_OCP, atSecond: 59 }],
       { inconclusiveOcps: undefined },
     ],
     [
       'reads the lists after that minute',
-      [SLOW, { hz: DOWN, sh: DOWN, atSecond: 60 }],
+      [SLOW, { hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP, atSecond: 60 }],
       { inconclusiveOcps: ['hz', 'sh'] },
     ],
     [
       'trusts the list for the other cluster of a pair',
-      withEvents(PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
+      withEvents(APPROVED_PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
       { locations: { 'replica:1001': 'source' } },
     ],
     [
       'shows a successful move-out before it is stored',
-      { ...MOVING_OUT, hz: { ...EMPTY, tasks: [buildTask(8, 'succeeded')] } },
+      { ...DURING_MOVE_OUT, hz: { ...EMPTY_OCP, tasks: [buildTask(8, 'succeeded')] } },
       { locations: { [PAYMENTS]: 'none' }, thirdOcps: expect.not.objectContaining({ [PAYMENTS]: 'bj' }) },
     ],
     [
       'distrusts a list that lags behind a move-out',
-      withEvents({ ...MOVING_OUT, hz: managing() }, { type: 'operation-succeeded' }),
+      withEvents({ ...DURING_MOVE_OUT, hz: managing() }, { type: 'operation-succeeded' }),
       { locations: { [PAYMENTS]: 'unknown' } },
     ],
   ])('%s', (_, given, expected) => {
@@ -389,7 +421,10 @@ describe('the observation for the status', () => {
 });
 
 describe('the observation before an action', () => {
-  const FAILED = withEvents({ ...TAKING_OVER, sh: takingOver('failed') }, stalled('task-failed'));
+  const FAILED = withEvents(
+    { ...DURING_TAKEOVER, sh: takingOver('failed') },
+    buildEarlierStall('task-failed'),
+  );
 
   function observe(situation: PlannerCase, action: ActionKind, reads = new Map()): CurrentLocations {
     try {
@@ -398,7 +433,7 @@ describe('the observation before an action', () => {
       if (!(error instanceof IncompleteSnapshotError)) throw error;
       for (const query of error.queries) {
         expect(query).toMatchObject({ timeoutMs: 20_000 });
-        reads.set(getQueryKey(query), answer(situation, query));
+        reads.set(getQueryKey(query), answerQuery(situation, query));
       }
       return observe(situation, action, reads);
     }
@@ -407,12 +442,12 @@ describe('the observation before an action', () => {
   it.each<[string, PlannerCase, Partial<CurrentLocations>]>([
     [
       'names the unreachable OCPs except the source in a rollback',
-      { ...FAILED, hz: DOWN, bj: DOWN },
+      { ...FAILED, hz: UNREACHABLE_OCP, bj: UNREACHABLE_OCP },
       { unreachableOcps: ['bj'], isOperationOcpUnreachable: false, isUnconfirmed: false },
     ],
     [
       'says that the OCP of the task is unreachable',
-      { ...FAILED, sh: DOWN },
+      { ...FAILED, sh: UNREACHABLE_OCP },
       { isOperationOcpUnreachable: true },
     ],
     [
@@ -422,28 +457,28 @@ describe('the observation before an action', () => {
     ],
     [
       'is confirmed during its own task',
-      { ...TAKING_OVER, hz: takingOver('failed'), bj: DOWN },
+      { ...DURING_TAKEOVER, hz: takingOver('failed'), bj: UNREACHABLE_OCP },
       { isUnconfirmed: false, unreachableOcps: [] },
     ],
     ['is unconfirmed after a surprise', { ...FAILED, bj: managing() }, { isUnconfirmed: true }],
     [
       'keeps the order of unlisted clusters',
-      withEvents({ ...PAIR, hz: {} }, stalled('rejected')),
+      withEvents({ ...APPROVED_PAIR, hz: {} }, buildEarlierStall('rejected')),
       { clusters: ['replica:1001', PAYMENTS] },
     ],
     [
       'puts the current standby first',
-      { ...PAIR, hz: managing({ type: 'STANDBY' }) },
+      { ...APPROVED_PAIR, hz: managing({ type: 'STANDBY' }) },
       { clusters: [PAYMENTS, 'replica:1001'] },
     ],
     [
       'prefers the role that the target reports',
-      { ...PAIR, hz: managing(), sh: managing({ type: 'STANDBY' }) },
+      { ...APPROVED_PAIR, hz: managing(), sh: managing({ type: 'STANDBY' }) },
       { clusters: [PAYMENTS, 'replica:1001'] },
     ],
     [
       'changes the order if OCP asked for the primary first',
-      withEvents({ ...PAIR, hz: {} }, stalled('rejected', { kind: 'primary-first' })),
+      withEvents({ ...APPROVED_PAIR, hz: {} }, buildEarlierStall('rejected', { kind: 'primary-first' })),
       { clusters: [PAYMENTS, 'replica:1001'] },
     ],
   ])('%s', (_, situation, expected) => {
@@ -451,6 +486,8 @@ describe('the observation before an action', () => {
   });
 
   it('never offers to continue to the target without the target', () => {
-    expect(observe({ ...FAILED, hz: DOWN, sh: DOWN }, 'roll-forward').unreachableOcps).toEqual(['hz']);
+    expect(
+      observe({ ...FAILED, hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP }, 'roll-forward').unreachableOcps,
+    ).toEqual(['hz']);
   });
 });

@@ -1,43 +1,47 @@
 import { describe, expect, it } from 'vitest';
-import { choose } from '../../../support/domain/migration-states.ts';
+import {
+  buildTask,
+  OFFLINE_HOST,
+  PAYMENTS_HOST,
+  REPLICA_CLUSTER,
+  SHARED_HOST,
+} from '../../../support/domain/clusters.ts';
+import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
+import {
+  EMPTY_OCP,
+  EXAMPLE_FAILURE,
+  managing,
+  movingOut,
+  objecting,
+  TAKEOVER_PARAMS,
+  takingOver,
+  UNREACHABLE_OCP,
+} from '../../../support/domain/ocp-states.ts';
 import {
   APPROVED,
-  accepted,
+  APPROVED_PAIR,
   approving,
-  buildTask,
-  DOWN,
-  EMPTY,
-  FAILURE,
-  HOST,
+  buildEarlierStall,
+  DURING_MOVE_OUT,
   HOSTS_DELETED,
   MOVED_OUT,
   MOVES_OUT,
-  MOVING_OUT,
-  managing,
-  movingOut,
   NOT_SENT,
-  OFFLINE_HOST,
-  objecting,
-  PAIR,
   type PlannerCase,
   PREPARED,
   REFRESHES,
-  REPLICA,
   RETRIES,
-  rejected,
   runPlanner,
-  SHARED_HOST,
   STANDBY_MOVED_OUT,
   STARTED,
   STAYS_STALLED,
-  stalled,
   stalls,
-  TAKEOVER_PARAMS,
   TAKES_OVER,
-  takingOver,
   testPlans,
   UNANSWERED,
   withEvents,
+  writeAccepted,
+  writeRejected,
 } from '../../../support/domain/planner.ts';
 import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 
@@ -50,7 +54,7 @@ describe('a move-out', () => {
       {
         intent: MOVE_OUT_OPERATION,
         lastTaskId: 7,
-        hostsToDelete: [{ name: HOST.name }],
+        hostsToDelete: [{ name: PAYMENTS_HOST.name }],
         hasOnlyTheseHosts: undefined,
       },
       { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
@@ -87,7 +91,7 @@ describe('a move-out', () => {
     ],
     [
       'of a standby also saves the backups of its primary',
-      [PAIR, { isRefreshed: true }],
+      [APPROVED_PAIR, { isRefreshed: true }],
       'save-backups',
       ...MOVES_OUT,
     ],
@@ -102,10 +106,10 @@ describe('a move-out', () => {
       'skips and keeps an unchecked offline host',
       {
         ...PREPARED,
-        hz: managing({ hosts: [OFFLINE_HOST, ...REPLICA.hosts] }),
+        hz: managing({ hosts: [OFFLINE_HOST, ...REPLICA_CLUSTER.hosts] }),
         spec: approving({
           hostsToDelete: [],
-          retainedHosts: [{ ...HOST, deleteIfOnline: true }, ...REPLICA.hosts],
+          retainedHosts: [{ ...PAYMENTS_HOST, deleteIfOnline: true }, ...REPLICA_CLUSTER.hosts],
         }),
       },
       'save-backups',
@@ -114,7 +118,7 @@ describe('a move-out', () => {
     ],
     [
       'of a primary follows its standby without another precheck or a third OCP',
-      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: DOWN },
+      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: UNREACHABLE_OCP },
       'save-backups',
       'operation-intended',
       { params: { deleteHostIds: [11] } },
@@ -131,56 +135,64 @@ describe('a move-out', () => {
     ],
     [
       'is tracked by its task',
-      [PREPARED, accepted({ task: { id: 8 } })],
+      [PREPARED, writeAccepted({ task: { id: 8 } })],
       { type: 'operation-accepted', taskId: 8 },
     ],
     ['is not repeated after a lost response', [PREPARED, UNANSWERED, { atSecond: 299 }], RETRIES],
     [
       'stalls after five minutes without a trace',
       [PREPARED, UNANSWERED, { atSecond: 300 }],
-      stalled('outcome-unknown'),
+      buildEarlierStall('outcome-unknown'),
     ],
     ['is withdrawn if it was not sent', [PREPARED, NOT_SENT], 'operation-deferred'],
-    ['stalls if it is rejected', [PREPARED, rejected()], { type: 'operation-rejected', failure: FAILURE }],
+    [
+      'stalls if it is rejected',
+      [PREPARED, writeRejected()],
+      { type: 'operation-rejected', failure: EXAMPLE_FAILURE },
+    ],
     [
       'is tracked if only a duplicate was rejected',
-      [PREPARED, { ...rejected(), hz: movingOut('running') }],
+      [PREPARED, { ...writeRejected(), hz: movingOut('running') }],
       'operation-accepted',
     ],
-    ['does not count as rejected if the cluster is gone', [PREPARED, { ...rejected(), hz: {} }], RETRIES],
+    [
+      'does not count as rejected if the cluster is gone',
+      [PREPARED, { ...writeRejected(), hz: {} }],
+      RETRIES,
+    ],
     [
       'does not count as rejected while the source is down',
-      [PREPARED, { ...rejected({ kind: 'not-found' }), hz: DOWN }],
+      [PREPARED, { ...writeRejected({ kind: 'not-found' }), hz: UNREACHABLE_OCP }],
       RETRIES,
     ],
     [
       'counts as rejected once the source confirms it',
-      [PREPARED, { ...rejected(), hz: DOWN }, { hz: managing(), sh: DOWN }],
+      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { hz: managing(), sh: UNREACHABLE_OCP }],
       'operation-rejected',
     ],
     [
       'counts as rejected at once for a known reason',
-      [PREPARED, { ...rejected({ kind: 'permission-denied' }), hz: DOWN }],
+      [PREPARED, { ...writeRejected({ kind: 'permission-denied' }), hz: UNREACHABLE_OCP }],
       'operation-rejected',
     ],
     [
       'of a metadata cluster ends the migration',
-      [PREPARED, rejected({ kind: 'metadata-cluster' })],
+      [PREPARED, writeRejected({ kind: 'metadata-cluster' })],
       'operation-rejected',
       { type: 'ended', outcome: 'not-migrated' },
     ],
     [
       'of a metadata cluster does not abandon its standby',
-      [STANDBY_MOVED_OUT, rejected({ kind: 'metadata-cluster' })],
+      [STANDBY_MOVED_OUT, writeRejected({ kind: 'metadata-cluster' })],
       'operation-rejected',
     ],
     [
       'does not count as rejected on the read of another lane',
-      [PREPARED, { ...rejected(), hz: DOWN }, { hz: managing(), lane: 'waiting' }],
+      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { hz: managing(), lane: 'waiting' }],
     ],
     [
       'does not count as rejected after a stall',
-      [PREPARED, { ...rejected(), hz: DOWN }, { atSecond: 300 }, { hz: managing() }],
+      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { atSecond: 300 }, { hz: managing() }],
       'stall-cleared',
       'refresh',
     ],
@@ -188,7 +200,7 @@ describe('a move-out', () => {
       'forgets the rejection once it has a task',
       [
         PREPARED,
-        { ...rejected(), hz: movingOut('running') },
+        { ...writeRejected(), hz: movingOut('running') },
         { hz: { ...managing(), failing: ['task'] }, atSecond: 60 },
       ],
       RETRIES,
@@ -218,26 +230,29 @@ describe('a takeover', () => {
     ],
     [
       'goes to the source in a rollback',
-      withEvents({ ...MOVED_OUT, hz: { ...EMPTY, hosts: [HOST] } }, choose('roll-back')),
+      withEvents(
+        { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
+        buildRecoveryEvent('roll-back'),
+      ),
       'operation-intended',
       { kind: 'takeover', ocp: 'hz' },
     ],
     [
       'stalls on a failed precheck',
       { ...HOSTS_DELETED, sh: objecting('before-takeover') },
-      stalled('rejected', FAILURE),
+      buildEarlierStall('rejected', EXAMPLE_FAILURE),
     ],
     ['needs new reads after a slow precheck', { ...HOSTS_DELETED, readSeconds: 3 }, REFRESHES],
     ['needs new reads only once', { ...HOSTS_DELETED, readSeconds: 3, isRefreshed: true }, ...TAKES_OVER],
     [
       'reports the secrets that were rejected',
-      [HOSTS_DELETED, { ...rejected(), sh: DOWN }],
+      [HOSTS_DELETED, { ...writeRejected(), sh: UNREACHABLE_OCP }],
       { kind: 'discard-secret', sent: { secrets } },
       'operation-rejected',
     ],
     [
       'names the stale record that it was rejected for',
-      [HOSTS_DELETED, { ...rejected({ kind: 'record-exists' }), sh: managing({ status: 'MOVED_OUT' }) }],
+      [HOSTS_DELETED, { ...writeRejected({ kind: 'record-exists' }), sh: managing({ status: 'MOVED_OUT' }) }],
       'discard-secret',
       { failure: { cause: { code: 'stale-record', ocp: 'sh' } } },
     ],
@@ -248,12 +263,20 @@ describe('a takeover', () => {
       [...THROTTLED, { atSecond: 11 }, NOT_SENT, { atSecond: 31 }],
       RETRIES,
     ],
-    ['does not wait after a decision', [...THROTTLED, { events: [choose('retry')] }], ...TAKES_OVER],
-    ['does not resume during the wait', [...THROTTLED, { events: [stalled('unreachable')] }], STAYS_STALLED],
+    [
+      'does not wait after a decision',
+      [...THROTTLED, { events: [buildRecoveryEvent('retry')] }],
+      ...TAKES_OVER,
+    ],
+    [
+      'does not resume during the wait',
+      [...THROTTLED, { events: [buildEarlierStall('unreachable')] }],
+      STAYS_STALLED,
+    ],
     [
       'stalls if it cannot be sent for two minutes',
       [...THROTTLED, { atSecond: 120 }, NOT_SENT, {}],
-      stalled('unreachable', { ocp: 'sh' }),
+      buildEarlierStall('unreachable', { ocp: 'sh' }),
     ],
     [
       'needs no SSH credential for known hosts',
@@ -263,7 +286,7 @@ describe('a takeover', () => {
     [
       'has its own two minutes after an earlier delay',
       [
-        { ...HOSTS_DELETED, sh: DOWN },
+        { ...HOSTS_DELETED, sh: UNREACHABLE_OCP },
         { sh: {}, atSecond: 119 },
         { ...UNANSWERED, atSecond: 120 },
       ],
@@ -273,12 +296,12 @@ describe('a takeover', () => {
 });
 
 describe('a stall on an outage', () => {
-  const UNREACHABLE = withEvents(HOSTS_DELETED, stalled('unreachable'));
+  const UNREACHABLE = withEvents(HOSTS_DELETED, buildEarlierStall('unreachable'));
   testPlans([
     ['ends with a new attempt', UNREACHABLE, 'stall-cleared', 'refresh'],
     [
       'ends when the task is readable',
-      withEvents(MOVING_OUT, stalled('unreachable')),
+      withEvents(DURING_MOVE_OUT, buildEarlierStall('unreachable')),
       'stall-cleared',
       'refresh',
     ],
@@ -289,12 +312,12 @@ describe('a stall on an outage', () => {
     ],
     [
       'lasts until the credentials are delivered',
-      withEvents(STARTED, stalled('unreachable')),
+      withEvents(STARTED, buildEarlierStall('unreachable')),
       'deliver-credentials',
     ],
     [
       'ends before the start despite old hosts in the target',
-      withEvents({ ...APPROVED, sh: { hosts: [HOST] } }, stalled('unreachable')),
+      withEvents({ ...APPROVED, sh: { hosts: [PAYMENTS_HOST] } }, buildEarlierStall('unreachable')),
       'stall-cleared',
       'refresh',
     ],

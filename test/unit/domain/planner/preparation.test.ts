@@ -1,35 +1,39 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
-import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import {
-  APPROVED,
-  accepted,
-  approving,
-  CLUSTER,
-  DOWN,
-  EMPTY,
-  FAILURE,
-  HOST,
-  HOSTS_DELETED,
+  buildExampleHost,
+  PAYMENTS_CLUSTER,
+  PAYMENTS_HOST,
+  REPLICA_CLUSTER,
+} from '../../../support/domain/clusters.ts';
+import {
+  EMPTY_OCP,
+  EXAMPLE_FAILURE,
   managing,
   movingOut,
   objecting,
-  PAIR,
+  UNREACHABLE_OCP,
+} from '../../../support/domain/ocp-states.ts';
+import {
+  APPROVED,
+  APPROVED_PAIR,
+  approving,
+  buildEarlierStall,
+  HOSTS_DELETED,
   type PlannerCase,
   PREPARED,
   REFRESHES,
-  REPLICA,
   RETRIES,
-  rejected,
   runPlanner,
   STARTED,
   STAYS_STALLED,
-  stalled,
   stalls,
   testPlans,
   UNANSWERED,
   withEvents,
+  writeAccepted,
+  writeRejected,
 } from '../../../support/domain/planner.ts';
 import { atMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
@@ -57,22 +61,22 @@ describe('a migration that has not started', () => {
     ],
     [
       'does not end unless the source confirms that it has the cluster',
-      { ...SCHEDULED, atSecond: 9_000, hz: DOWN },
+      { ...SCHEDULED, atSecond: 9_000, hz: UNREACHABLE_OCP },
       RETRIES,
     ],
     ['does not start during a pause', { ...PAUSED, lane: 'active' }],
     ['is observed once a minute during a pause', PAUSED, { waitMs: 60_000 }],
-    ['ignores an outage during a pause', { ...PAUSED, hz: DOWN }, { waitMs: 60_000 }],
+    ['ignores an outage during a pause', { ...PAUSED, hz: UNREACHABLE_OCP }, { waitMs: 60_000 }],
     [
       'stalls during a pause if the source lists nothing',
-      [{ ...PAUSED, hz: EMPTY }, { atSecond: 300 }],
+      [{ ...PAUSED, hz: EMPTY_OCP }, { atSecond: 300 }],
       stalls('unreachable', 'empty-lists'),
     ],
     ['looks again soon if its cluster is missing', { ...PAUSED, hz: {} }, { waitMs: 15_000 }],
     [
       'notices a manual move during a pause',
-      [{ ...PAIR, ...PAUSED }, { atSecond: 60 }],
-      stalled('moved-externally'),
+      [{ ...APPROVED_PAIR, ...PAUSED }, { atSecond: 60 }],
+      buildEarlierStall('moved-externally'),
     ],
     ['does nothing once it has ended', withEvents(APPROVED, { type: 'ended', outcome: 'not-migrated' })],
   ]);
@@ -92,11 +96,11 @@ describe('the preparation of a move-out', () => {
     [
       'puts the current standby first',
       {
-        ...PAIR,
+        ...APPROVED_PAIR,
         hz: {
           clusters: [
-            { ...REPLICA, type: 'PRIMARY' },
-            { ...CLUSTER, type: 'STANDBY' },
+            { ...REPLICA_CLUSTER, type: 'PRIMARY' },
+            { ...PAYMENTS_CLUSTER, type: 'STANDBY' },
           ],
         },
       },
@@ -111,11 +115,11 @@ describe('the preparation of a move-out', () => {
     [
       'is blocked by a failed precheck, even after the start',
       { ...PREPARED, sh: objecting('before-move-out') },
-      stalled('blocked', FAILURE),
+      buildEarlierStall('blocked', EXAMPLE_FAILURE),
     ],
     [
       'is blocked by a new host',
-      { hz: managing({ hosts: [HOST, buildExampleHost(20)] }) },
+      { hz: managing({ hosts: [PAYMENTS_HOST, buildExampleHost(20)] }) },
       stalls('blocked', 'hosts-added'),
     ],
     [
@@ -149,24 +153,33 @@ describe('the preparation of a move-out', () => {
       [{ hz: { ...managing(), backups: { unreadable: ['pay'] } } }, { atSecond: 300 }],
       stalls('unreachable', 'backups-unreported'),
     ],
-    ['waits for a third OCP that may use a host', { ...APPROVED, bj: DOWN }, RETRIES],
+    ['waits for a third OCP that may use a host', { ...APPROVED, bj: UNREACHABLE_OCP }, RETRIES],
     [
       'retains such a host without a target',
-      { ...STARTED, bj: DOWN, spec: { target: undefined } },
+      { ...STARTED, bj: UNREACHABLE_OCP, spec: { target: undefined } },
       'hosts-retained',
     ],
     ['delivers the credentials first', STARTED, { kind: 'deliver-credentials', ocp: 'hz' }],
     [
       'records the delivery',
-      [STARTED, accepted({ file: 'a.zip' })],
+      [STARTED, writeAccepted({ file: 'a.zip' })],
       { type: 'credentials-delivered', file: 'a.zip' },
     ],
     [
       'delivers a file for each cluster',
-      [{ ...PAIR, spec: { ...PAIR.spec, exportedInConsole: undefined } }, {}, accepted(), {}],
+      [
+        { ...APPROVED_PAIR, spec: { ...APPROVED_PAIR.spec, exportedInConsole: undefined } },
+        {},
+        writeAccepted(),
+        {},
+      ],
       { kind: 'deliver-credentials', entry: { id: 1 } },
     ],
-    ['is blocked by a rejected delivery', [STARTED, rejected()], stalled('blocked', FAILURE)],
+    [
+      'is blocked by a rejected delivery',
+      [STARTED, writeRejected()],
+      buildEarlierStall('blocked', EXAMPLE_FAILURE),
+    ],
     ['retries an unanswered delivery', [STARTED, UNANSWERED], RETRIES],
     [
       'delivers nothing after an export in the console',
@@ -174,11 +187,15 @@ describe('the preparation of a move-out', () => {
       REFRESHES,
     ],
     ['reads everything again before the move-out', { ...PREPARED, isRefreshed: false }, REFRESHES],
-    ['prechecks each cluster', { ...PAIR, sh: objecting('before-move-out') }, stalled('blocked')],
+    [
+      'prechecks each cluster',
+      { ...APPROVED_PAIR, sh: objecting('before-move-out') },
+      buildEarlierStall('blocked'),
+    ],
     [
       'keeps a standby that was moved manually',
       [
-        { ...PAIR, hz: managing(), sh: { clusters: [REPLICA] } },
+        { ...APPROVED_PAIR, hz: managing(), sh: { clusters: [REPLICA_CLUSTER] } },
         { atSecond: 60 },
         { events: [{ type: 'stall-cleared' }] },
       ],
@@ -188,7 +205,7 @@ describe('the preparation of a move-out', () => {
 });
 
 describe('a blocked migration', () => {
-  const blockedBy = (failure: Failure) => withEvents(APPROVED, stalled('blocked', failure));
+  const blockedBy = (failure: Failure) => withEvents(APPROVED, buildEarlierStall('blocked', failure));
   const BLOCKED = blockedBy({ cause: { code: 'proxy-linked', cluster: PAYMENTS } });
   const FAILED_LOGIN: Failure = { kind: 'wrong-password', certainty: 'definite' };
   const DUE = { atSecond: 600 };
@@ -197,13 +214,13 @@ describe('a blocked migration', () => {
     ['continues once its checks pass', [{ ...BLOCKED, lane: 'blocked' }, DUE], 'stall-cleared', 'refresh'],
     [
       'is also checked after a rejected move-out',
-      [PREPARED, rejected(), {}, DUE],
+      [PREPARED, writeRejected(), {}, DUE],
       'stall-cleared',
       'refresh',
     ],
-    ['is not checked after a rejected takeover', [HOSTS_DELETED, rejected(), {}, DUE], STAYS_STALLED],
+    ['is not checked after a rejected takeover', [HOSTS_DELETED, writeRejected(), {}, DUE], STAYS_STALLED],
     ['never repeats a failed login', [blockedBy(FAILED_LOGIN), DUE], STAYS_STALLED],
-    ['stays blocked if a read fails', [BLOCKED, { ...DUE, bj: DOWN }], STAYS_STALLED],
+    ['stays blocked if a read fails', [BLOCKED, { ...DUE, bj: UNREACHABLE_OCP }], STAYS_STALLED],
     [
       'does not report the same blocker twice',
       [BLOCKED, { ...DUE, hz: managing({ proxyClusters: ['odp'] }) }],
@@ -234,19 +251,26 @@ describe('a blocked migration', () => {
     [
       'reports another blocker',
       [BLOCKED, { ...DUE, sh: objecting('before-move-out') }],
-      stalled('blocked', FAILURE),
+      buildEarlierStall('blocked', EXAMPLE_FAILURE),
     ],
     [
       'reports a failed login after a missing password',
       [blockedBy({ kind: 'wrong-password' }), { ...DUE, sh: objecting('before-move-out', FAILED_LOGIN) }],
       'stalled',
     ],
-    ['ends after two hours', { ...blockedBy(FAILURE), atSecond: 7_200 }, { type: 'ended', reason: FAILURE }],
+    [
+      'ends after two hours',
+      { ...blockedBy(EXAMPLE_FAILURE), atSecond: 7_200 },
+      { type: 'ended', reason: EXAMPLE_FAILURE },
+    ],
   ]);
 });
 
 it('prechecks each cluster of a pair in its current role', () => {
-  const { queries } = runPlanner({ ...PAIR, hz: { clusters: [{ ...REPLICA, type: 'PRIMARY' }, CLUSTER] } });
+  const { queries } = runPlanner({
+    ...APPROVED_PAIR,
+    hz: { clusters: [{ ...REPLICA_CLUSTER, type: 'PRIMARY' }, PAYMENTS_CLUSTER] },
+  });
   expect(queries.find(({ kind }) => kind === 'precheck')).toMatchObject({
     clusterSpec: { id: 2, type: 'PRIMARY' },
     stage: { clusterCount: 2 },

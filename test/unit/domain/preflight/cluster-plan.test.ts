@@ -8,8 +8,7 @@ import {
   shouldKeepClusterInfo,
 } from '../../../../src/domain/preflight/cluster-plan.ts';
 import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
-import { buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
-import { REPLICA_SPEC } from '../../../support/domain/planner.ts';
+import { buildExampleHost, ORDERS_CLUSTER, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
 import { buildClusterSpec, EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
 import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 

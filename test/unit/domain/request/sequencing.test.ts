@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { stalled, UNMANAGED, WAITING } from '../../../support/domain/migration-states.ts';
+import { UNMANAGED, WAITING, withStall } from '../../../support/domain/migration-states.ts';
 import { IN_SOURCE, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
 import { atMinute, foldEventBodies, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
@@ -14,7 +14,9 @@ describe('the group whose OBProxy is out', () => {
   });
 
   it('does not delay the others while it is blocked', () => {
-    expect(selectNextMigration({ ...sequence, migrations: [WAITING, stalled(WAITING, 'blocked')] })).toBe(0);
+    expect(selectNextMigration({ ...sequence, migrations: [WAITING, withStall(WAITING, 'blocked')] })).toBe(
+      0,
+    );
   });
 
   it('waits for a migration in progress', () => {
