@@ -1,9 +1,10 @@
-/** An example OBProxy with two servers, which serves `payments`. */
+/** The example OBProxy `odp`, and what a check can find of it. The source is OCP hz, and the target is OCP sh. */
 
 import type { ProxyCheck, ProxySpec } from '../../../src/domain/cluster/proxy.ts';
 import type { EventBody } from '../../../src/domain/events/events.ts';
 import { atMinute, PAYMENTS } from './requests.ts';
 
+/** It has two servers, serves only `payments`, and must move out before that cluster. */
 export const PROXY: ProxySpec = {
   name: 'odp',
   workMode: 'CONFIG_URL',
@@ -23,20 +24,33 @@ export function listServersIn(ocp: string, status = 'RUNNING'): ProxyCheck['serv
   return PROXY.servers.map((server) => ({ ...server, ocp, status }));
 }
 
-export const IN_SOURCE: ProxyCheck = {
+/** Nothing has moved: the source has the OBProxy and `payments`. */
+export const PROXY_IN_SOURCE: ProxyCheck = {
   isInSource: true,
   hasLeft: false,
   servers: listServersIn('hz'),
   clusters: [{ ocp: 'hz', key: PAYMENTS }],
 };
-export const IN_NO_OCP: ProxyCheck = { ...IN_SOURCE, isInSource: false, hasLeft: true, servers: [] };
-export const BACK_IN_SOURCE: ProxyCheck = { ...IN_SOURCE, hasLeft: true };
-export const IN_TARGET: ProxyCheck = {
-  ...IN_NO_OCP,
+
+/** The OBProxy has moved out, and `payments` is still in the source. */
+export const PROXY_IN_NO_OCP: ProxyCheck = {
+  ...PROXY_IN_SOURCE,
+  isInSource: false,
+  hasLeft: true,
+  servers: [],
+};
+
+/** The source was seen without the OBProxy, and now has it again. */
+export const PROXY_BACK_IN_SOURCE: ProxyCheck = { ...PROXY_IN_SOURCE, hasLeft: true };
+
+/** The target runs both servers, and has `payments`. */
+export const PROXY_IN_TARGET: ProxyCheck = {
+  ...PROXY_IN_NO_OCP,
   servers: listServersIn('sh'),
   clusters: [{ ocp: 'sh', key: PAYMENTS }],
 };
 
+/** Moveout asks a user to move the OBProxy out by minute 120, so that the first migration can start. */
 export const MOVE_OUT_REQUESTED = {
   type: 'proxy-move-out-requested',
   migration: 0,

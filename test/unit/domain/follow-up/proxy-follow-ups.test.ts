@@ -7,13 +7,13 @@ import { listClustersInSource } from '../../../../src/domain/follow-up/proxy-fol
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { listUnapprovedResults } from '../../../../src/domain/request/unapproved-results.ts';
 import {
-  BACK_IN_SOURCE,
-  IN_NO_OCP,
-  IN_SOURCE,
-  IN_TARGET,
   listServersIn,
   MOVE_OUT_REQUESTED,
   PROXY,
+  PROXY_BACK_IN_SOURCE,
+  PROXY_IN_NO_OCP,
+  PROXY_IN_SOURCE,
+  PROXY_IN_TARGET,
 } from '../../../support/domain/proxies.ts';
 import {
   foldEventBodies,
@@ -39,8 +39,8 @@ interface FollowUpCase extends Situation {
 const OUTSIDER = 'search:1006';
 const SHARED: Partial<ProxySpec> = { serves: [PAYMENTS, OUTSIDER] };
 const AHEAD_OF_OUTSIDER: ProxyCheck = {
-  ...IN_TARGET,
-  clusters: [...IN_TARGET.clusters, { ocp: 'hz', key: OUTSIDER }],
+  ...PROXY_IN_TARGET,
+  clusters: [...PROXY_IN_TARGET.clusters, { ocp: 'hz', key: OUTSIDER }],
 };
 
 const CANCELED: EventBody = { type: 'closed', outcome: 'canceled' };
@@ -85,13 +85,13 @@ describe('an OBProxy that the source lists', () => {
     { title: 'needs nothing before its first check', events: [], expected: undefined },
     {
       title: 'needs nothing after an early cancellation',
-      events: [seeProxy(IN_SOURCE), CANCELED],
+      events: [seeProxy(PROXY_IN_SOURCE), CANCELED],
       expected: undefined,
     },
     { title: 'is left behind from the first move-out', events: MOVED_OUT, expected: 'obproxy-left-behind' },
     {
       title: 'is left behind after the request',
-      events: [...MIGRATED, seeProxy(IN_SOURCE)],
+      events: [...MIGRATED, seeProxy(PROXY_IN_SOURCE)],
       expected: 'obproxy-left-behind',
     },
     {
@@ -111,12 +111,12 @@ describe('an OBProxy that the source lists', () => {
     },
     {
       title: 'stays requested after a cancellation',
-      events: [MOVE_OUT_REQUESTED, CANCELED, seeProxy(IN_SOURCE)],
+      events: [MOVE_OUT_REQUESTED, CANCELED, seeProxy(PROXY_IN_SOURCE)],
       expected: 'obproxy-requested',
     },
     {
       title: 'stays requested after one wrong list',
-      events: [MOVE_OUT_REQUESTED, seeProxy(IN_NO_OCP), seeProxy(BACK_IN_SOURCE), CANCELED],
+      events: [MOVE_OUT_REQUESTED, seeProxy(PROXY_IN_NO_OCP), seeProxy(PROXY_BACK_IN_SOURCE), CANCELED],
       expected: 'obproxy-requested',
     },
     {
@@ -137,19 +137,19 @@ describe('an OBProxy that the source lists', () => {
     },
     {
       title: 'is done once it is back with its cluster',
-      events: [MOVE_OUT_REQUESTED, seeProxy(IN_NO_OCP), CANCELED, seeProxy(BACK_IN_SOURCE)],
+      events: [MOVE_OUT_REQUESTED, seeProxy(PROXY_IN_NO_OCP), CANCELED, seeProxy(PROXY_BACK_IN_SOURCE)],
       expected: undefined,
     },
     {
       title: 'is a mismatch if the target has it too',
-      events: [seeProxy({ ...IN_SOURCE, servers: [...listServersIn('hz'), ...listServersIn('sh')] })],
+      events: [seeProxy({ ...PROXY_IN_SOURCE, servers: [...listServersIn('hz'), ...listServersIn('sh')] })],
       expected: 'obproxy-mismatch',
     },
   ])('$title', expectFollowUp);
 });
 
 describe('an OBProxy that no OCP lists', () => {
-  const out = seeProxy(IN_NO_OCP);
+  const out = seeProxy(PROXY_IN_NO_OCP);
 
   it.each<FollowUpCase>([
     { title: 'does not page during a migration', events: [out, ...MOVED_OUT], expected: 'obproxy-out' },
@@ -195,27 +195,27 @@ describe('an OBProxy that another OCP lists', () => {
   it.each<FollowUpCase>([
     {
       title: 'is done once all of its servers run there',
-      events: [...MIGRATED, seeProxy(IN_TARGET)],
+      events: [...MIGRATED, seeProxy(PROXY_IN_TARGET)],
       expected: undefined,
     },
     {
       title: 'stays open while a server is missing',
-      events: [seeProxy({ ...IN_TARGET, servers: listServersIn('sh').slice(1) })],
+      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('sh').slice(1) })],
       expected: 'obproxy-mismatch',
     },
     {
       title: 'stays open until its servers run',
-      events: [seeProxy({ ...IN_TARGET, servers: listServersIn('sh', 'UNAVAILABLE') })],
+      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('sh', 'UNAVAILABLE') })],
       expected: 'obproxy-mismatch',
     },
     {
       title: 'stays open in an OCP without its cluster',
-      events: [seeProxy({ ...IN_TARGET, servers: listServersIn('bj') })],
+      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('bj') })],
       expected: 'obproxy-mismatch',
     },
     {
       title: 'stays open while its cluster is in no OCP',
-      events: [seeProxy({ ...IN_TARGET, clusters: [] })],
+      events: [seeProxy({ ...PROXY_IN_TARGET, clusters: [] })],
       expected: 'obproxy-mismatch',
     },
     {
@@ -233,7 +233,7 @@ describe('an OBProxy that another OCP lists', () => {
     {
       title: 'does not wait for a deleted cluster',
       proxy: SHARED,
-      events: [seeProxy(IN_TARGET)],
+      events: [seeProxy(PROXY_IN_TARGET)],
       expected: undefined,
     },
   ])('$title', expectFollowUp);
@@ -243,15 +243,15 @@ it('does not name a cluster as still in the source if it has left since the last
   const clusters = [PAYMENTS, OUTSIDER].map((key) => ({ ocp: 'hz', key }));
   const request = buildSituation({
     proxy: SHARED,
-    events: [seeProxy({ ...IN_SOURCE, clusters }), ...MOVED_OUT],
+    events: [seeProxy({ ...PROXY_IN_SOURCE, clusters }), ...MOVED_OUT],
   });
 
   expect(listClustersInSource(request, { ...PROXY, ...SHARED })).toEqual([OUTSIDER]);
 });
 
 it('links all clusters of an OBProxy only while its follow-up is open', () => {
-  const open = buildSituation({ proxy: SHARED, events: [seeProxy(IN_NO_OCP)] });
-  const done = buildSituation({ proxy: SHARED, events: [seeProxy(IN_TARGET)] });
+  const open = buildSituation({ proxy: SHARED, events: [seeProxy(PROXY_IN_NO_OCP)] });
+  const done = buildSituation({ proxy: SHARED, events: [seeProxy(PROXY_IN_TARGET)] });
 
   expect(listProxiedClusters(open)).toEqual([PAYMENTS, OUTSIDER]);
   expect(listProxiedClusters(done)).toEqual([]);

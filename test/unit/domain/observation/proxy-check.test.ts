@@ -9,12 +9,12 @@ import {
 import { PAYMENTS_CLUSTER, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
 import { EXAMPLE_FAILURE } from '../../../support/domain/ocp-states.ts';
 import {
-  BACK_IN_SOURCE,
-  IN_NO_OCP,
-  IN_SOURCE,
-  IN_TARGET,
   listServersIn,
   PROXY,
+  PROXY_BACK_IN_SOURCE,
+  PROXY_IN_NO_OCP,
+  PROXY_IN_SOURCE,
+  PROXY_IN_TARGET,
 } from '../../../support/domain/proxies.ts';
 
 const LIST_KINDS = ['proxies', 'clusters', 'hosts'] as const;
@@ -37,42 +37,47 @@ const RENAMED: Lists = { ...WITH_CLUSTER, proxies: [{ ...LISTED, name: 'renamed'
 const DOWN: Lists = { proxies: 'unreadable', clusters: 'unreadable', hosts: 'unreadable' };
 
 it.each<ProxyCheckCase>([
-  { title: 'finds it in the source', hz: WITH_BOTH, expected: IN_SOURCE },
-  { title: 'finds it in the source under a new name', hz: RENAMED, expected: IN_SOURCE },
+  { title: 'finds it in the source', hz: WITH_BOTH, expected: PROXY_IN_SOURCE },
+  { title: 'finds it in the source under a new name', hz: RENAMED, expected: PROXY_IN_SOURCE },
   {
     title: 'finds it among the services of a host',
     hz: {
       ...WITH_CLUSTER,
       hosts: [{ ...PAYMENTS_HOST, services: [{ type: 'OB_PROXY', name: PROXY.name }] }],
     },
-    expected: { ...IN_SOURCE, servers: [] },
+    expected: { ...PROXY_IN_SOURCE, servers: [] },
   },
-  { title: 'sees that it has left', hz: WITH_CLUSTER, expected: IN_NO_OCP },
+  { title: 'sees that it has left', hz: WITH_CLUSTER, expected: PROXY_IN_NO_OCP },
   {
     title: 'notes an OCP that cannot be read',
     hz: WITH_CLUSTER,
     sh: DOWN,
-    expected: { ...IN_NO_OCP, unreadOcps: ['sh'] },
+    expected: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] },
   },
   {
     title: 'notes an OCP that reports no servers',
     hz: WITH_CLUSTER,
     sh: { proxies: [{ ...LISTED, servers: undefined }] },
-    expected: { ...IN_NO_OCP, unreadOcps: ['sh'] },
+    expected: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] },
   },
-  { title: 'remembers that it had left', hz: WITH_BOTH, lastCheck: IN_NO_OCP, expected: BACK_IN_SOURCE },
-  { title: 'finds it in the target by its addresses', hz: {}, sh: RENAMED, expected: IN_TARGET },
+  {
+    title: 'remembers that it had left',
+    hz: WITH_BOTH,
+    lastCheck: PROXY_IN_NO_OCP,
+    expected: PROXY_BACK_IN_SOURCE,
+  },
+  { title: 'finds it in the target by its addresses', hz: {}, sh: RENAMED, expected: PROXY_IN_TARGET },
   {
     title: 'ignores a namesake on another port',
     hz: WITH_CLUSTER,
     sh: { proxies: [{ ...LISTED, servers: [{ ip: '10.0.9.1', sqlPort: 3883, status: 'RUNNING' }] }] },
-    expected: IN_NO_OCP,
+    expected: PROXY_IN_NO_OCP,
   },
   {
     title: 'ignores a Moved Out record',
     hz: { clusters: [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }] },
     sh: WITH_BOTH,
-    expected: IN_TARGET,
+    expected: PROXY_IN_TARGET,
   },
   {
     title: 'has no result without the OBProxy list',
@@ -85,20 +90,25 @@ it.each<ProxyCheckCase>([
     expected: undefined,
   },
   { title: 'does not believe an empty host list', hz: { ...WITH_CLUSTER, hosts: [] }, expected: undefined },
-  { title: 'keeps the last result of the source', hz: DOWN, lastCheck: IN_SOURCE, expected: IN_SOURCE },
+  {
+    title: 'keeps the last result of the source',
+    hz: DOWN,
+    lastCheck: PROXY_IN_SOURCE,
+    expected: PROXY_IN_SOURCE,
+  },
   {
     title: 'keeps the last result of the target',
     hz: {},
     sh: DOWN,
-    lastCheck: IN_TARGET,
-    expected: IN_TARGET,
+    lastCheck: PROXY_IN_TARGET,
+    expected: PROXY_IN_TARGET,
   },
   {
     title: 'needs no source that it has left',
     hz: DOWN,
     sh: WITH_BOTH,
-    lastCheck: { ...IN_TARGET, servers: [] },
-    expected: IN_TARGET,
+    lastCheck: { ...PROXY_IN_TARGET, servers: [] },
+    expected: PROXY_IN_TARGET,
   },
 ])('the check of an OBProxy $title', ({ hz, sh = {}, lastCheck, expected }) => {
   const reads = new Map<string, ReadResult<unknown>>();

@@ -3,7 +3,7 @@ import type { EventBody } from '../../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
 import { UNMANAGED, WAITING, withStall } from '../../../support/domain/migration-states.ts';
-import { IN_SOURCE, MOVE_OUT_REQUESTED, PROXY } from '../../../support/domain/proxies.ts';
+import { MOVE_OUT_REQUESTED, PROXY, PROXY_IN_SOURCE } from '../../../support/domain/proxies.ts';
 import { atMinute, foldEventBodies, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 describe('the group whose OBProxy is out', () => {
@@ -37,7 +37,7 @@ describe('the wait for an OBProxy', () => {
     const request = buildApproved(MOVE_OUT_REQUESTED, {
       type: 'proxy-checked',
       proxy: PROXY.name,
-      check: IN_SOURCE,
+      check: PROXY_IN_SOURCE,
     });
 
     expect(request.proxyWait).toEqual({

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
-import { IN_NO_OCP, PROXY } from '../../../support/domain/proxies.ts';
+import { PROXY, PROXY_IN_NO_OCP } from '../../../support/domain/proxies.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 import { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/views/memory-thread.ts';
@@ -125,8 +125,8 @@ it('keeps the problem that holds an OBProxy up in the headline', () => {
 });
 
 it.each([
-  { cause: 'the target cannot be read', proxy: PROXY, check: { ...IN_NO_OCP, unreadOcps: ['sh'] } },
-  { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: IN_NO_OCP },
+  { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
+  { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
 ])('alerts without claiming that no OCP has the OBProxy if $cause', async ({ proxy, check }) => {
   builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
   builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
