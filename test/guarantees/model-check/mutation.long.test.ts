@@ -1,54 +1,85 @@
-/** Mutates each transition of the state machine in turn. The model checker must detect every mutant. */
-import { expect, it } from 'vitest';
+/**
+ * Shows that the model check can fail, and that the state machine has no needless transition. Each test breaks one
+ * transition. Some case must then violate an invariant, or end in other ways than it should.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { describe, expect, it } from 'vitest';
 import { TRANSITIONS, type Transition } from '../../../src/domain/migration/state-machine.ts';
-import { checkMigrationModel, type ModelFaults, transitionTable } from './model.ts';
+import { checkMigrationModel, transitionTable } from './model.ts';
+import {
+  type ModelCase,
+  ONLY_PRIMARY,
+  OUTCOMES_WITH_TARGET,
+  OUTCOMES_WITHOUT_TARGET,
+  STANDBY_AND_PRIMARY,
+} from './model-cases.ts';
 
-const MIGRATION_OUTCOMES = 'migrated,not-migrated,rolled-back';
+const TIMEOUT = { timeout: 600_000 };
+const WITH_TARGET = {
+  clusters: ONLY_PRIMARY,
+  destination: 'target',
+  outcomes: OUTCOMES_WITH_TARGET,
+} as const;
+const WITHOUT_TARGET = {
+  clusters: ONLY_PRIMARY,
+  destination: 'none',
+  outcomes: OUTCOMES_WITHOUT_TARGET,
+} as const;
 
-/** The small scenarios come first, because the search stops at the first one that detects a mutant. */
-const SCENARIOS: readonly (readonly [string[], 'target' | 'none', ModelFaults, outcomes: string])[] = [
-  [['a'], 'target', {}, MIGRATION_OUTCOMES],
-  [['a'], 'none', {}, 'moved-out,not-migrated,rolled-back'],
-  [['a'], 'target', { hostOutages: 1, hasSlowDeletion: true }, MIGRATION_OUTCOMES],
-  [['a'], 'none', { hasSlowDeletion: true }, 'moved-out,not-migrated,rolled-back'],
-  [['a'], 'target', { hostSharings: 1, thirdOutages: 1 }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { outages: 1 }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { staleLists: 1 }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { busyPeriods: 1, consoleActions: 1 }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { consoleActions: 1, hasSlowConsoleTasks: true }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { consoleActions: 2, hasThirdOcp: true }, MIGRATION_OUTCOMES],
-  [['a'], 'target', { consoleActions: 1, outages: 1 }, MIGRATION_OUTCOMES],
-  [['standby', 'primary'], 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
-  [['standby', 'primary'], 'none', { consoleActions: 2 }, 'migrated,moved-out,not-migrated,rolled-back'],
+/** The small cases come first, because the search stops at the first one that fails. */
+const CASES: readonly Omit<ModelCase, 'situation'>[] = [
+  { ...WITH_TARGET, faults: {} },
+  { ...WITHOUT_TARGET, faults: {} },
+  { ...WITH_TARGET, faults: { hostOutages: 1, hasSlowDeletion: true } },
+  { ...WITHOUT_TARGET, faults: { hasSlowDeletion: true } },
+  { ...WITH_TARGET, faults: { hostSharings: 1, thirdOutages: 1 } },
+  { ...WITH_TARGET, faults: { outages: 1 } },
+  { ...WITH_TARGET, faults: { staleLists: 1 } },
+  { ...WITH_TARGET, faults: { busyPeriods: 1, consoleActions: 1 } },
+  { ...WITH_TARGET, faults: { consoleActions: 1, hasSlowConsoleTasks: true } },
+  { ...WITH_TARGET, faults: { consoleActions: 1 } },
+  { ...WITH_TARGET, faults: { consoleActions: 2, hasThirdOcp: true } },
+  { ...WITH_TARGET, faults: { consoleActions: 1, outages: 1 } },
+  { ...WITH_TARGET, clusters: STANDBY_AND_PRIMARY, faults: { consoleActions: 1 } },
+  {
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: { consoleActions: 2 },
+    outcomes: ['migrated', ...OUTCOMES_WITHOUT_TARGET],
+  },
 ];
 
-function isDetected(transitions: readonly Transition[]): boolean {
-  return SCENARIOS.some(([clusters, destination, modelFaults, expectedOutcomes]) => {
-    transitionTable.transitions = transitions;
-    const { outcomes, violations } = checkMigrationModel(clusters, destination, modelFaults);
+function failsModelCheck(transitions: readonly Transition[]): boolean {
+  transitionTable.transitions = transitions;
+  try {
+    return CASES.some(({ clusters, destination, faults, outcomes }) => {
+      const result = checkMigrationModel(clusters, destination, faults);
+      return result.violations.length > 0 || !isDeepStrictEqual(result.outcomes, outcomes);
+    });
+  } finally {
     transitionTable.transitions = TRANSITIONS;
-    return violations.length > 0 || String(outcomes) !== expectedOutcomes;
-  });
+  }
 }
 
-const mutants = TRANSITIONS.flatMap((transition, index) => {
-  const [operationKind, condition, , effect] = transition;
-  const unguarded: Transition = [operationKind, condition, () => true, effect];
-  const isLast = TRANSITIONS.findLast(([kind]) => kind === operationKind) === transition;
-  return [
-    [`${operationKind}: ${condition}: removed`, TRANSITIONS.toSpliced(index, 1)] as const,
-    // The last transition for an operation state is its fallback, so removing its guard changes nothing.
-    ...(isLast
-      ? []
-      : [[`${operationKind}: ${condition}: guard always true`, TRANSITIONS.with(index, unguarded)] as const]),
-  ];
+it('finds no violation in the unmodified state machine', TIMEOUT, () => {
+  expect(failsModelCheck(TRANSITIONS)).toBe(false);
 });
 
-it('finds no violation in the unmodified state machine', { timeout: 600_000 }, () => {
-  expect(isDetected(TRANSITIONS)).toBe(false);
-});
+for (const [index, transition] of TRANSITIONS.entries()) {
+  const [state, condition, , effect] = transition;
 
-it.each(mutants)('detects the mutant %s', { timeout: 600_000 }, (_, transitions) => {
-  expect(isDetected(transitions)).toBe(true);
-});
+  describe(`the transition "${condition}" in the state "${state}"`, () => {
+    it('is missed if it is removed', TIMEOUT, () => {
+      expect(failsModelCheck(TRANSITIONS.toSpliced(index, 1))).toBe(true);
+    });
+
+    // The last transition of a state is its fallback, which applies without a condition anyway.
+    if (TRANSITIONS.findLast(([other]) => other === state) === transition) return;
+
+    it('does harm if it applies without its condition', TIMEOUT, () => {
+      const unconditional: Transition = [state, condition, () => true, effect];
+
+      expect(failsModelCheck(TRANSITIONS.with(index, unconditional))).toBe(true);
+    });
+  });
+}

@@ -1,146 +1,232 @@
-/** The model-check scenarios that are too slow for the regular test run. */
+/** The cases of the model check that are too slow for every day. `state-machine.test.ts` explains them. */
 import { expect, it } from 'vitest';
-import { checkMigrationModel, type ModelFaults } from './model.ts';
+import { checkMigrationModel } from './model.ts';
+import {
+  ONLY_PRIMARY,
+  OUTCOMES_WITH_TARGET,
+  OUTCOMES_WITHOUT_TARGET,
+  STANDBY_AND_PRIMARY,
+  testModelCases,
+} from './model-cases.ts';
 
-const MIGRATION_OUTCOMES = ['migrated', 'not-migrated', 'rolled-back'];
-const SINGLE = ['a'];
-const PAIR = ['standby', 'primary'];
-const CONSOLE_ACTION = { consoleActions: 1 } as const;
-const OUTAGE = { outages: 1 } as const;
+testModelCases([
+  {
+    situation: 'one action in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'one outage of an OCP',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { outages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a slow deletion of hosts, and an unreadable host list',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostOutages: 1, hasSlowDeletion: true },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a host that goes offline and comes back',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostChanges: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a third OCP that shares a host and becomes unreachable',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostSharings: 1, thirdOutages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a slow deletion of hosts and an unreadable host list, without a target',
+    clusters: ONLY_PRIMARY,
+    destination: 'none',
+    faults: { hostOutages: 1, hasSlowDeletion: true },
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'a pair without a target, and two actions in a console',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: { consoleActions: 2 },
+    // Someone may take the clusters over in a console, which makes them migrated.
+    outcomes: ['migrated', 'moved-out', 'not-migrated', 'rolled-back'],
+  },
+  {
+    situation: 'a pair without a target, and two outages',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: { outages: 2 },
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'a pair without a target that switches roles',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: { roleSwitches: 2 },
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'two actions in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair and one action in a console',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'two outages',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { outages: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair and one outage',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { outages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair and a list that is out of date',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { staleLists: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a list that is out of date, and an action in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, staleLists: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'an outage and an action in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, outages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'an action in a console, and a source that is shut down',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, decommissionedOcp: 'source' },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'an action in a console, and a target that is shut down',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, decommissionedOcp: 'target' },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'an outage and a list that is out of date',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { outages: 1, staleLists: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a slow task that was started in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, hasSlowConsoleTasks: true },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a cluster that is busy in the target',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 1, busyPeriods: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a third OCP that may take the cluster over',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { consoleActions: 2, hasThirdOcp: true },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair that switches roles',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { roleSwitches: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair whose hosts are deleted slowly',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { hasSlowDeletion: true },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair whose hosts go offline and come back',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { hostChanges: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a host that changes its state while the host list is unreadable',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostChanges: 2, hostOutages: 1, hasSlowDeletion: true },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a host that changes its state while an OCP is unreachable',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostChanges: 2, outages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a slow deletion of hosts while an OCP is unreachable',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hasSlowDeletion: true, outages: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a slow deletion of hosts, and an action in a console',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hasSlowDeletion: true, consoleActions: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a shared host that changes its state, and a third OCP that fails',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+]);
 
-it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
-  ['a manual change in a console', SINGLE, 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
-  ['an OCP outage', SINGLE, 'target', { outages: 1 }, MIGRATION_OUTCOMES],
-  [
-    'a host list that is unreadable',
-    SINGLE,
-    'target',
-    { hostOutages: 1, hasSlowDeletion: true },
-    MIGRATION_OUTCOMES,
-  ],
-  ['a host that goes offline and comes back', SINGLE, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
-  [
-    'a third OCP that shares a host and becomes unreachable',
-    SINGLE,
-    'target',
-    { hostSharings: 1, thirdOutages: 1 },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'hosts that are not deleted, without a target',
-    SINGLE,
-    'none',
-    { hostOutages: 1, hasSlowDeletion: true },
-    ['moved-out', 'not-migrated', 'rolled-back'],
-  ],
-  [
-    'a move-out of a pair with console actions',
-    PAIR,
-    'none',
-    { consoleActions: 2 },
-    ['migrated', 'moved-out', 'not-migrated', 'rolled-back'],
-  ],
-  [
-    'a move-out of a pair with outages',
-    PAIR,
-    'none',
-    { outages: 2 },
-    ['moved-out', 'not-migrated', 'rolled-back'],
-  ],
-  [
-    'a move-out of a pair that switches roles',
-    PAIR,
-    'none',
-    { roleSwitches: 2 },
-    ['moved-out', 'not-migrated', 'rolled-back'],
-  ],
-  ['console actions', SINGLE, 'target', { consoleActions: 2 }, MIGRATION_OUTCOMES],
-  ['a pair with a console action', PAIR, 'target', CONSOLE_ACTION, MIGRATION_OUTCOMES],
-  ['repeated outages', SINGLE, 'target', { outages: 2 }, MIGRATION_OUTCOMES],
-  ['a pair with an outage', PAIR, 'target', OUTAGE, MIGRATION_OUTCOMES],
-  ['a pair with a stale list', PAIR, 'target', { staleLists: 1 }, MIGRATION_OUTCOMES],
-  [
-    'a stale list and a console action',
-    SINGLE,
-    'target',
-    { ...CONSOLE_ACTION, staleLists: 1 },
-    MIGRATION_OUTCOMES,
-  ],
-  ['an outage and a console action', SINGLE, 'target', { ...CONSOLE_ACTION, ...OUTAGE }, MIGRATION_OUTCOMES],
-  [
-    'a console action and a decommissioned source',
-    SINGLE,
-    'target',
-    { ...CONSOLE_ACTION, decommissionedOcp: 'source' },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'a console action and a decommissioned target',
-    SINGLE,
-    'target',
-    { ...CONSOLE_ACTION, decommissionedOcp: 'target' },
-    MIGRATION_OUTCOMES,
-  ],
-  ['an outage and a stale list', SINGLE, 'target', { ...OUTAGE, staleLists: 1 }, MIGRATION_OUTCOMES],
-  [
-    'a slow console task',
-    SINGLE,
-    'target',
-    { ...CONSOLE_ACTION, hasSlowConsoleTasks: true },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'a cluster that is busy in the target',
-    SINGLE,
-    'target',
-    { ...CONSOLE_ACTION, busyPeriods: 1 },
-    MIGRATION_OUTCOMES,
-  ],
-  ['a third OCP', SINGLE, 'target', { consoleActions: 2, hasThirdOcp: true }, MIGRATION_OUTCOMES],
-  ['a pair that switches roles', PAIR, 'target', { roleSwitches: 2 }, MIGRATION_OUTCOMES],
-  ['a pair whose hosts are not deleted', PAIR, 'target', { hasSlowDeletion: true }, MIGRATION_OUTCOMES],
-  ['a pair whose hosts go offline and come back', PAIR, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
-  [
-    'a host that changes state while the host list is unreadable',
-    SINGLE,
-    'target',
-    { hostChanges: 2, hostOutages: 1, hasSlowDeletion: true },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'a host that changes state while an OCP is unreachable',
-    SINGLE,
-    'target',
-    { hostChanges: 2, ...OUTAGE },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'hosts that are not deleted while an OCP is unreachable',
-    SINGLE,
-    'target',
-    { hasSlowDeletion: true, ...OUTAGE },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'hosts that are not deleted, and a console action',
-    SINGLE,
-    'target',
-    { hasSlowDeletion: true, ...CONSOLE_ACTION },
-    MIGRATION_OUTCOMES,
-  ],
-  [
-    'a shared host that changes state, and a third OCP that fails',
-    SINGLE,
-    'target',
-    { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
-    MIGRATION_OUTCOMES,
-  ],
-])('holds all invariants for %s', { timeout: 900_000 }, (_, clusters, destination, modelFaults, outcomes) => {
-  const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
-  expect(result).toEqual({ outcomes, violations: [] });
-  expect(states).toBeGreaterThan(30);
-});
+it('breaks no invariant in any order of events, given a pair and two actions in a console', {
+  timeout: 900_000,
+}, () => {
+  const { violations } = checkMigrationModel(STANDBY_AND_PRIMARY, 'target', { consoleActions: 2 });
 
-it('holds all invariants for a pair with repeated console actions', { timeout: 900_000 }, () => {
-  expect(checkMigrationModel(['standby', 'primary'], 'target', { consoleActions: 2 }).violations).toEqual([]);
+  expect(violations).toEqual([]);
 });

@@ -1,50 +1,104 @@
-/** Checks the state machine exhaustively in small scenarios. The larger ones are in state-machine.long.test.ts. */
+/**
+ * Runs the real state machine through every possible order of events. Even without `faults`, an OCP may accept, reject,
+ * lose, delay or fail each operation, and an operator may click any recovery button. A "pair" is a primary with its standby.
+ *
+ * The invariants are in `model.ts`. For example, no operation is sent twice, no migration is stuck without an alert, and
+ * each can still end. The slow cases are in `state-machine.long.test.ts`.
+ */
 import { expect, it } from 'vitest';
-import { checkMigrationModel, type ModelFaults } from './model.ts';
+import { checkMigrationModel } from './model.ts';
+import {
+  ONLY_PRIMARY,
+  OUTCOMES_WITH_TARGET,
+  OUTCOMES_WITHOUT_TARGET,
+  STANDBY_AND_PRIMARY,
+  testModelCases,
+} from './model-cases.ts';
 
-const MIGRATION_OUTCOMES = ['migrated', 'not-migrated', 'rolled-back'];
-const SINGLE = ['a'];
-const PAIR = ['standby', 'primary'];
+testModelCases([
+  {
+    situation: 'one cluster without a target',
+    clusters: ONLY_PRIMARY,
+    destination: 'none',
+    faults: {},
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'a pair without a target',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: {},
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'a pair without a target whose source is shut down',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'none',
+    faults: { decommissionedOcp: 'source' },
+    outcomes: OUTCOMES_WITHOUT_TARGET,
+  },
+  {
+    situation: 'one cluster with a target',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: {},
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair with a target',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: {},
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a target whose list hides its clusters',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { hidingOcp: 'target' },
+    // Moveout never sees the cluster in the target, so it never reports success.
+    outcomes: ['not-migrated', 'rolled-back'],
+  },
+  {
+    situation: 'a pair, and a target whose list hides its clusters',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { hidingOcp: 'target' },
+    // Moveout never sees the cluster in the target, so it never reports success.
+    outcomes: ['not-migrated', 'rolled-back'],
+  },
+  {
+    situation: 'a pair whose source is shut down',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { decommissionedOcp: 'source' },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'a pair whose target is shut down',
+    clusters: STANDBY_AND_PRIMARY,
+    destination: 'target',
+    faults: { decommissionedOcp: 'target' },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'cluster lists that are twice out of date',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { staleLists: 2 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+  {
+    situation: 'an OCP that is reinstalled and forgets its tasks',
+    clusters: ONLY_PRIMARY,
+    destination: 'target',
+    faults: { ocpResets: 1 },
+    outcomes: OUTCOMES_WITH_TARGET,
+  },
+]);
 
-it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
-  ['a move-out without a target', SINGLE, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
-  ['a move-out of a pair without a target', PAIR, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
-  [
-    'a move-out of a pair whose source is decommissioned',
-    PAIR,
-    'none',
-    { decommissionedOcp: 'source' },
-    ['moved-out', 'not-migrated', 'rolled-back'],
-  ],
-  ['a migration of one cluster', SINGLE, 'target', {}, MIGRATION_OUTCOMES],
-  ['a migration of a pair', PAIR, 'target', {}, MIGRATION_OUTCOMES],
-  [
-    'a target that hides its clusters',
-    SINGLE,
-    'target',
-    { hidingOcp: 'target' },
-    ['not-migrated', 'rolled-back'],
-  ],
-  [
-    'a pair and a target that hides its clusters',
-    PAIR,
-    'target',
-    { hidingOcp: 'target' },
-    ['not-migrated', 'rolled-back'],
-  ],
-  ['a decommissioned source', PAIR, 'target', { decommissionedOcp: 'source' }, MIGRATION_OUTCOMES],
-  ['a decommissioned target', PAIR, 'target', { decommissionedOcp: 'target' }, MIGRATION_OUTCOMES],
-  ['stale cluster lists', SINGLE, 'target', { staleLists: 2 }, MIGRATION_OUTCOMES],
-  ['a reinstalled OCP', SINGLE, 'target', { ocpResets: 1 }, MIGRATION_OUTCOMES],
-])('holds all invariants for %s', { timeout: 600_000 }, (_, clusters, destination, modelFaults, outcomes) => {
-  const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
-  expect(result).toEqual({ outcomes, violations: [] });
-  expect(states).toBeGreaterThan(30);
-});
+it('never ends the migration of a cluster that its source hides, because Moveout cannot tell where it is', () => {
+  const result = checkMigrationModel(ONLY_PRIMARY, 'target', { hidingOcp: 'source' });
 
-it('reaches no outcome for a cluster that its source hides', () => {
-  expect(checkMigrationModel(SINGLE, 'target', { hidingOcp: 'source' })).toMatchObject({
-    outcomes: [],
-    violations: [],
-  });
+  expect(result).toMatchObject({ outcomes: [], violations: [] });
 });

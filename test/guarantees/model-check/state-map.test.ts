@@ -1,3 +1,4 @@
+/** The model checker visits each state once, so it must recognize equal states, and never confuse different ones. */
 import { expect, it } from 'vitest';
 import { createStateMap } from './state-map.ts';
 
@@ -8,18 +9,24 @@ function isSameState(first: unknown, second: unknown): boolean {
 }
 
 it.each([
-  ['the order of their fields', { a: 1, b: { c: 'x', d: [2] } }, { b: { d: [2], c: 'x' }, a: 1 }],
-  ['an undefined field', { a: 1, b: undefined }, { a: 1 }],
-])('treats states that differ only in %s as one', (_, first, second) => {
-  expect([isSameState(first, second), isSameState(second, first)]).toEqual([true, true]);
+  {
+    difference: 'the order of their fields',
+    first: { a: 1, b: { c: 'x', d: [2] } },
+    second: { b: { d: [2], c: 'x' }, a: 1 },
+  },
+  { difference: 'an undefined field', first: { a: 1, b: undefined }, second: { a: 1 } },
+])('treats states that differ only in $difference as one', ({ first, second }) => {
+  expect(isSameState(first, second)).toBe(true);
+  expect(isSameState(second, first)).toBe(true);
 });
 
 it.each([
-  ['the order of a list', { a: ['x', 'y'] }, { a: ['y', 'x'] }],
+  { difference: 'the order of a list', first: { a: ['x', 'y'] }, second: { a: ['y', 'x'] } },
   // The remaining pairs have the same hash.
-  ['a field that is zero', { a: 1, b: 0 }, { a: 1 }],
-  ['the type of a nested value', { a: [{ b: true }] }, { a: [{ b: 1 }] }],
-  ['the name of a field that is false', { a: false }, { b: false }],
-])('distinguishes states that differ in %s', (_, first, second) => {
-  expect([isSameState(first, second), isSameState(second, first)]).toEqual([false, false]);
+  { difference: 'a field that is zero', first: { a: 1, b: 0 }, second: { a: 1 } },
+  { difference: 'the type of a nested value', first: { a: [{ b: true }] }, second: { a: [{ b: 1 }] } },
+  { difference: 'the name of a field that is false', first: { a: false }, second: { b: false } },
+])('distinguishes states that differ in $difference', ({ first, second }) => {
+  expect(isSameState(first, second)).toBe(false);
+  expect(isSameState(second, first)).toBe(false);
 });
