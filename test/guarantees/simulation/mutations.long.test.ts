@@ -6,6 +6,7 @@ import { sweep } from './sweep.ts';
 
 it.each(MUTATIONS)('finds a violation of $breaks if Moveout $title', async (mutation) => {
   const [result] = await sweep([SITUATIONS[mutation.situation]], { mutation, threads: 1 });
+
   const violated = result?.violations.map(({ invariant }) => invariant);
   expect(violated, result?.error).toContain(mutation.invariant);
 });

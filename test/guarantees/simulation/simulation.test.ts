@@ -1,27 +1,30 @@
-import { beforeAll, expect, it } from 'vitest';
+/**
+ * Runs each handwritten scenario against the real Moveout. A scenario has no expectations of its own: every run must
+ * keep all the guarantees, which `invariants/catalog.ts` checks against the simulated OCPs' true state. Its title says
+ * which behavior its faults put at risk.
+ */
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { formatTrace } from '../../support/world/trace.ts';
 import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
 import { SITUATIONS } from './situations.ts';
-import { type Result, sweep } from './sweep.ts';
+import { isFailure, type Runner, SCENARIO_TIMEOUT_MS, startRunner } from './sweep.ts';
 
-const SCENARIOS = { ...SITUATIONS, ...REGRESSIONS };
+/** The runner gives up first, so that a scenario that hangs leaves it ready for the next one. */
+const TIMEOUT = { timeout: 2 * SCENARIO_TIMEOUT_MS };
 
-let results: readonly Result[];
-
-// A sweep runs bundled code, which is faster than code that Vitest has loaded.
+// A runner uses bundled code, which is faster than code that Vitest has loaded.
+let runner: Runner;
 beforeAll(async () => {
-  results = await sweep(Object.values(SCENARIOS), { threads: 1 });
+  runner = await startRunner();
 });
+afterAll(() => runner.stop());
 
-it.each(Object.entries(SCENARIOS).map(([name, scenario], index) => [name, scenario, index] as const))(
-  '%s',
-  async (_, scenario, index) => {
-    const { violations, error, stepCount } = results[index] ?? {};
-    const trace = violations?.length || error ? formatTrace(await simulate(scenario)) : undefined;
-    expect({ violations, error, stepCount }, trace).toEqual({
-      violations: [],
-      stepCount: scenario.steps.length,
-    });
-  },
-);
+it.each(Object.entries({ ...SITUATIONS, ...REGRESSIONS }))('%s', TIMEOUT, async (_title, scenario) => {
+  const result = await runner.run(scenario);
+
+  const trace = isFailure(result) ? formatTrace(await simulate(scenario)) : undefined;
+  expect(result.error, trace).toBeUndefined();
+  expect(result.violations, trace).toEqual([]);
+  expect(result.stepCount, 'Every step must happen, or the run proves nothing.').toBe(scenario.steps.length);
+});

@@ -1,4 +1,14 @@
-/** Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about. */
+/**
+ * Scenarios that each put a rule to the test in their own way, and that random steps would hardly ever bring about.
+ *
+ * Clusters move from OCP hz to OCP sh, and bj is a third OCP. A step happens `on` a milestone of the migration, or `after`
+ * some more seconds. `do` says what happens. For example, `{ do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck',
+ * seconds: 40 }` makes sh refuse the connections of prechecks for 40 seconds, and `{ do: 'wait' }` keeps the operator away.
+ * `test/support/world/scenario.ts` describes every setup, step and example cluster.
+ *
+ * When the faults have ended, a simulated operator follows Moveout's advice, and every migration must end. A scenario
+ * passes if no invariant in `invariants/catalog.ts` was ever violated. The comments name the group that it aims at.
+ */
 import type { Scenario, Setup, Step } from '../../support/world/scenario.ts';
 
 const ONE_CLUSTER: Setup = { requests: [{ migrations: ['payments'] }] };
@@ -152,6 +162,7 @@ export const SITUATIONS = {
   },
   'reports an approval although Slack goes down between the card and the reply': {
     setup: ONE_CLUSTER,
+    // Each call to Slack takes 80 ms, so the outage begins while the approval is being published.
     steps: [{ on: 'approved', after: 0.18, do: 'slack', mode: 'down', seconds: 100 }],
   },
 
@@ -469,7 +480,8 @@ export const SITUATIONS = {
       isSourceBare: true,
       hasThirdOcp: true,
     },
-    steps: [{ on: 'move-out-succeeded', do: 'crash', crashPoint: 33 }],
+    // Moveout dies when the source has deleted its last hosts, before it can store that response.
+    steps: [{ on: 'host-deletion-sent', do: 'crash', crashPoint: 3 }],
   },
 
   // Requirement 13: only what was approved or chosen.

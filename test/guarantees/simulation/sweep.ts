@@ -12,7 +12,7 @@ import type { PlantedBug } from './mutations.ts';
 /** The bundle must be where it can find the packages. */
 const CACHE_DIRECTORY = resolve('node_modules/.cache');
 /** Real time. A scenario takes this long only if some code loops without waiting. */
-const SCENARIO_TIMEOUT_MS = 300_000;
+export const SCENARIO_TIMEOUT_MS = 300_000;
 
 /** The result of one seed or scenario. `error` is set if it could not be run to its end. */
 export interface Result {
@@ -45,31 +45,57 @@ export async function sweep(
   const results: Result[] = [];
   let isStopped = false;
 
-  async function runThread(bundle: string): Promise<void> {
-    const worker = new Worker(bundle, { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 192 } });
+  async function runThread(): Promise<void> {
+    const runner = await startRunner(mutation);
     for (let next = queue.next(); !next.done && !isStopped; next = queue.next()) {
-      worker.postMessage(next.value);
-      const reply = await once(worker, 'message', { signal: AbortSignal.timeout(SCENARIO_TIMEOUT_MS) }).catch(
-        String,
-      );
-      const result: Result =
-        typeof reply === 'string' ? { input: next.value, violations: [], error: reply } : reply[0];
+      const result = await runner.run(next.value);
       results.push(result);
-      // A worker that has crashed or hangs cannot run another scenario.
-      if (onResult?.(result) === 'stop' || typeof reply === 'string') isStopped = true;
+      if (onResult?.(result) === 'stop') isStopped = true;
     }
-    await worker.terminate();
+    await runner.stop();
   }
 
+  await Promise.all(Array.from({ length: threads }, runThread));
+  return results;
+}
+
+/** A worker thread that runs one seed or scenario at a time. */
+export interface Runner {
+  run(input: number | Scenario): Promise<Result>;
+  stop(): Promise<void>;
+}
+
+/** Bundles the simulation, with this bug if one is given, and starts it in a worker thread. */
+export async function startRunner(mutation?: PlantedBug): Promise<Runner> {
   await mkdir(CACHE_DIRECTORY, { recursive: true });
   const directory = await mkdtemp(join(CACHE_DIRECTORY, 'simulation-'));
-  try {
-    const bundle = await buildWorker(directory, mutation);
-    await Promise.all(Array.from({ length: threads }, () => runThread(bundle)));
-    return results;
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  const removeBundle = () => rm(directory, { recursive: true });
+  const bundle = await buildWorker(directory, mutation).catch(async (error: unknown) => {
+    await removeBundle();
+    throw error;
+  });
+  const startWorker = () =>
+    new Worker(bundle, { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 192 } });
+  let worker = startWorker();
+
+  return {
+    async run(input) {
+      worker.postMessage(input);
+      try {
+        const [result] = await once(worker, 'message', { signal: AbortSignal.timeout(SCENARIO_TIMEOUT_MS) });
+        return result;
+      } catch (error) {
+        // A worker that has crashed or hangs cannot run another scenario.
+        await worker.terminate();
+        worker = startWorker();
+        return { input, violations: [], error: String(error) };
+      }
+    },
+    async stop() {
+      await worker.terminate();
+      await removeBundle();
+    },
+  };
 }
 
 async function buildWorker(directory: string, mutation: PlantedBug | undefined): Promise<string> {

@@ -98,6 +98,7 @@ export type Milestone =
   | 'started'
   | `${'move-out' | 'takeover'}-${'sent' | 'accepted' | 'succeeded'}`
   | 'moved-out'
+  | 'host-deletion-sent'
   | 'hosts-deleted'
   | 'stalled'
   | 'decided'

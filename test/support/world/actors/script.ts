@@ -63,6 +63,7 @@ function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined 
     'operation-accepted': `${kind}-accepted`,
     'operation-succeeded': `${kind}-succeeded`,
     'operation-confirmed': hasUnmanaged ? 'moved-out' : undefined,
+    'host-deletion-requested': 'host-deletion-sent',
     'hosts-deleted': 'hosts-deleted',
     'operation-rejected': 'stalled',
     stalled: 'stalled',
