@@ -12,6 +12,10 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  # A test that needs a database server or the browser fails without it, instead of being skipped.
+  REQUIRE_TEST_PROGRAMS: 1
+
 jobs:
   check:
     name: Node.js ${{ matrix.node }}
@@ -31,7 +35,28 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check
-      - run: npm run test:long -- test/e2e
+
+  long:
+    name: Long tests on Node.js ${{ matrix.node }}
+    runs-on: ubuntu-latest
+    # The runner's own MySQL conflicts with MariaDB's package, so these tests run on Debian.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --init
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: apt-get update && apt-get install -y --no-install-recommends python3-pip
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/install-databases
+      - run: npm ci
+      - run: npm run test:long
 
   demo:
     name: Demo on ${{ matrix.os }}

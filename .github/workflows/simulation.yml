@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   simulate:
-    name: New seeds and mutations
+    name: New seeds
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -22,7 +22,6 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run test:long -- test/guarantees/simulation
       - run: npm run simulate -- --seconds 1800
 
   mutate:
@@ -38,4 +37,10 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
+      # With the results of the last run, only the mutants of changed code and tests run again.
+      - uses: actions/cache@v4
+        with:
+          path: reports/incremental
+          key: mutants-${{ hashFiles('test/support/**') }}-${{ github.run_id }}
+          restore-keys: mutants-${{ hashFiles('test/support/**') }}-
       - run: npm run mutate

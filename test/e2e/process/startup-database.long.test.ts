@@ -1,8 +1,9 @@
 /** What `moveout start` and `moveout doctor` say about mistakes in the setup of a real database. */
 
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { runDoctor } from '../../support/app/run-doctor.ts';
-import { type DatabaseServer, MARIADB, startDatabase } from '../../support/storage/database-server.ts';
+import { MARIADB, startDatabase } from '../../support/storage/database-server.ts';
+import { describeDatabase } from '../../support/storage/database-suite.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const PASSWORD = 'Sesame-Open-42';
@@ -25,20 +26,15 @@ interface DatabaseSetup {
   readonly editUrl?: (url: string) => string;
 }
 
-describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
-  let server: DatabaseServer;
-  beforeAll(async () => {
-    server = await startDatabase(MARIADB);
-    await server.query('set global disconnect_on_expired_password = 1');
-  });
-  afterAll(() => server.stop());
+describeDatabase(MARIADB, (getServer) => {
+  beforeAll(() => getServer().query('set global disconnect_on_expired_password = 1'));
 
   /** Creates an empty database and a user of the same name, and returns Moveout's environment. */
   async function createEnv({ privileges = DOCUMENTED_PRIVILEGES, userOptions = '', editUrl }: DatabaseSetup) {
-    const { host, pathname } = new URL(await server.createDatabase());
+    const { host, pathname } = new URL(await getServer().createDatabase());
     const name = pathname.slice(1);
-    await server.query(`create user ${name}@localhost identified by '${PASSWORD}' ${userOptions}`);
-    await server.query(`grant ${privileges} on ${name}.* to ${name}@localhost`);
+    await getServer().query(`create user ${name}@localhost identified by '${PASSWORD}' ${userOptions}`);
+    await getServer().query(`grant ${privileges} on ${name}.* to ${name}@localhost`);
     const url = `mysql://${name}:${PASSWORD}@${host}/${name}`;
     return { ...ENV, MOVEOUT_DATABASE_URL: editUrl?.(url) ?? url };
   }
@@ -72,11 +68,11 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     const env = await createEnv({});
     const table = `${new URL(env.MOVEOUT_DATABASE_URL).pathname.slice(1)}.moveout_`;
     // The server does not commit automatically, but it does commit the rows of a new table.
-    await server.query(`create table ${table}file select 'version' as path, binary '2' as content`);
+    await getServer().query(`create table ${table}file select 'version' as path, binary '2' as content`);
 
     await expectStartupError(env, /an earlier version.*empty storage/);
 
-    await expect(server.query(`select * from ${table}lease`)).rejects.toThrow("doesn't exist");
+    await expect(getServer().query(`select * from ${table}lease`)).rejects.toThrow("doesn't exist");
   });
 
   it('stops if the server requires TLS', async () => {
@@ -99,12 +95,12 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
   it('waits for a read-only server, and starts with the documented privileges once it is writable', async () => {
     const env = await createEnv({});
     expect((await runDoctor(env)).output).toContain('new installation');
-    await server.query('set global read_only = 1');
+    await getServer().query('set global read_only = 1');
     const bot = await startCommand('start', env);
     try {
       await bot.waitForOutput(/waiting for the database.*read-only.*MOVEOUT_DATABASE_URL/);
     } finally {
-      await server.query('set global read_only = 0');
+      await getServer().query('set global read_only = 0');
     }
     await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 30_000 });
   });

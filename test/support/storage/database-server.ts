@@ -1,5 +1,5 @@
 /**
- * Starts throwaway database servers, each in an empty directory and on a free port. `.ci/run` installs them.
+ * Starts throwaway database servers, each in an empty directory and on a free port. `.ci/install-databases` installs them.
  */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { type WatchedProcess, watchProcess } from '../process/bot-process.ts';
 import { findFreePort } from '../system/free-port.ts';
 import { waitUntil } from '../system/wait-until.ts';
 
-interface DatabaseEngine {
+export interface DatabaseEngine {
   readonly name: string;
   readonly isInstalled: boolean;
   /** Initializes an empty data directory. */
@@ -24,7 +24,7 @@ interface DatabaseEngine {
 /** Debian installs the server in /usr/sbin, which is not on every user's PATH. */
 const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin` };
 
-/** The path where `.ci/run` installs MySQL with micromamba. */
+/** The path where `.ci/install-databases` installs MySQL with micromamba. */
 const MYSQLD_PATH = resolve('.mysql/bin/mysqld');
 
 export const MYSQL: DatabaseEngine = {

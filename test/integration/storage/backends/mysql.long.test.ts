@@ -1,49 +1,111 @@
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { getErrorCode } from '../../../../src/ports/errors.ts';
+/** The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong. */
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   describeStorageContract,
   openAsLeader,
   openTestStorage,
 } from '../../../support/storage/backend-contract.ts';
 import { startDatabaseProxy } from '../../../support/storage/database-proxy.ts';
-import {
-  type DatabaseServer,
-  MARIADB,
-  MYSQL,
-  OCEANBASE,
-  startDatabase,
-} from '../../../support/storage/database-server.ts';
+import { type DatabaseServer, MARIADB, MYSQL, OCEANBASE } from '../../../support/storage/database-server.ts';
+import { describeDatabase } from '../../../support/storage/database-suite.ts';
 import { describeConversionContract } from '../conversion-contract.ts';
 
-describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
-  if (!database.isInstalled) return it.skip('is skipped because the database is not installed');
-  let server: DatabaseServer;
-  beforeAll(async () => {
-    server = await startDatabase(database);
-  });
-  afterAll(() => server.stop());
+describeDatabase(MARIADB, (getServer) => {
+  testEveryEngine(getServer);
 
-  describeStorageContract('the MySQL backend', () => server.createDatabase());
-  describeConversionContract(() => server.createDatabase());
+  // One engine is enough for these, and MariaDB creates a user and grants its privileges in one statement.
+  describe('a user who lacks one privilege', () => {
+    const PRIVILEGES = ['create', 'select', 'insert', 'update', 'delete'];
 
-  it.each([
-    ['late', true],
-    ['response-lost', true],
-    ['deadlock', true],
-    ['lost', false],
-  ] as const)('reports whether a commit with the fault "%s" was applied: %s', async (fault, isApplied) => {
-    const proxy = await startDatabaseProxy(await server.createDatabase());
-    onTestFinished(proxy.stop);
-    const { backend } = await openAsLeader(proxy.url);
-    proxy.failNextCommit(fault);
-    const error = await backend.write('a', 'new').catch(getErrorCode);
-    expect([error, await backend.read('a')]).toEqual(
-      isApplied ? [undefined, Buffer.from('new')] : ['storage-failed', undefined],
+    async function createUrlWithout(privilege: string, { hasTables }: { hasTables: boolean }) {
+      const url = await getServer().createDatabase();
+      if (hasTables) await (await openAsLeader(url)).close();
+
+      const name = new URL(url).pathname.slice(1);
+      const granted = PRIVILEGES.filter((other) => other !== privilege).join();
+      await getServer().query(`grant ${granted} on ${name}.* to ${name}@localhost identified by 'secret'`);
+      return url.replace('root', `${name}:secret`);
+    }
+
+    it.each(PRIVILEGES)('is told that %s is missing in an empty database', async (privilege) => {
+      const { backend } = await openTestStorage(await createUrlWithout(privilege, { hasTables: false }));
+
+      await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
+    });
+
+    it.each(['select', 'insert', 'update', 'delete'])(
+      'is told that %s is missing once the tables exist',
+      async (privilege) => {
+        const { backend } = await openTestStorage(await createUrlWithout(privilege, { hasTables: true }));
+
+        await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
+      },
     );
+
+    it('needs no CREATE once the tables exist', async () => {
+      const { backend } = await openAsLeader(await createUrlWithout('create', { hasTables: true }));
+
+      await backend.assertPrivileges?.();
+      await expect(backend.write('probe', 'text')).resolves.toBeUndefined();
+    });
+  });
+});
+
+describeDatabase(MYSQL, (getServer) => {
+  testEveryEngine(getServer);
+
+  it('fails immediately when the server requires TLS', async () => {
+    // MySQL 8 accepts a user's first login with a password only over a secure connection.
+    await getServer().query("create user moveout identified by 'of-the-test'");
+    const url = (await getServer().createDatabase()).replace('root', 'moveout:of-the-test');
+    await expect(openAsLeader(url)).rejects.toThrow('TLS');
+
+    // This makes the server reject every connection without TLS, so this test must run last.
+    await getServer().query('set global require_secure_transport = on');
+    await expect(openAsLeader(url)).rejects.toThrow('TLS');
+  });
+});
+
+describeDatabase(OCEANBASE, testEveryEngine);
+
+function testEveryEngine(getServer: () => DatabaseServer): void {
+  const createDatabase = () => getServer().createDatabase();
+
+  describeStorageContract('the MySQL backend', createDatabase);
+  describeConversionContract(createDatabase);
+
+  describe('a write whose commit is disturbed', () => {
+    async function openBehindProxy() {
+      const proxy = await startDatabaseProxy(await createDatabase());
+      onTestFinished(proxy.stop);
+      const { backend } = await openAsLeader(proxy.url);
+      return { proxy, backend };
+    }
+
+    it.each([
+      { fault: 'late', situation: 'the commit arrives after the connection has broken' },
+      { fault: 'response-lost', situation: 'the response to the commit is lost' },
+      { fault: 'deadlock', situation: 'the first attempt ends in a deadlock' },
+    ] as const)('succeeds, and is stored, if $situation', async ({ fault }) => {
+      const { proxy, backend } = await openBehindProxy();
+      proxy.failNextCommit(fault);
+
+      await backend.write('a', 'new');
+
+      expect(await backend.read('a')).toEqual(Buffer.from('new'));
+    });
+
+    it('fails, and is not stored, if the commit never arrives', async () => {
+      const { proxy, backend } = await openBehindProxy();
+      proxy.failNextCommit('lost');
+
+      await expect(backend.write('a', 'new')).rejects.toMatchObject({ code: 'storage-failed' });
+      expect(await backend.read('a')).toBeUndefined();
+    });
   });
 
   it('checks its privileges without creating tables or disturbing the leader', async () => {
-    const url = await server.createDatabase();
+    const url = await createDatabase();
     const doctor = await openTestStorage(url);
     await doctor.backend.assertPrivileges?.();
     await expect(doctor.backend.read('version')).rejects.toHaveProperty('cause.code', 'ER_NO_SUCH_TABLE');
@@ -52,40 +114,4 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
     await doctor.backend.assertPrivileges?.();
     await expect(leader.backend.write('probe', 'text')).resolves.toBeUndefined();
   });
-
-  describe.runIf(database === MARIADB)('for a user who lacks one privilege', () => {
-    const PRIVILEGES = ['create', 'select', 'insert', 'update', 'delete'];
-
-    async function createUrlWithout(privilege: string, hasTables: boolean) {
-      const url = await server.createDatabase();
-      if (hasTables) await (await openAsLeader(url)).close();
-      const name = new URL(url).pathname.slice(1);
-      const granted = PRIVILEGES.filter((other) => other !== privilege).join();
-      await server.query(`grant ${granted} on ${name}.* to ${name}@localhost identified by 'secret'`);
-      return url.replace('root', `${name}:secret`);
-    }
-
-    it('needs no CREATE once the tables exist', async () => {
-      const { backend } = await openAsLeader(await createUrlWithout('create', true));
-      await backend.assertPrivileges?.();
-      await expect(backend.write('probe', 'text')).resolves.toBeUndefined();
-    });
-
-    it.each([
-      ...PRIVILEGES.map((privilege) => [privilege, false] as const),
-      ...PRIVILEGES.slice(1).map((privilege) => [privilege, true] as const),
-    ])('detects that %s is missing (tables exist: %s)', async (privilege, hasTables) => {
-      const { backend } = await openTestStorage(await createUrlWithout(privilege, hasTables));
-      await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
-    });
-  });
-
-  it.runIf(database === MYSQL)('fails immediately when the server requires TLS', async () => {
-    await server.query("create user moveout identified by 'of-the-test'");
-    const url = (await server.createDatabase()).replace('root', 'moveout:of-the-test');
-    await expect(openAsLeader(url)).rejects.toThrow('TLS');
-    // This makes the server reject every connection without TLS, so this test must run last.
-    await server.query('set global require_secure_transport = on');
-    await expect(openAsLeader(url)).rejects.toThrow('TLS');
-  });
-});
+}
