@@ -1,4 +1,11 @@
 /** The tests that Stryker runs against each mutant of `src/domain`. */
 import { defineConfig } from 'vitest/config';
 
-export default defineConfig({ test: { include: ['test/unit/domain/**/*.test.ts'], isolate: false } });
+export default defineConfig({
+  test: {
+    include: ['test/unit/domain/**/*.test.ts'],
+    isolate: false,
+    // Stryker selects tests by their titles, so they must not be shortened.
+    chaiConfig: { truncateThreshold: 0 },
+  },
+});
