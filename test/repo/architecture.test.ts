@@ -1,8 +1,9 @@
 /** Enforces the layers that docs/architecture.md describes, and that type names are unique. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { toPosixPath } from '../support/system/posix-path.ts';
+import { listImports, listSourceFiles } from './source-files.ts';
 
 const SRC = resolve('src');
 
@@ -96,20 +97,9 @@ const LAYERS: readonly Layer[] = [
 /** These wire the other layers together, and may import anything. */
 const COMPOSITION = ['app', 'cli', 'config', 'tools', 'main.ts'];
 
-function listSourceFiles(directory: string): string[] {
-  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.tsx?$/.test(name))
-    .map((name) => join(directory, name));
-}
-
 /** Returns a file's path within src/, such as `engine/scheduler.ts`. */
 function toSourcePath(file: string): string {
   return toPosixPath(relative(SRC, file));
-}
-
-function listImports(file: string): string[] {
-  const pattern = /^\s*(?:import|export)\b[^'"]*?from\s+['"]([^'"]+)['"]|import\(['"]([^'"]+)['"]\)/gm;
-  return [...readFileSync(file, 'utf8').matchAll(pattern)].map((match) => match[1] ?? match[2] ?? '');
 }
 
 const isWithin = (path: string, prefix: string) => path === prefix || path.startsWith(`${prefix}/`);
@@ -126,7 +116,7 @@ function listViolations(file: string, { name, imports, packages }: Layer): strin
 }
 
 describe('layers', () => {
-  it.each(LAYERS)('$name imports only what it may', (layer) => {
+  it.each(LAYERS)('$name imports only itself, lib and the layers that are listed for it', (layer) => {
     const path = join(SRC, layer.name);
     const files = path.endsWith('.ts') ? [path] : listSourceFiles(path);
     expect(files.length).toBeGreaterThan(0);

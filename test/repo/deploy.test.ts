@@ -13,7 +13,7 @@ const prometheus = readDeployFile('prometheus.yaml');
 const alerts = readDeployFile('alerts.yaml');
 
 /** Returns the distinct values of the pattern's first capture group, sorted. Fails if there are none. */
-function findMatches(pattern: RegExp, text: string): string[] {
+function requireMatches(pattern: RegExp, text: string): string[] {
   const matches = [...text.matchAll(pattern)].map(([, value = '']) => value);
   expect(matches, String(pattern)).not.toEqual([]);
   return [...new Set(matches)].sort();
@@ -38,77 +38,90 @@ async function startMonitor(): Promise<string> {
 
 describe('the deployment files', () => {
   it('name only settings that exist', () => {
-    const names = findMatches(/\b((?:MOVEOUT|SLACK|NODE)_[A-Z_]+)/g, allText);
+    const names = requireMatches(/\b((?:MOVEOUT|SLACK|NODE)_[A-Z_]+)/g, allText);
     expect(SETTING_NAMES).toEqual(expect.arrayContaining(names));
   });
 
   it('use the configured monitoring port everywhere', () => {
-    const [port] = findMatches(/MOVEOUT_METRICS_PORT\D+(\d+)/g, kubernetes);
+    const [port] = requireMatches(/MOVEOUT_METRICS_PORT\D+(\d+)/g, kubernetes);
     const patterns = [
       /(?:MOVEOUT_METRICS_PORT[:,]\D+|containerPort: | port: )(\d+)/g,
       /(?:targets|ports): .*:(\d+)/g,
     ];
-    for (const pattern of patterns) expect(findMatches(pattern, allText)).toEqual([port]);
+    for (const pattern of patterns) expect(requireMatches(pattern, allText)).toEqual([port]);
   });
 
   it('keep the data directory on persistent storage', () => {
-    const [directory, ...others] = findMatches(/MOVEOUT_DATA_DIR(?:=|: |, value: )([\w/]+)/g, allText);
+    const [directory, ...others] = requireMatches(/MOVEOUT_DATA_DIR(?:=|: |, value: )([\w/]+)/g, allText);
     expect(others).toEqual([]);
-    expect(findMatches(/^RUN install -d .* (\S+)$/gm, dockerfile)).toEqual([directory]);
-    expect(findMatches(/"data:(.+)"/g, readDeployFile('compose.yaml'))).toEqual([directory]);
-    expect(findMatches(/name: data, mountPath: (\S+)/g, kubernetes)).toEqual([directory]);
-    const [stateDirectory] = findMatches(/^StateDirectory=(.+)/gm, readDeployFile('moveout.service'));
+    expect(requireMatches(/^RUN install -d .* (\S+)$/gm, dockerfile)).toEqual([directory]);
+    expect(requireMatches(/"data:(.+)"/g, readDeployFile('compose.yaml'))).toEqual([directory]);
+    expect(requireMatches(/name: data, mountPath: (\S+)/g, kubernetes)).toEqual([directory]);
+    const [stateDirectory] = requireMatches(/^StateDirectory=(.+)/gm, readDeployFile('moveout.service'));
     expect(`/var/lib/${stateDirectory}`).toBe(directory);
   });
 
   it("start the package's entry point", () => {
-    const entryPoints = findMatches(/"main": "(.+)"/g, readFileSync('package.json', 'utf8'));
-    expect(findMatches(/\/opt\/moveout\/([\w/]+\.js)/g, allText)).toEqual(entryPoints);
+    const entryPoints = requireMatches(/"main": "(.+)"/g, readFileSync('package.json', 'utf8'));
+    expect(requireMatches(/\/opt\/moveout\/([\w/]+\.js)/g, allText)).toEqual(entryPoints);
   });
 
   it('run containers as one numeric user other than root', () => {
-    const ids = findMatches(/^USER ([1-9]\d*):\1$/gm, dockerfile);
-    expect(findMatches(/(?:runAsUser|runAsGroup|fsGroup): (\d+)/g, kubernetes)).toEqual(ids);
+    const ids = requireMatches(/^USER ([1-9]\d*):\1$/gm, dockerfile);
+    expect(requireMatches(/(?:runAsUser|runAsGroup|fsGroup): (\d+)/g, kubernetes)).toEqual(ids);
   });
 
   it('admit only the files that the Dockerfile copies into the build context', () => {
     const ignored = readDeployFile('Dockerfile.dockerignore');
-    const copied = findMatches(/^COPY (?!--from)(.+) \S+$/gm, dockerfile).flatMap((line) => line.split(' '));
-    expect(findMatches(/^([^#\n].*)/gm, ignored)).toEqual(
+    const copied = requireMatches(/^COPY (?!--from)(.+) \S+$/gm, dockerfile).flatMap((line) =>
+      line.split(' '),
+    );
+    expect(requireMatches(/^([^#\n].*)/gm, ignored)).toEqual(
       ['*', '**/.env*', ...copied.map((path) => `!${path}`)].sort(),
     );
   });
 
   it('probe only /livez in Kubernetes, so that a stalled migration causes no restart', () => {
-    expect(findMatches(/httpGet: .*path: ([^,]+)/g, kubernetes)).toEqual(['/livez']);
+    expect(requireMatches(/httpGet: .*path: ([^,]+)/g, kubernetes)).toEqual(['/livez']);
   });
 
   it('listen on both IPv6 and IPv4 in containers', () => {
-    expect(findMatches(/MOVEOUT_METRICS_HOST(?:, value)?: (\S+)/g, allText)).toEqual(['"::"']);
+    expect(requireMatches(/MOVEOUT_METRICS_HOST(?:, value)?: (\S+)/g, allText)).toEqual(['"::"']);
   });
 
   it('request only paths that Moveout serves', async () => {
     const url = await startMonitor();
-    const paths = findMatches(/(?:path: |http:\/\/[\d.:]+)(\/\w+)/g, kubernetes + prometheus);
+    const paths = requireMatches(/(?:path: |http:\/\/[\d.:]+)(\/\w+)/g, kubernetes + prometheus);
     // The blackbox exporter serves /probe.
-    for (const path of paths.filter((candidate) => candidate !== '/probe'))
+    for (const path of paths.filter((candidate) => candidate !== '/probe')) {
       expect((await fetch(`${url}${path}`)).status, path).toBe(200);
+    }
   });
 
-  it('alert only on jobs, metrics and label values that exist', async () => {
-    const [probeJob] = findMatches(/job_name: (\S+)\s+metrics_path: \/probe/g, prometheus);
-    for (const job of findMatches(/job=~?"([^"]+)"/g, alerts))
+  it('alert only on jobs that Prometheus has', () => {
+    const [probeJob] = requireMatches(/job_name: (\S+)\s+metrics_path: \/probe/g, prometheus);
+
+    for (const job of requireMatches(/job=~?"([^"]+)"/g, alerts)) {
       expect(probeJob).toMatch(new RegExp(`^${job}$`));
+    }
+  });
+
+  it('alert only on metrics and label values that Moveout serves', async () => {
     const metrics = await (await fetch(`${await startMonitor()}/metrics`)).text();
-    for (const name of findMatches(/\b(moveout_\w+)/g, alerts)) expect(metrics).toContain(`\n${name}{`);
-    for (const [, name, matchers = ''] of alerts.matchAll(/\b(moveout_\w+)\{(.*?)\}/g))
-      for (const [, label, values = ''] of matchers.matchAll(/\b(?!job\b)(\w+)=~?"(.*?)"/g))
+
+    for (const name of requireMatches(/\b(moveout_\w+)/g, alerts)) expect(metrics).toContain(`\n${name}{`);
+
+    // A selector such as moveout_x{state=~"a|b"} needs the series moveout_x{state="a"} and moveout_x{state="b"}.
+    for (const [, name, matchers = ''] of alerts.matchAll(/\b(moveout_\w+)\{(.*?)\}/g)) {
+      for (const [, label, values = ''] of matchers.matchAll(/\b(?!job\b)(\w+)=~?"(.*?)"/g)) {
         for (const value of values.split('|')) expect(metrics).toContain(`\n${name}{${label}="${value}"}`);
+      }
+    }
   });
 
   it('have a test in which each alert fires', () => {
-    expect(findMatches(/^ +alertname: (\w+)$/gm, readDeployFile('alerts.test.yaml'))).toEqual(
-      findMatches(/- alert: (\w+)/g, alerts),
+    expect(requireMatches(/^ +alertname: (\w+)$/gm, readDeployFile('alerts.test.yaml'))).toEqual(
+      requireMatches(/- alert: (\w+)/g, alerts),
     );
   });
 });

@@ -171,21 +171,48 @@ describe('the documentation', () => {
   });
 });
 
-describe('the checks', () => {
+// These show that the checks above can fail.
+describe('the checks of the documentation', () => {
   it.each([
-    ['Click **Finish by Hand**.', ['Finish by Hand']],
-    ['Choose **Approve**, and then\n**Send Again**. It is **not** safe.', ['Send Again']],
-    ['| Button | Effect |\n| --- | --- |\n| **Ask Again** | **Nothing** |', ['Ask Again']],
-    ['Select **Back to OCP hz** or **Resume 9 Hosts**.', ['Back to OCP hz', 'Resume 9 Hosts']],
-    ['Click **Return billing to OCP hz**, **Resume 39 Clusters** or **Pause After *name***.', []],
-    ['**Do not click twice.** It is **not** safe.', []],
-  ])('find the unknown labels in %j', (text, expected) => {
-    expect(listUnknownLabels(text)).toEqual(expected);
+    {
+      rule: 'find a button that Moveout does not have',
+      text: 'Click **Finish by Hand**.',
+      unknown: ['Finish by Hand'],
+    },
+    {
+      rule: 'find such a button after a line break, next to a real one',
+      text: 'Choose **Approve**, and then\n**Send Again**. It is **not** safe.',
+      unknown: ['Send Again'],
+    },
+    {
+      rule: "find such a button in a table's first column",
+      text: '| Button | Effect |\n| --- | --- |\n| **Ask Again** | **Nothing** |',
+      unknown: ['Ask Again'],
+    },
+    {
+      rule: 'find labels that only resemble real ones',
+      text: 'Select **Back to OCP hz** or **Resume 9 Hosts**.',
+      unknown: ['Back to OCP hz', 'Resume 9 Hosts'],
+    },
+    {
+      rule: 'accept real buttons with any name or number in them',
+      text: 'Click **Return billing to OCP hz**, **Resume 39 Clusters** or **Pause After *name***.',
+      unknown: [],
+    },
+    {
+      rule: 'do not take bold emphasis for a button',
+      text: '**Do not click twice.** It is **not** safe.',
+      unknown: [],
+    },
+  ])('$rule', ({ text, unknown }) => {
+    expect(listUnknownLabels(text)).toEqual(unknown);
   });
 
   it('find unknown subcommands and options', () => {
     const text =
       '`node dist/main.js --env .env verify --sign`, `moveout check`\n\n```sh\nnode dist/main.js doctor --sign\n```';
+
+    // There is no subcommand `check`, and only `verify` has the option --sign.
     expect(listUnknownArguments(text).sort()).toEqual(['--sign', 'check']);
   });
 

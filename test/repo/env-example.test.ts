@@ -48,12 +48,18 @@ describe('.env.example', () => {
   it('marks exactly the settings that have a default', () => {
     const marked = settings.filter(({ isDefault }) => isDefault).map(({ name }) => name);
     const withDefaults = Object.keys(envSchema.parse({}));
+
+    // The settings of an OCP are not part of that schema, and only this one has a default.
     expect(marked.sort()).toEqual([...withDefaults, 'OCP_HZ_CREDENTIAL_EXPORT'].sort());
   });
 
-  it.each(settings.filter(({ isDefault }) => isDefault))('states the default of $name', ({ name, value }) => {
-    expect({ ...loadConfig({ ...filledIn, [name]: value }), warnings: [] }).toEqual(loadConfig(filledIn));
-  });
+  // Setting a variable to its true default changes nothing.
+  it.each(settings.filter(({ isDefault }) => isDefault))(
+    'states the true default of $name',
+    ({ name, value }) => {
+      expect({ ...loadConfig({ ...filledIn, [name]: value }), warnings: [] }).toEqual(loadConfig(filledIn));
+    },
+  );
 
   // The files under /etc do not exist here.
   const examples = settings.filter(({ value }) => value !== '' && !value.startsWith('/etc/'));

@@ -1,15 +1,19 @@
-/** Catches stale mutations right away, without waiting for the slow tests that apply them. */
-import { readFile } from 'node:fs/promises';
+/**
+ * The acceptance tests and the simulation must each detect planted bugs. A bug is planted by replacing a piece of text in
+ * `src`, which fails once that code has changed. This notices it right away, without waiting for those slow tests.
+ */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { MUTATIONS } from '../acceptance/mutations.ts';
-import * as simulation from '../guarantees/simulation/mutations.ts';
+import { PLANTED_BUGS } from '../guarantees/simulation/mutations.ts';
 
-it.each([...MUTATIONS, ...simulation.MUTATIONS])(
-  'the search string of a mutation occurs exactly once in $file',
-  async (mutation) => {
-    const source = await readFile(join('src', mutation.file), 'utf8');
-    const occurrences = source.split(mutation.search).length - 1;
-    expect(occurrences, `Update this search string in mutations.ts: ${mutation.search}`).toBe(1);
+it.each([...MUTATIONS, ...PLANTED_BUGS])(
+  'can still plant the bug $title, because its text occurs once in $file',
+  ({ file, search }) => {
+    const source = readFileSync(join('src', file), 'utf8');
+    const occurrences = source.split(search).length - 1;
+
+    expect(occurrences, `Update this search string in mutations.ts: ${search}`).toBe(1);
   },
 );

@@ -2,6 +2,7 @@
 
 import { now } from '../../support/system/virtual-time.ts';
 import type { Entry, EntryKind } from '../../support/world/journal.ts';
+import type { Violation } from '../../support/world/violation.ts';
 import type { World } from '../../support/world/world.ts';
 import { type EntryInvariant, INVARIANTS, type Invariant } from './invariants/catalog.ts';
 import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
@@ -12,17 +13,6 @@ const RUNAWAY = { events: 1_000, ocpCalls: 50_000 };
 const ALL_INVARIANTS = Object.values<readonly Invariant[]>(INVARIANTS).flat();
 const SAMPLED_INVARIANTS = ALL_INVARIANTS.filter((invariant) => invariant.on === 'sample');
 const MORNING_INVARIANTS = ALL_INVARIANTS.filter((invariant) => invariant.on === 'morning');
-
-/** An invariant that did not hold for a cluster. */
-export interface Violation {
-  /** The name of the invariant's function. */
-  readonly invariant: string;
-  readonly cluster: string;
-  /** The length of the journal at that time. */
-  readonly position: number;
-  /** In virtual milliseconds. */
-  readonly at: number;
-}
 
 export type Checker = ReturnType<typeof startChecker>;
 

@@ -1,10 +1,10 @@
 /** Plants each bug in turn, and expects its situation to violate its invariant. */
 import { expect, it } from 'vitest';
-import { MUTATIONS } from './mutations.ts';
+import { PLANTED_BUGS } from './mutations.ts';
 import { SITUATIONS } from './situations.ts';
 import { sweep } from './sweep.ts';
 
-it.each(MUTATIONS)('finds a violation of $breaks if Moveout $title', async (mutation) => {
+it.each(PLANTED_BUGS)('finds a violation of $breaks if Moveout $title', async (mutation) => {
   const [result] = await sweep([SITUATIONS[mutation.situation]], { mutation, threads: 1 });
 
   const violated = result?.violations.map(({ invariant }) => invariant);

@@ -1,9 +1,10 @@
 /** Deliberate bugs, at least one for each guarantee, which show that the simulation can fail. */
-import type { Mutation } from '../../acceptance/mutations.ts';
+import type { SourcePatch } from '../../support/process/source-patch.ts';
 import type { INVARIANTS } from './invariants/catalog.ts';
 import type { SITUATIONS } from './situations.ts';
 
-export interface PlantedBug extends Pick<Mutation, 'file' | 'search' | 'replacement'> {
+/** Its `file` is relative to `src`. */
+export interface PlantedBug extends SourcePatch {
   /** What Moveout does wrong. */
   readonly title: string;
   readonly breaks: keyof typeof INVARIANTS;
@@ -12,7 +13,7 @@ export interface PlantedBug extends Pick<Mutation, 'file' | 'search' | 'replacem
   readonly invariant: string;
 }
 
-export const MUTATIONS: readonly PlantedBug[] = [
+export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     title: 'sends an operation again after a lost response',
     breaks: 'guarantee 1',

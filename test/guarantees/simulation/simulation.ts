@@ -14,8 +14,9 @@ import {
 } from '../../support/world/actors/slack-user.ts';
 import type { Scenario } from '../../support/world/scenario.ts';
 import { createSecretStore } from '../../support/world/storage.ts';
+import type { Violation } from '../../support/world/violation.ts';
 import { createWorld, type World } from '../../support/world/world.ts';
-import { type Checker, startChecker, type Violation } from './checker.ts';
+import { type Checker, startChecker } from './checker.ts';
 import { hadOcpFault } from './invariants/history.ts';
 import { isSelfHealing } from './invariants/progress.ts';
 

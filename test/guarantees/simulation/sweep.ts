@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { build, type Plugin } from 'esbuild';
 import type { Scenario } from '../../support/world/scenario.ts';
-import type { Violation } from './checker.ts';
+import type { Violation } from '../../support/world/violation.ts';
 import type { PlantedBug } from './mutations.ts';
 
 /** The bundle must be where it can find the packages. */

@@ -1,12 +1,19 @@
 /** Prints a run for a person: one line for each entry of its journal, and for each violation. */
-import type { Violation } from '../../guarantees/simulation/checker.ts';
-import type { Run } from '../../guarantees/simulation/simulation.ts';
+
 import { SECOND } from '../system/virtual-time.ts';
 import type { Entry } from './journal.ts';
+import type { Violation } from './violation.ts';
+import type { World } from './world.ts';
 
 const MAX_LINE_LENGTH = 240;
 
-export function formatTrace({ world, violations }: Run): string {
+export function formatTrace({
+  world,
+  violations,
+}: {
+  world: World;
+  violations: readonly Violation[];
+}): string {
   const lines = world.journal.entries.flatMap((entry) => [
     ...(entry.kind === 'log' && entry.level === 'info' ? [] : [formatLine(entry)]),
     ...violations
