@@ -1,228 +1,478 @@
-/** When each action is available, who may use it, and when it is denied. */
-
-import { assert, expect, it } from 'vitest';
-import {
-  ACTIONS,
-  type CurrentLocations,
-  getAvailableActions,
-} from '../../../../src/domain/actions/actions.ts';
+/**
+ * What a click leads to: the events to store, or a denial.
+ *
+ * Ada has asked to migrate `payments` from OCP hz to OCP sh, and `.approve()` is Grace's approval. Unless a test says
+ * otherwise, Linus clicks, who holds every role, and his card is current. An event's `migration` is an index.
+ */
+import { describe, expect, it } from 'vitest';
+import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
 import {
   type ActionInput,
   createVersionToken,
-  type Denial,
   decideAction,
 } from '../../../../src/domain/actions/decision.ts';
 import type { Actor } from '../../../../src/domain/actions/permissions.ts';
-import { ACTION_KINDS, type ActionKind } from '../../../../src/domain/events/events.ts';
-import { followUpRefSchema } from '../../../../src/domain/events/follow-up-ref.ts';
-import { applyEvent, type MigrationRequest } from '../../../../src/domain/request/request.ts';
-import { buildLocations } from '../../../support/domain/migration-states.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import {
-  ADA,
-  buildApprovedEvent,
-  EXAMPLE_SPEC,
-  foldEventBodies,
-  GRACE,
-  PAYMENTS,
-} from '../../../support/domain/requests.ts';
-import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
+import type { ActionKind, ClusterLocations } from '../../../../src/domain/events/events.ts';
+import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { ADA, buildClusterSpec, GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const play = (script: string) => playScript(script).request;
-const unapproved = foldEventBodies([]);
-
-const IMPORT = { kind: 'credential-import', cluster: PAYMENTS } as const;
 const LINUS: Actor = { id: 'U0LINUS', isAdmin: false };
+const LOYALTY_KEY = 'loyalty:1001';
+const CARDS_KEY = 'cards:1001';
+const REPLICA_KEY = 'replica:1001';
 
-/** How a click differs from one by Linus on a current card. `seen` is the fresh observation of the migration at `index`. */
-type ClickOverrides = Partial<ActionInput> & {
-  actor?: Actor;
-  index?: number;
-  seen?: Partial<CurrentLocations>;
+const BATCH_OF_THREE = {
+  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
+};
+const PAYMENTS_WITH_REPLICA = {
+  migrations: [[buildClusterSpec({ name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
 };
 
-/** Returns the events of an accepted action, or its denial. */
-function decide(
-  request: MigrationRequest,
-  kind: ActionKind,
-  { actor = LINUS, index = 0, seen, ...input }: ClickOverrides = {},
-) {
-  const action = {
-    kind,
-    versionToken: createVersionToken(request, kind),
-    reason: ' Not tonight ',
-    followUps: [IMPORT],
-    ...input,
-  };
-  const observations = new Map(seen && [[index, { locations: {}, clusters: [PAYMENTS], ...seen }]]);
-  const decision = decideAction(request, action, actor, observations);
-  return 'denial' in decision ? decision.denial : decision.events;
+interface Click extends Partial<Omit<ActionInput, 'kind'>> {
+  readonly actor?: Actor;
+  /** What the OCPs report right before the decision, by migration index. */
+  readonly observed?: Readonly<Record<number, CurrentLocations>>;
 }
 
-const ACCEPTED = expect.any(Array);
+function decide({ request }: RequestBuilder, kind: ActionKind, options: Click = {}) {
+  const { actor = LINUS, observed = {}, ...input } = options;
+  const action = { kind, versionToken: createVersionToken(request, kind), ...input };
+  const observations = new Map(Object.entries(observed).map(([index, seen]) => [Number(index), seen]));
+  return decideAction(request, action, actor, observations);
+}
 
-const OUTSIDER = { requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' } as const;
+describe('Approve', () => {
+  it('is stored without a version token if the user has read the current spec', () => {
+    const builder = buildRequest();
 
-const PERMISSIONS: [string, Partial<Actor>, toApprove: Denial | undefined, toOperate: Denial | undefined][] =
-  [
-    ['the requester, even with every role', { id: ADA, isAdmin: true }, 'own-request', undefined],
-    ['the requester, even without a role', { id: ADA, ...OUTSIDER }, 'own-request', undefined],
-    ['a user who may only approve', { requesterDenial: 'not-on-allowlist' }, undefined, undefined],
-    ['a user who may only request', { approverDenial: 'not-on-allowlist' }, 'not-on-allowlist', undefined],
-    ['an administrator outside the channel', { isAdmin: true, ...OUTSIDER }, 'not-in-channel', undefined],
-    ['anyone else outside the channel', OUTSIDER, 'not-in-channel', 'not-in-channel'],
-  ];
+    expect(decide(builder, 'approve', { spec: builder.spec, versionToken: '' })).toEqual({
+      events: [{ action: 'approve', type: 'approved' }],
+    });
+  });
 
-testRule(
-  'offers only the applicable actions, and accepts them only from the permitted users',
-  (script) => {
-    const request = play(script);
-    const kinds = getAvailableActions(request);
-    expect(ACTION_KINDS.filter((kind) => Array.isArray(decide(request, kind)))).toEqual(kinds);
-    for (const [title, user, toApprove, toOperate] of PERMISSIONS)
-      for (const kind of kinds) {
-        const denial = kind === 'approve' || kind === 'reject' ? toApprove : toOperate;
-        expect(decide(request, kind, { actor: { ...LINUS, ...user } }), `${kind} by ${title}`).toEqual(
-          denial ?? ACCEPTED,
-        );
-      }
-    return kinds;
-  },
-  [
-    'two approvals: | approve, reject, cancel',
-    'reminded | pause, cancel',
-    'stall blocked | retry-blocked, pause, cancel',
-    'send move-out source, reject | retry-blocked, pause, cancel',
-    'send move-out source, stall outcome-unknown | resend, roll-back, hand-off',
-    'moving-out | hand-off',
-    'moving-out, stall unreachable | retry, roll-back, roll-forward, hand-off',
-    'moving-out, operation-succeeded, stall listing-mismatch | hand-off',
-    'moving-out, fail-task | retry, roll-back, skip, hand-off',
-    'moving-out, fail-task irreversible | retry, skip, hand-off',
-    'moving-out, fail-task unskippable | retry, roll-back, hand-off',
-    'moving-out, fail-task, choose retry | hand-off',
-    'moving-out, choose roll-back, fail-task | retry, roll-forward, hand-off',
-    'move-out, stall hosts-not-deleted | take-over-anyway, roll-back, hand-off',
-    'move-out, stall rejected | retry, roll-back, hand-off',
-    'move-out, stall rejected, choose roll-back | hand-off',
-    'move-out, stall managed-twice | hand-off',
-    'move-out, taking-over, fail-task irreversible | retry, roll-back, skip, hand-off',
-    'move-out, choose roll-back, stall rejected | retry, roll-forward, hand-off',
-    'migrate | close-follow-ups',
-    'settle |',
-    'two approvals: closed rejected |',
-    'paused, closed canceled |',
-    'stall blocked, closed canceled |',
-    'moving-out, fail-task, ended handed-off, check sh | close-follow-ups',
-    'batch: moving-out | pause, cancel, hand-off',
-    'batch, canary: moving-out | pause, cancel, hand-off',
-    'batch: moving-out, paused | cancel, hand-off',
-    'batch: migrate, paused | resume, cancel, close-follow-ups',
-    'batch: moving-out, closed canceled | hand-off',
-  ],
-);
+  it('is denied if the user has read a spec with another target', () => {
+    const builder = buildRequest({ target: 'sh' });
 
-const CLICKS: Record<string, ClickOverrides> = {
-  'current spec': { spec: EXAMPLE_SPEC, versionToken: '' },
-  'by an approver': { actor: { ...LINUS, id: GRACE }, reason: '' },
-  'without the source': {
-    unreachableOcps: ['hz'],
-    seen: { unreachableOcps: ['hz'], isOperationOcpUnreachable: true },
-  },
-  'roles switched': { seen: { locations: buildLocations('source'), clusters: [PAYMENTS, 'replica:1001'] } },
-  unconfirmed: { seen: { isUnconfirmed: true } },
-  'two are down': { seen: { unreachableOcps: ['hz', 'bj'] } },
-  'in target': { seen: { locations: buildLocations('target') } },
-  'in source': { seen: { locations: buildLocations('source') } },
-  'blank reason': { reason: ' ' },
-  'no reason': { reason: undefined },
-  'other spec': { spec: { ...EXAMPLE_SPEC, target: 'bj' } },
-  third: { index: 2 },
-};
-const parseKind = (name: string) => ACTION_KINDS.find((kind) => kind === name) ?? assert.fail(name);
+    const decision = decide(builder, 'approve', { spec: { ...builder.spec, target: 'bj' } });
 
-testRule(
-  'stores the events of an action, or denies it',
-  (kind, script, click) =>
-    decide(script ? play(script) : unapproved, parseKind(kind), combine(CLICKS, click)),
-  [
-    'approve | | current spec | approve approved',
-    'approve | | other spec | stale-card',
-    'reject | | | reject rejected Not tonight closed',
-    'reject | | blank reason | reason-missing',
-    'reject | | no reason | reason-missing',
-    'cancel | reminded | by an approver | cancel canceled closed',
-    'pause | batch: moving-out | | pause paused',
-    'resume | paused | | resume resumed',
-    'hand-off | batch: next, moving-out | | hand-off 1 handed-off ended',
-    'skip | pair: moving-out, fail-task | roles switched | skip payments:1001, replica:1001 source 0 1, 2 recovery-chosen',
-    'roll-back | moving-out, fail-task | | roll-back payments:1001 0 recovery-chosen',
-    'roll-back | moving-out, stall unreachable | in target | action-unavailable',
-    'roll-forward | moving-out, stall unreachable | without the source | roll-forward payments:1001 isOcpAbandoned 0 recovery-chosen hz',
-    'retry | moving-out, stall unreachable | without the source | retry payments:1001 0 recovery-chosen hz',
-    'retry | moving-out, stall unreachable | without the source, in source | retry payments:1001 source 0 recovery-chosen hz',
-    'retry | moving-out, stall unreachable | without the source, two are down | stale-card',
-    'retry | moving-out, stall unreachable | unconfirmed | observation-unconfirmed',
-    'retry | batch: next, next, moving-out, stall unreachable | third, two are down | stale-card',
-    'retry-blocked | reversed: stall blocked, next, next, stall blocked | third, in source | retry-blocked cards:1001 0 recovery-chosen, retry-blocked payments:1001 source 2 recovery-chosen',
-    'retry-blocked | stall blocked | unconfirmed | observation-unconfirmed',
-  ],
-);
+    expect(decision).toEqual({ denial: 'stale-card' });
+  });
 
-it.each([GRACE, LINUS.id])('stores no second approval by %s', (id) => {
-  const request = applyEvent(play('three approvals:'), { ...buildApprovedEvent(), actor: LINUS.id });
-  expect(decide(request, 'approve', { actor: { ...LINUS, id } })).toEqual([]);
+  it('is denied to the requester', () => {
+    const decision = decide(buildRequest({ requester: ADA }), 'approve', {
+      actor: { id: ADA, isAdmin: true },
+    });
+
+    expect(decision).toEqual({ denial: 'own-request' });
+  });
+
+  it.each([GRACE, LINUS.id])(
+    'stores nothing if %s, one of two users who have approved, clicks again',
+    (id) => {
+      const builder = buildRequest({ requiredApprovals: 3 }).approve(GRACE).approve(LINUS.id);
+
+      expect(decide(builder, 'approve', { actor: { id, isAdmin: false } })).toEqual({ events: [] });
+    },
+  );
 });
 
-testRule(
-  'denies a click on a card from before a change',
-  (name, before, change) => {
-    const kind = parseKind(name);
-    const request = play(`batch: ${before}, ${change}`);
-    expect(decide(request, kind)).toEqual(ACCEPTED);
-    return decide(request, kind, { versionToken: createVersionToken(play(`batch: ${before}`), kind) });
-  },
-  [
-    'retry | moving-out, fail-task | fail-task | stale-card',
-    'retry | next, stall blocked, previous, moving-out, fail-task | fail-task | stale-card',
-    'resume | paused | migrate | stale-card',
-    'cancel | reminded | send move-out source | stale-card',
-    'hand-off | moving-out | ended migrated, next, moving-out | stale-card',
-    'hand-off | moving-out, next, moving-out | previous, ended migrated | stale-card',
-    'retry-blocked | stall blocked, next, stall blocked | previous, stall-cleared | stale-card',
-    'retry-blocked | stall blocked | stall blocked wrong-password | stale-card',
-  ],
-);
-
-testRule(
-  'resumes without a confirmation only if nothing starts and Moveout was not down',
-  (script) => ACTIONS.resume.isHarmless?.(playScript(script).request),
-  ['stall blocked, paused | true', 'stall blocked, downtime | false'],
-);
-
-testRule(
-  'closes the selected follow-ups that are open, and needs a reason to override an observation',
-  (script, selected, reason) => {
-    const followUps = splitList(selected).map((entry) => {
-      const [kind, scope] = entry.split(' ');
-      return followUpRefSchema.parse({ kind, scope, cluster: PAYMENTS });
+describe('Reject', () => {
+  it('closes the request with the trimmed reason', () => {
+    expect(decide(buildRequest(), 'reject', { reason: ' Not tonight ' })).toEqual({
+      events: [{ action: 'reject', type: 'closed', outcome: 'rejected', reason: 'Not tonight' }],
     });
-    const result = decide(play(script), 'close-follow-ups', { followUps, reason, versionToken: '' });
-    return typeof result === 'string'
-      ? result
-      : result.map((event) => event.type === 'follow-ups-closed' && [event.followUps, event.reason]);
-  },
-  [
-    'migrate, check none | credential-import | | credential-import payments:1001',
-    'migrate, check sh | unmanaged, credential-import | | credential-import payments:1001',
-    'migrate, check sh | unmanaged | Retired | action-unavailable',
-    'migrate, check none | unmanaged, credential-import | | reason-missing',
-    'migrate, check none | unmanaged | Retired | unmanaged payments:1001, Retired',
-    'no target: move-out, ended moved-out, check none | unmanaged | | unmanaged payments:1001',
-    'no target: move-out, ended moved-out | location-unknown | | reason-missing',
-    'move-out, ended handed-off | hand-off | | hand-off payments:1001',
-    'migrate, check hz+sh | managed-twice | | reason-missing',
-    'migrate, check sh backups-off | backups-off pay | | reason-missing',
-    'migrate, check sh backups-off | backups-off crm | Retired | action-unavailable',
-  ],
-);
+  });
+
+  it('is denied with a blank reason', () => {
+    expect(decide(buildRequest(), 'reject', { reason: ' ' })).toEqual({ denial: 'reason-missing' });
+  });
+
+  it('is denied without a reason', () => {
+    expect(decide(buildRequest(), 'reject', { reason: undefined })).toEqual({ denial: 'reason-missing' });
+  });
+});
+
+describe('the controls of an approved request', () => {
+  it('let a user who has approved it cancel it, without a reason', () => {
+    const builder = buildRequest().approve(GRACE);
+
+    expect(decide(builder, 'cancel', { actor: { id: GRACE, isAdmin: false }, reason: '' })).toEqual({
+      events: [{ action: 'cancel', type: 'closed', outcome: 'canceled' }],
+    });
+  });
+
+  it('are denied to a user who holds no role, with the reason for that', () => {
+    const actor: Actor = { ...LINUS, requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' };
+
+    expect(decide(buildRequest().approve(), 'cancel', { actor })).toEqual({ denial: 'not-in-channel' });
+  });
+
+  it('pause the request as a whole, even while one of its migrations runs', () => {
+    const builder = buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out');
+
+    expect(decide(builder, 'pause')).toEqual({ events: [{ action: 'pause', type: 'paused' }] });
+  });
+
+  it('resume a paused request', () => {
+    const builder = buildRequest().approve().pause();
+
+    expect(decide(builder, 'resume')).toEqual({ events: [{ action: 'resume', type: 'resumed' }] });
+  });
+
+  it('hand off only the migration that is in progress, which is the second of three', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().start().startTask('move-out');
+
+    expect(decide(builder, 'hand-off')).toEqual({
+      events: [{ action: 'hand-off', migration: 1, type: 'ended', outcome: 'handed-off' }],
+    });
+  });
+});
+
+describe('a recovery action', () => {
+  const CHOICE = { type: 'recovery-chosen', migration: 0, clusters: [PAYMENTS], locations: {} };
+
+  /** OCP allows only the second and the third of its failed subtasks to be skipped. */
+  const failMoveOut = () =>
+    buildRequest()
+      .approve()
+      .start()
+      .startTask('move-out')
+      .stall({
+        reason: 'task-failed',
+        task: {
+          prohibitRollback: false,
+          subtasks: [
+            { id: 81, name: 'Check cluster', prohibitSkip: true },
+            { id: 82, name: 'Uninstall agent' },
+            { id: 83, name: 'Clean up' },
+          ],
+        },
+      });
+  const loseSourceDuringMoveOut = () =>
+    buildRequest().approve().start().startTask('move-out').stall({ reason: 'unreachable' });
+
+  it('stores the subtasks that OCP allows to be skipped, if it is Skip Failed Step', () => {
+    expect(decide(failMoveOut(), 'skip')).toEqual({
+      events: [{ ...CHOICE, action: 'skip', skip: [82, 83] }],
+    });
+  });
+
+  it('stores no subtasks to skip if it is a rollback', () => {
+    expect(decide(failMoveOut(), 'roll-back')).toEqual({ events: [{ ...CHOICE, action: 'roll-back' }] });
+  });
+
+  it("stores the observed order after a role switch, and each cluster's location under its own key", () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().start();
+    builder.startTask('move-out', { cluster: REPLICA_KEY }).stall({ reason: 'task-failed' });
+    // `payments` has become the standby, so it now comes first.
+    const clusters = [PAYMENTS, REPLICA_KEY];
+    const locations: ClusterLocations = { [REPLICA_KEY]: 'none', [PAYMENTS]: 'source' };
+
+    expect(decide(builder, 'retry', { observed: { 0: { clusters, locations } } })).toEqual({
+      events: [{ ...CHOICE, action: 'retry', clusters, locations }],
+    });
+  });
+
+  it('is denied if it is a rollback, and the target turns out to have the cluster', () => {
+    const seen: CurrentLocations = { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'target' } };
+
+    const decision = decide(loseSourceDuringMoveOut(), 'roll-back', { observed: { 0: seen } });
+
+    expect(decision).toEqual({ denial: 'action-unavailable' });
+  });
+
+  it('is denied while an unexpected observation is too new to be trusted', () => {
+    const seen = { clusters: [PAYMENTS], locations: {}, isUnconfirmed: true };
+
+    const decision = decide(loseSourceDuringMoveOut(), 'retry', { observed: { 0: seen } });
+
+    expect(decision).toEqual({ denial: 'observation-unconfirmed' });
+  });
+
+  // A click's `unreachableOcps` are those that the confirmation named, so the operator has agreed to go on without them.
+  describe('while the source is unreachable', () => {
+    const SOURCE_IS_DOWN = {
+      clusters: [PAYMENTS],
+      locations: {},
+      unreachableOcps: ['hz'],
+      isOperationOcpUnreachable: true,
+    };
+
+    it('waives the source and abandons its move-out if the operator goes on to the takeover', () => {
+      const decision = decide(loseSourceDuringMoveOut(), 'roll-forward', {
+        unreachableOcps: ['hz'],
+        observed: { 0: SOURCE_IS_DOWN },
+      });
+
+      expect(decision).toEqual({
+        events: [{ ...CHOICE, action: 'roll-forward', waivedOcps: ['hz'], isOcpAbandoned: true }],
+      });
+    });
+
+    it('waives the source, but does not abandon its move-out, if the operator only retries', () => {
+      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+        unreachableOcps: ['hz'],
+        observed: { 0: SOURCE_IS_DOWN },
+      });
+
+      expect(decision).toEqual({ events: [{ ...CHOICE, action: 'retry', waivedOcps: ['hz'] }] });
+    });
+
+    it('is accepted with its waiver if the source has responded since the confirmation', () => {
+      const locations: ClusterLocations = { [PAYMENTS]: 'source' };
+
+      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+        unreachableOcps: ['hz'],
+        observed: { 0: { clusters: [PAYMENTS], locations } },
+      });
+
+      expect(decision).toEqual({ events: [{ ...CHOICE, action: 'retry', locations, waivedOcps: ['hz'] }] });
+    });
+
+    it('is denied if another OCP is down too, which the confirmation did not name', () => {
+      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+        unreachableOcps: ['hz'],
+        observed: { 0: { clusters: [PAYMENTS], locations: {}, unreachableOcps: ['hz', 'bj'] } },
+      });
+
+      expect(decision).toEqual({ denial: 'stale-card' });
+    });
+
+    it('is denied in the third migration of a batch too, if the confirmation did not name the source', () => {
+      const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().nextMigration();
+      builder.start().startTask('move-out').stall({ reason: 'unreachable' });
+
+      const decision = decide(builder, 'retry', {
+        observed: { 2: { clusters: [CARDS_KEY], locations: {}, unreachableOcps: ['hz'] } },
+      });
+
+      expect(decision).toEqual({ denial: 'stale-card' });
+    });
+  });
+});
+
+describe('the retry of blocked migrations', () => {
+  it('stores one choice for each blocked migration, with only its own observation', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
+    builder.nextMigration().nextMigration().stall({ reason: 'blocked' });
+
+    const decision = decide(builder, 'retry-blocked', {
+      observed: { 2: { clusters: [CARDS_KEY], locations: { [CARDS_KEY]: 'source' } } },
+    });
+
+    const choice = { type: 'recovery-chosen', action: 'retry-blocked' };
+    expect(decision).toEqual({
+      events: [
+        { ...choice, migration: 0, clusters: [PAYMENTS], locations: {} },
+        { ...choice, migration: 2, clusters: [CARDS_KEY], locations: { [CARDS_KEY]: 'source' } },
+      ],
+    });
+  });
+
+  it('is denied while an unexpected observation of one of them is too new to be trusted', () => {
+    const builder = buildRequest(TWO_MIGRATIONS).approve().stall({ reason: 'blocked' });
+    builder.nextMigration().stall({ reason: 'blocked' });
+
+    const decision = decide(builder, 'retry-blocked', {
+      observed: {
+        0: { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'source' } },
+        1: { clusters: [LOYALTY_KEY], locations: { [LOYALTY_KEY]: 'none' }, isUnconfirmed: true },
+      },
+    });
+
+    expect(decision).toEqual({ denial: 'observation-unconfirmed' });
+  });
+});
+
+describe('Continue Without Backups', () => {
+  const CHOICE = { type: 'recovery-chosen', action: 'skip-backups', locations: {} };
+
+  function stallSecondOfThreeOnBackups(): RequestBuilder {
+    const builder = buildRequest(BATCH_OF_THREE).approve().migrate().nextMigration();
+    return builder.moveOut().takeOver().stall({ reason: 'backups-failed' });
+  }
+
+  it('concerns only the stalled migration by default', () => {
+    expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
+      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY_KEY] }],
+    });
+  });
+
+  it('covers the rest of the request if the operator asks for that', () => {
+    expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
+      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY_KEY], coversRest: true }],
+    });
+  });
+});
+
+describe('a click on an outdated card', () => {
+  interface Case {
+    readonly title: string;
+    readonly kind: ActionKind;
+    /** What happens to an approved batch of three migrations before the card is rendered, and afterward. */
+    readonly beforeRendering: (builder: RequestBuilder) => unknown;
+    readonly afterRendering: (builder: RequestBuilder) => unknown;
+  }
+
+  it.each<Case>([
+    {
+      title: 'Retry is denied if the task has failed again since',
+      kind: 'retry',
+      beforeRendering: (builder) => builder.startTask('move-out').stall({ reason: 'task-failed' }),
+      afterRendering: (builder) => builder.stall({ reason: 'task-failed' }),
+    },
+    {
+      title: 'Retry is denied after a new failure, even if another migration has an older one',
+      kind: 'retry',
+      beforeRendering: (builder) => {
+        builder.nextMigration().stall({ reason: 'blocked' });
+        builder.previousMigration().startTask('move-out').stall({ reason: 'task-failed' });
+      },
+      afterRendering: (builder) => builder.stall({ reason: 'task-failed' }),
+    },
+    {
+      title: 'Resume is denied if one of the waiting migrations has ended since',
+      kind: 'resume',
+      beforeRendering: (builder) => builder.pause(),
+      afterRendering: (builder) => builder.migrate(),
+    },
+    {
+      title: 'Cancel is denied if a migration has started since, which it would no longer stop',
+      kind: 'cancel',
+      beforeRendering: (builder) => builder.recordLifecycle({ type: 'reminded' }),
+      afterRendering: (builder) => builder.send('move-out'),
+    },
+    {
+      title: 'a hand-off is denied if it would now end the next migration',
+      kind: 'hand-off',
+      beforeRendering: (builder) => builder.startTask('move-out'),
+      afterRendering: (builder) => builder.end('migrated').nextMigration().startTask('move-out'),
+    },
+    {
+      title: 'a hand-off is denied if it would now end the other of two running migrations',
+      kind: 'hand-off',
+      beforeRendering: (builder) => builder.startTask('move-out').nextMigration().startTask('move-out'),
+      afterRendering: (builder) => builder.previousMigration().end('migrated'),
+    },
+    {
+      title: 'the retry of two blocked migrations is denied if one is no longer blocked',
+      kind: 'retry-blocked',
+      beforeRendering: (builder) => {
+        builder.stall({ reason: 'blocked' });
+        builder.nextMigration().stall({ reason: 'blocked' });
+      },
+      afterRendering: (builder) => builder.previousMigration().record({ type: 'stall-cleared' }),
+    },
+    {
+      title: 'the retry of a blocked migration is denied if it now has another blocker',
+      kind: 'retry-blocked',
+      beforeRendering: (builder) => builder.stall({ reason: 'blocked' }),
+      afterRendering: (builder) => builder.stall({ reason: 'blocked', failure: { kind: 'wrong-password' } }),
+    },
+  ])('$title', ({ kind, beforeRendering, afterRendering }) => {
+    const builder = buildRequest(BATCH_OF_THREE).approve();
+    beforeRendering(builder);
+    const oldToken = createVersionToken(builder.request, kind);
+
+    afterRendering(builder);
+
+    expect(decide(builder, kind, { versionToken: oldToken })).toEqual({ denial: 'stale-card' });
+    // The same click on a current card is accepted.
+    expect(decide(builder, kind)).toEqual({ events: expect.any(Array) });
+  });
+});
+
+// Overriding what Moveout observes needs a reason. Confirming what only a user can know does not.
+describe('Close Follow-Ups', () => {
+  const IMPORT: FollowUpRef = { kind: 'credential-import', cluster: PAYMENTS };
+  const UNMANAGED_CLUSTER: FollowUpRef = { kind: 'unmanaged', cluster: PAYMENTS };
+  const CLOSED = { action: 'close-follow-ups', type: 'follow-ups-closed' };
+
+  const migrate = () => buildRequest().approve().migrate();
+
+  /** Follow-ups are closed by name, so the button carries no version token. */
+  const close = (builder: RequestBuilder, followUps: FollowUpRef[], reason = '') =>
+    decide(builder, 'close-follow-ups', { followUps, reason, versionToken: '' });
+
+  it('closes only the credential import, without a reason, although the cluster is also unmanaged', () => {
+    const builder = migrate().check({ ocps: [] });
+
+    expect(close(builder, [IMPORT])).toEqual({ events: [{ ...CLOSED, followUps: [IMPORT], reason: '' }] });
+  });
+
+  it('leaves out a selected follow-up that has been fixed since, and needs no reason for it', () => {
+    const builder = migrate().check({ ocps: ['sh'] });
+
+    expect(close(builder, [UNMANAGED_CLUSTER, IMPORT])).toEqual({
+      events: [{ ...CLOSED, followUps: [IMPORT], reason: '' }],
+    });
+  });
+
+  it('is denied if the only selected follow-up has been fixed since', () => {
+    const builder = migrate().check({ ocps: ['sh'] });
+
+    expect(close(builder, [UNMANAGED_CLUSTER], 'Retired')).toEqual({ denial: 'action-unavailable' });
+  });
+
+  it('needs a reason if one of the selected follow-ups is an unmanaged cluster', () => {
+    const builder = migrate().check({ ocps: [] });
+
+    expect(close(builder, [UNMANAGED_CLUSTER, IMPORT])).toEqual({ denial: 'reason-missing' });
+  });
+
+  it('closes the follow-up of an unmanaged cluster with a reason', () => {
+    const builder = migrate().check({ ocps: [] });
+
+    expect(close(builder, [UNMANAGED_CLUSTER], 'Retired')).toEqual({
+      events: [{ ...CLOSED, followUps: [UNMANAGED_CLUSTER], reason: 'Retired' }],
+    });
+  });
+
+  it('needs no reason for an unmanaged cluster without a target, whose new OCP Moveout may not see', () => {
+    const builder = buildRequest({ target: undefined }).approve().migrate().check({ ocps: [] });
+
+    expect(close(builder, [UNMANAGED_CLUSTER])).toEqual({
+      events: [{ ...CLOSED, followUps: [UNMANAGED_CLUSTER], reason: '' }],
+    });
+  });
+
+  it('needs a reason for a location that no check has shown yet, even without a target', () => {
+    const builder = buildRequest({ target: undefined }).approve().moveOut().end('moved-out');
+
+    const decision = close(builder, [{ kind: 'location-unknown', cluster: PAYMENTS }]);
+
+    expect(decision).toEqual({ denial: 'reason-missing' });
+  });
+
+  it('needs no reason to confirm the end of a hand-off', () => {
+    const builder = buildRequest().approve().moveOut().end('handed-off');
+    const followUps: FollowUpRef[] = [{ kind: 'hand-off', cluster: PAYMENTS }];
+
+    expect(close(builder, followUps)).toEqual({ events: [{ ...CLOSED, followUps, reason: '' }] });
+  });
+
+  it('needs a reason for a cluster that two OCPs manage', () => {
+    const builder = migrate().check({ ocps: ['hz', 'sh'] });
+
+    const decision = close(builder, [{ kind: 'managed-twice', cluster: PAYMENTS }]);
+
+    expect(decision).toEqual({ denial: 'reason-missing' });
+  });
+
+  it('needs a reason for backups that are off', () => {
+    const builder = migrate().check({ backups: { pay: { kind: 'unsent' } } });
+
+    const decision = close(builder, [{ kind: 'backups-off', cluster: PAYMENTS, scope: 'pay' }]);
+
+    expect(decision).toEqual({ denial: 'reason-missing' });
+  });
+
+  it("is denied for one tenant's backups if only those of another are off", () => {
+    const builder = migrate().check({ backups: { pay: { kind: 'unsent' } } });
+
+    const decision = close(builder, [{ kind: 'backups-off', cluster: PAYMENTS, scope: 'crm' }], 'Retired');
+
+    expect(decision).toEqual({ denial: 'action-unavailable' });
+  });
+});

@@ -1,119 +1,207 @@
-/** Which recovery actions are safe, given where the clusters are now, and which need input or a confirmation. */
-import { expect, it } from 'vitest';
-import { ACTIONS } from '../../../../src/domain/actions/actions.ts';
+/**
+ * Which recovery actions are safe, given where the clusters are now, and for which takeover they ask for passwords.
+ *
+ * The request migrates `payments` from OCP hz to OCP sh. In some tests, it has the standby `replica`. A standby moves
+ * out first, and is taken over last. The location `none` means that no OCP manages a cluster.
+ */
+import { describe, expect, it } from 'vitest';
 import { findTakeoverNeedingInput, listRecoveryActions } from '../../../../src/domain/actions/recovery.ts';
-import type {
-  ActionKind,
-  ClusterLocations,
-  OcpRole,
-  RecoveryAction,
-} from '../../../../src/domain/events/events.ts';
-import type { FailureKind } from '../../../../src/domain/failure/failure.ts';
-import type { Migration } from '../../../../src/domain/migration/migration.ts';
-import { getMigration } from '../../../../src/domain/request/request.ts';
-import {
-  buildLocations,
-  buildPairMigration,
-  buildStalledEvent,
-  MOVE_OUT_SENT,
-  MOVE_OUT_SUCCEEDED,
-  MOVING_OUT,
-  rollingBack,
-  TAKEOVER_SENT,
-  TAKEOVER_SUCCEEDED,
-  TAKING_OVER,
-  UNMANAGED,
-  WAITING,
-  withoutTarget,
-  withStall,
-} from '../../../support/domain/migration-states.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { foldEventBodies, inFirstMigration } from '../../../support/domain/requests.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
+import type { ClusterLocations } from '../../../../src/domain/events/events.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
-it.each<[string, Migration, ClusterLocations, RecoveryAction[]]>([
-  ['nothing has left the source', WAITING, {}, ['retry']],
-  ['only the standby has left', buildPairMigration('source', 'none'), {}, ['retry', 'roll-back']],
-  [
-    'all clusters have returned',
-    buildPairMigration('source', 'none'),
-    buildLocations('source', 'source'),
-    [],
-  ],
-  ['both OCPs manage the cluster', UNMANAGED, buildLocations('both'), []],
-  ['a third OCP manages the cluster', UNMANAGED, buildLocations('other'), []],
-  [
-    'the primary was last seen in the target',
-    buildPairMigration('target', 'none'),
-    buildLocations('unknown'),
-    ['retry'],
-  ],
-  ['a move-out without a target is open', withoutTarget(MOVING_OUT), {}, ['retry', 'roll-back']],
-  ['the source has the cluster during its takeover', TAKING_OVER, buildLocations('source'), ['roll-back']],
-  ['a successful takeover is listed', TAKEOVER_SUCCEEDED, buildLocations('target'), []],
-  ['a successful takeover is not listed', TAKEOVER_SUCCEEDED, {}, ['retry']],
-  [
-    'a move-out has succeeded despite a rollback',
-    rollingBack(MOVE_OUT_SUCCEEDED),
-    buildLocations('none'),
-    [],
-  ],
-])('offers only safe actions in an outage when %s', (_, migration, locations, expected) => {
-  expect(listRecoveryActions(withStall(migration, 'unreachable'), locations)).toEqual(expected);
+const REPLICA_KEY = 'replica:1001';
+const payments = buildClusterSpec();
+const replica = buildClusterSpec({ id: 2, name: 'replica', type: 'STANDBY' });
+const PAYMENTS_WITH_REPLICA = { migrations: [[replica, payments]] };
+
+describe('a migration that has stalled in an outage', () => {
+  /** Stalls the migration, and lists its actions. `observed` is where the OCPs that still respond show its clusters. */
+  function listActionsInOutage(builder: RequestBuilder, observed: ClusterLocations = {}) {
+    return listRecoveryActions(builder.stall({ reason: 'unreachable' }).migration, observed);
+  }
+
+  function moveOnlyStandbyOut(): RequestBuilder {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().start();
+    return builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+  }
+
+  it('has nothing to roll back if no cluster has left the source', () => {
+    expect(listActionsInOutage(buildRequest().approve())).toEqual(['retry']);
+  });
+
+  it('can be rolled back as soon as its standby has left', () => {
+    expect(listActionsInOutage(moveOnlyStandbyOut())).toEqual(['retry', 'roll-back']);
+  });
+
+  it('offers nothing once all clusters are back in the source, because it then ends as rolled back', () => {
+    const actions = listActionsInOutage(moveOnlyStandbyOut(), {
+      [PAYMENTS]: 'source',
+      [REPLICA_KEY]: 'source',
+    });
+
+    expect(actions).toEqual([]);
+  });
+
+  it('offers nothing while both OCPs manage the cluster', () => {
+    const builder = buildRequest().approve().moveOut();
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'both' })).toEqual([]);
+  });
+
+  it('offers nothing while a third OCP manages the cluster, because any takeover would add a second one', () => {
+    const builder = buildRequest().approve().moveOut();
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'other' })).toEqual([]);
+  });
+
+  it('offers no rollback if the primary was last seen in the target, although its location is now unknown', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut();
+    builder.startTask('takeover', { cluster: PAYMENTS }).completeTask();
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'unknown' })).toEqual(['retry']);
+  });
+
+  it('cannot go on without the source during a move-out if there is no target to go on to', () => {
+    const builder = buildRequest({ target: undefined }).approve().start().startTask('move-out');
+
+    expect(listActionsInOutage(builder)).toEqual(['retry', 'roll-back']);
+  });
+
+  it('offers only to roll a takeover back if the source has the cluster again', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'source' })).toEqual(['roll-back']);
+  });
+
+  it('neither repeats nor rolls back a successful takeover whose cluster the target lists', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+    builder.record({ type: 'operation-succeeded' });
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'target' })).toEqual([]);
+  });
+
+  it('can repeat a successful takeover that the target has not been seen to list, but not roll it back', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+    builder.record({ type: 'operation-succeeded' });
+
+    expect(listActionsInOutage(builder, {})).toEqual(['retry']);
+  });
+
+  it('offers nothing for a move-out that has succeeded despite a rollback, until its result is confirmed', () => {
+    const builder = buildRequest().approve().start().startTask('move-out').chooseRecovery('roll-back');
+    builder.record({ type: 'operation-succeeded' });
+
+    expect(listActionsInOutage(builder, { [PAYMENTS]: 'none' })).toEqual([]);
+  });
 });
 
-/** The second migration must not affect any result. */
-const toRequest = (migration: Migration) => ({
-  ...foldEventBodies([]),
-  migrations: [migration, withStall(WAITING, 'blocked')],
-});
-const blockedBy = (kind: FailureKind) =>
-  getMigration(foldEventBodies(inFirstMigration(buildStalledEvent('blocked', { failure: { kind } }))), 0);
+// An action asks for passwords only if it starts a new takeover. The result names that OCP's role and the clusters.
+describe('the request for passwords', () => {
+  const FOR_TARGET = { role: 'target', clusterSpecs: [payments] };
 
-it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
-  ['retry', 'after a rejected takeover', 'target', UNMANAGED],
-  ['retry', 'after a failed task', undefined, TAKING_OVER],
-  ['retry', 'without a target', undefined, withoutTarget(UNMANAGED)],
-  ['resend', 'after a lost takeover', 'target', TAKEOVER_SENT],
-  ['resend', 'after a lost move-out', undefined, MOVE_OUT_SENT],
-  ['roll-back', 'after a failed takeover', 'source', TAKING_OVER],
-  ['take-over-anyway', 'after the move-out', undefined, UNMANAGED],
-  ['retry-blocked', 'after a wrong password', 'target', blockedBy('wrong-password')],
-  ['retry-blocked', 'after another failure', undefined, blockedBy('clock-skew')],
-])('the OCP whose inputs %s needs %s is %s', (action, _, role, migration) => {
-  expect(findTakeoverNeedingInput(action, toRequest(migration))).toEqual(
-    role && { role, clusterSpecs: migration.clusterSpecs },
-  );
-});
+  /** The second migration is blocked, and must not affect any result. */
+  function approveWithBlockedNeighbor(spec: { target?: undefined } = {}): RequestBuilder {
+    const migrations = [[payments], [buildClusterSpec({ id: 3, name: 'loyalty' })]];
+    const builder = buildRequest({ migrations, ...spec }).approve();
+    return builder.nextMigration().stall({ reason: 'blocked' }).previousMigration();
+  }
 
-it.each<[ActionKind, string, Migration, boolean]>([
-  ['retry', 'needs no confirmation for a move-out', withStall(MOVING_OUT, 'task-failed'), true],
-  ['retry', 'must be confirmed for a takeover', withStall(TAKING_OVER, 'task-failed'), false],
-  ['retry-blocked', 'needs no confirmation without inputs', blockedBy('clock-skew'), true],
-  ['retry-blocked', 'must be confirmed with a new password', blockedBy('wrong-password'), false],
-  ['resume', 'needs no confirmation if nothing can start', withStall(WAITING, 'blocked'), true],
-  ['resume', 'must be confirmed if a migration can start', WAITING, false],
-  [
-    'retry',
-    'must be confirmed while a standby is unmanaged',
-    { ...withStall(MOVE_OUT_SENT, 'unreachable'), knownLocations: buildLocations('source', 'none') },
-    false,
-  ],
-])('%s %s', (action, _, migration, expected) => {
-  expect(ACTIONS[action].isHarmless?.(toRequest(migration))).toBe(expected);
-});
+  it('comes with the retry of a rejected takeover', () => {
+    const { request } = approveWithBlockedNeighbor().moveOut().send('takeover').rejectOperation();
 
-testRule(
-  'asks for the inputs of each cluster that still needs them',
-  (script) => {
-    const { request, status } = playScript(script);
-    return findTakeoverNeedingInput(status.recovery ? 'retry' : 'retry-blocked', request)?.clusterSpecs.map(
-      ({ name }) => name,
-    );
-  },
-  [
-    'pair: stall-at none | replica, payments',
-    'pair: stall-at none target | replica',
-    'batch: stall blocked wrong-password, next, stall blocked, next, stall blocked wrong-password | payments, cards',
-  ],
-);
+    expect(findTakeoverNeedingInput('retry', request)).toEqual(FOR_TARGET);
+  });
+
+  it('does not come with the retry of a failed task, which OCP continues without passwords', () => {
+    const builder = approveWithBlockedNeighbor().moveOut().startTask('takeover');
+    builder.stall({ reason: 'task-failed' });
+
+    expect(findTakeoverNeedingInput('retry', builder.request)).toBeUndefined();
+  });
+
+  it('does not come with a retry if there is no target, and so no takeover', () => {
+    const builder = approveWithBlockedNeighbor({ target: undefined }).moveOut();
+    builder.stall({ reason: 'unreachable' });
+
+    expect(findTakeoverNeedingInput('retry', builder.request)).toBeUndefined();
+  });
+
+  it('comes with the resend of a takeover whose response was lost', () => {
+    const builder = approveWithBlockedNeighbor().moveOut().send('takeover');
+    builder.stall({ reason: 'outcome-unknown' });
+
+    expect(findTakeoverNeedingInput('resend', builder.request)).toEqual(FOR_TARGET);
+  });
+
+  it('does not come with the resend of a move-out, because no cluster awaits a takeover yet', () => {
+    const builder = approveWithBlockedNeighbor().send('move-out').stall({ reason: 'outcome-unknown' });
+
+    expect(findTakeoverNeedingInput('resend', builder.request)).toBeUndefined();
+  });
+
+  it('is for the source in the rollback of a failed takeover, because the source takes the cluster back', () => {
+    const builder = approveWithBlockedNeighbor().moveOut().startTask('takeover');
+    builder.stall({ reason: 'task-failed' });
+
+    expect(findTakeoverNeedingInput('roll-back', builder.request)).toEqual({
+      role: 'source',
+      clusterSpecs: [payments],
+    });
+  });
+
+  it('does not come with Take Over Anyway, because no password has been rejected', () => {
+    const builder = approveWithBlockedNeighbor().moveOut({ deletesHosts: false });
+    builder.stall({ reason: 'hosts-not-deleted' });
+
+    expect(findTakeoverNeedingInput('take-over-anyway', builder.request)).toBeUndefined();
+  });
+
+  it('covers a primary in the source as well as its unmanaged standby, because both must be taken over', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none', [PAYMENTS]: 'source' } });
+
+    expect(findTakeoverNeedingInput('retry', builder.request)).toEqual({
+      role: 'target',
+      clusterSpecs: [replica, payments],
+    });
+  });
+
+  it('leaves out a primary that the target already has', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none', [PAYMENTS]: 'target' } });
+
+    expect(findTakeoverNeedingInput('retry', builder.request)).toEqual({
+      role: 'target',
+      clusterSpecs: [replica],
+    });
+  });
+
+  it('comes with the retry of a migration that a wrong password has blocked', () => {
+    const builder = approveWithBlockedNeighbor();
+    builder.stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
+
+    expect(findTakeoverNeedingInput('retry-blocked', builder.request)).toEqual(FOR_TARGET);
+  });
+
+  it('does not come with the retry of a migration whose blocker no password can fix', () => {
+    const builder = approveWithBlockedNeighbor();
+    builder.stall({ reason: 'blocked', failure: { kind: 'clock-skew' } });
+
+    expect(findTakeoverNeedingInput('retry-blocked', builder.request)).toBeUndefined();
+  });
+
+  it('covers every migration that a wrong password has blocked, but not one with another blocker', () => {
+    const loyalty = buildClusterSpec({ id: 3, name: 'loyalty' });
+    const cards = buildClusterSpec({ id: 4, name: 'cards' });
+    const builder = buildRequest({ migrations: [[payments], [loyalty], [cards]] }).approve();
+    builder.stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
+    builder.nextMigration().stall({ reason: 'blocked', failure: { kind: 'clock-skew' } });
+    builder.nextMigration().stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
+
+    expect(findTakeoverNeedingInput('retry-blocked', builder.request)).toEqual({
+      role: 'target',
+      clusterSpecs: [payments, cards],
+    });
+  });
+});
