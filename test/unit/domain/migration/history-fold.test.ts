@@ -1,155 +1,321 @@
-/** What a migration remembers of its events. The first event of a row happens in minute 1, the second in minute 2. */
-import { expect, it } from 'vitest';
+/**
+ * What a migration remembers of its events. The request migrates `payments` from OCP hz to OCP sh, and deletes its host
+ * `payments-a1` from the source. The clock starts at minute 0, and moves only where a test sets it.
+ */
+import { describe, expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
-import type { MigrationHistory } from '../../../../src/domain/migration/history.ts';
-import { buildRecoveryEvent, buildStalledEvent } from '../../../support/domain/migration-states.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import {
-  atMinute,
-  foldEventBodies,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  MOVE_OUT_OPERATION,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-} from '../../../support/domain/requests.ts';
+import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
 
-const minute = (minutes: number) => atMinute(minutes).toISOString();
-const STARTED: MigrationEvent = { type: 'started', clusters: [PAYMENTS] };
-const SCHEDULED: MigrationEvent = { type: 'scheduled', until: minute(60) };
-const SENT: MigrationEvent = {
-  type: 'operation-intended',
-  intent: MOVE_OUT_OPERATION,
-  lastTaskId: 7,
-  clusterId: 1,
-  status: 'STOPPED',
+const REPLICA_KEY = 'replica:1001';
+const PAYMENTS_WITH_REPLICA = {
+  migrations: [[buildClusterSpec({ name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
 };
-const BLOCKED = buildStalledEvent('blocked');
-const OUTAGE = buildStalledEvent('unreachable');
-const RETAINED: MigrationEvent = { type: 'hosts-retained', hosts: ['a2'], reason: { code: 'in-use' } };
-const deleted = (...remainingHosts: string[]): MigrationEvent => ({
-  type: 'hosts-deleted',
-  clusters: [PAYMENTS],
-  remainingHosts,
+
+/** Builds the event that Moveout stores before it sends a move-out. `clusterId` is the cluster's ID in the source. */
+function buildMoveOutIntent(
+  cluster: string,
+  details: { clusterId?: number; lastTaskId?: number; status?: string },
+): MigrationEvent {
+  const intent = { kind: 'move-out', cluster, ocp: 'source' } as const;
+  return { type: 'operation-intended', intent, lastTaskId: 0, ...details };
+}
+
+describe('the history of operations', () => {
+  it("keeps the cluster's last task and status from before a move-out, in case the response is lost", () => {
+    const builder = buildRequest().approve();
+
+    builder.record(buildMoveOutIntent(PAYMENTS, { lastTaskId: 7, status: 'STOPPED' }));
+
+    expect(builder.migration.history).toMatchObject({ lastTaskId: 7, statuses: { [PAYMENTS]: 'STOPPED' } });
+  });
+
+  it("keeps the time of the move-out's confirmation after the takeover, but only the latest task", () => {
+    const builder = buildRequest().approve().start();
+    builder.atMinute(1).startTask('move-out', { taskId: 8 }).record({ type: 'operation-succeeded' });
+    builder.atMinute(2).record({ type: 'operation-confirmed' });
+
+    builder.atMinute(3).startTask('takeover', { taskId: 9 }).completeTask();
+
+    expect(builder.migration.history).toMatchObject({
+      hasMovedOut: true,
+      movedOutAt: isoAtMinute(2),
+      task: { id: 9 },
+    });
+  });
+
+  it('keeps the ID of the record that a move-out has removed, even if only an earlier attempt named it', () => {
+    const builder = buildRequest().approve().start();
+    builder.record(buildMoveOutIntent(PAYMENTS, { clusterId: 31 }));
+
+    builder.startTask('move-out').completeTask().takeOver();
+
+    expect(builder.migration.history.removedIds).toEqual({ [PAYMENTS]: 31 });
+  });
+
+  it("does not count a move-out before the migration's start as its own, because it came from a console", () => {
+    const { migration } = buildRequest().approve().startTask('move-out').completeTask();
+
+    expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
+  });
+
+  it('does not count a takeover as a move-out, although it shows that the cluster has departed', () => {
+    const { migration } = buildRequest().approve().start().startTask('takeover').completeTask();
+
+    expect(migration.history).toMatchObject({ hasMovedOut: false, departed: [PAYMENTS] });
+  });
+
+  it('notes that a move-out is unconfirmed if an operator goes on without the source', () => {
+    const builder = buildRequest().approve().send('move-out').stall({ reason: 'unreachable' });
+
+    builder.chooseRecovery('roll-forward', { isOcpAbandoned: true });
+
+    expect(builder.migration.history.isMoveOutUnconfirmed).toBe(true);
+  });
+
+  it('notes that only the takeover is unconfirmed if an operator rolls it back without the target', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+
+    builder.chooseRecovery('roll-back', { isOcpAbandoned: true });
+
+    expect(builder.migration.history).toMatchObject({
+      isMoveOutUnconfirmed: false,
+      unconfirmedTakeovers: ['target'],
+    });
+  });
+
+  it('keeps the IDs, the status and the credential file of a primary apart from those of its standby', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+    builder.record({ type: 'credentials-delivered', cluster: REPLICA_KEY, file: 'replica.zip' });
+    builder.record({ type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.zip' });
+    builder.record(buildMoveOutIntent(REPLICA_KEY, { clusterId: 31, status: 'STOPPED' })).completeTask();
+    builder.record(buildMoveOutIntent(PAYMENTS, { clusterId: 32, status: 'RUNNING' })).completeTask();
+    builder.send('takeover', { cluster: PAYMENTS, status: 'RUNNING' });
+    builder.record({ type: 'operation-accepted', taskId: 9, clusterId: 77 });
+
+    const { ids, removedIds, statuses, credentialFiles } = builder.migration.history;
+
+    expect(ids).toEqual({ [REPLICA_KEY]: { source: 31 }, [PAYMENTS]: { source: 32, target: 77 } });
+    expect(removedIds).toEqual({ [REPLICA_KEY]: 31, [PAYMENTS]: 32 });
+    expect(statuses).toEqual({ [REPLICA_KEY]: 'STOPPED', [PAYMENTS]: 'RUNNING' });
+    expect(credentialFiles).toEqual({ [REPLICA_KEY]: 'replica.zip', [PAYMENTS]: 'payments.zip' });
+  });
 });
 
-it.each<[string, readonly MigrationEvent[], { [Field in keyof MigrationHistory]?: unknown }]>([
-  [
-    'keeps what identifies a lost operation',
-    [SENT],
-    { lastTaskId: 7, statuses: { [PAYMENTS]: 'STOPPED' }, progressAt: minute(1), departed: [] },
-  ],
-  [
-    'keeps the record that its move-out removed',
-    [STARTED, SENT, ...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS],
-    { hasMovedOut: true, movedOutAt: minute(6), removedIds: { [PAYMENTS]: 1 }, task: { id: 9 } },
-  ],
-  [
-    'does not take a move-out before the start for its own',
-    MOVE_OUT_EVENTS,
-    { hasMovedOut: false, departed: [PAYMENTS] },
-  ],
-  [
-    'does not take a takeover for a move-out',
-    [STARTED, ...TAKEOVER_EVENTS],
-    { hasMovedOut: false, departed: [PAYMENTS] },
-  ],
-  [
-    'sees no progress in an intent while a cluster is unmanaged',
-    [...MOVE_OUT_EVENTS, SENT],
-    { progressAt: minute(3) },
-  ],
-  [
-    'counts a move to a third OCP as a departure',
-    [buildStalledEvent('moved-externally', { locations: { [PAYMENTS]: 'other' } })],
-    { departed: [PAYMENTS] },
-  ],
-  [
-    'does not count observations as changes',
-    [STARTED, { type: 'cluster-returned', cluster: PAYMENTS }, { type: 'sightings-changed', sightings: [] }],
-    { changeSeq: 2, departed: [PAYMENTS] },
-  ],
-  [
-    'dates repeated failures to start from the first',
-    [BLOCKED, OUTAGE],
-    { firstFailureAt: minute(1), stall: { at: minute(1) } },
-  ],
-  [
-    'forgets a blocker once the checks pass',
-    [BLOCKED, SCHEDULED],
-    { firstFailureAt: undefined, scheduledFor: minute(60) },
-  ],
-  [
-    'remembers a rejection although the checks pass',
-    [SENT, { type: 'operation-rejected', failure: {} }, SCHEDULED],
-    { firstFailureAt: minute(2) },
-  ],
-  [
-    'starts over when a blocked migration is retried',
-    [STARTED, BLOCKED, buildRecoveryEvent('retry-blocked')],
-    { startedAt: undefined, firstFailureAt: undefined, retriedAt: minute(3) },
-  ],
-  [
-    'counts the time of stalls since the start',
-    [
-      BLOCKED,
-      STARTED,
-      SENT,
-      OUTAGE,
-      OUTAGE,
-      buildRecoveryEvent('retry'),
-      OUTAGE,
-      buildRecoveryEvent('resend'),
-    ],
-    { startedAt: minute(2), firstStallAt: minute(4), stalledMs: 180_000, retriedAt: minute(8) },
-  ],
-  [
-    'notes a move-out that was given up',
-    [SENT, OUTAGE, buildRecoveryEvent('roll-forward', { isOcpAbandoned: true })],
-    { isMoveOutUnconfirmed: true, firstStallAt: undefined },
-  ],
-  [
-    'notes a takeover that was given up',
-    [...TAKEOVER_EVENTS.slice(0, 2), buildRecoveryEvent('roll-back', { isOcpAbandoned: true })],
-    { isMoveOutUnconfirmed: false, unconfirmedTakeovers: ['target'] },
-  ],
-  [
-    'keeps the reason for a rollback',
-    [SENT, OUTAGE, { type: 'operation-rolled-back', location: 'source' }],
-    { stall: { reason: 'unreachable' } },
-  ],
-  [
-    'records an unexpected rollback as a new stall',
-    [SENT, OUTAGE, { type: 'operation-rolled-back', location: 'none' }],
-    { stall: { reason: 'task-rolled-back' } },
-  ],
-  [
-    'forgets an offline host that was deleted later',
-    [RETAINED, deleted('payments-a1', 'standby-a1'), deleted()],
-    { remainingHosts: ['a2', 'standby-a1'], clustersWithDeletedHosts: [PAYMENTS] },
-  ],
-  [
-    'lists the hosts that Take Over Anyway leaves',
-    [
-      RETAINED,
-      { ...RETAINED, hosts: ['a3'] },
-      buildStalledEvent('hosts-not-deleted', { hosts: ['a1'] }),
-      buildRecoveryEvent('take-over-anyway'),
-    ],
-    { remainingHosts: ['a2', 'a3', 'a1'] },
-  ],
-])('the history %s', (_, events, history) => {
-  expect(foldEventBodies(inFirstMigration(...events)).migrations).toMatchObject([{ history }]);
+describe('a cluster', () => {
+  it('has not departed from the source just because its move-out was sent', () => {
+    expect(buildRequest().approve().send('move-out').migration.history.departed).toEqual([]);
+  });
+
+  it('has departed if someone has moved it to a third OCP', () => {
+    const builder = buildRequest().approve();
+
+    builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'other' } });
+
+    expect(builder.migration.history.departed).toEqual([PAYMENTS]);
+  });
+
+  it('still counts as departed after later events if it has left the source and returned', () => {
+    const builder = buildRequest().approve().record({ type: 'cluster-returned', cluster: PAYMENTS });
+
+    expect(builder.start().migration.history.departed).toEqual([PAYMENTS]);
+  });
+
+  it('that has left and returned counts as departed in addition to its standby, which moved out earlier', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+    builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+
+    builder.record({ type: 'cluster-returned', cluster: PAYMENTS });
+
+    expect(builder.migration.history.departed).toEqual([REPLICA_KEY, PAYMENTS]);
+  });
 });
 
-it('keeps the details of each cluster of a pair', () => {
-  const { migrations } = playScript(
-    'pair: move-out, primary, cluster-returned, move-out, taking-over',
-  ).request;
-  expect(migrations[0]?.history).toMatchObject({
-    ids: { 'replica:1001': { source: 1 }, [PAYMENTS]: { source: 4, target: 5 } },
-    removedIds: { 'replica:1001': 1, [PAYMENTS]: 4 },
-    statuses: { 'replica:1001': 'STOPPED' },
-    credentialFiles: { 'replica:1001': 'a.zip', [PAYMENTS]: 'a.zip' },
+describe("a migration's progress", () => {
+  it('begins when its first move-out is sent', () => {
+    const { migration } = buildRequest().approve().atMinute(5).send('move-out');
+
+    expect(migration.history.progressAt).toBe(isoAtMinute(5));
+  });
+
+  // An intent that cannot be sent is stored again and again, which would otherwise keep the watchdog quiet.
+  it("dates from the last task's success, not from a later intent, while a cluster is unmanaged", () => {
+    const builder = buildRequest().approve().atMinute(1).startTask('move-out');
+    builder.atMinute(2).record({ type: 'operation-succeeded' });
+    builder.atMinute(3).record({ type: 'operation-confirmed' });
+
+    builder.atMinute(4).send('takeover');
+
+    expect(builder.migration.history.progressAt).toBe(isoAtMinute(2));
+  });
+
+  it("does not count observations as a change of step, so that the step's timers keep running", () => {
+    const builder = buildRequest()
+      .approve()
+      .record({ type: 'started', clusters: [PAYMENTS] });
+    const seqOfStart = builder.request.seq;
+
+    builder.record(
+      { type: 'cluster-returned', cluster: PAYMENTS },
+      { type: 'sightings-changed', sightings: [] },
+    );
+
+    expect(builder.migration.history.changeSeq).toBe(seqOfStart);
+  });
+});
+
+// They form one series, with one alert and one deadline. `scheduled` means that the preflight checks have passed.
+describe('the failures to start', () => {
+  it('all date from the first, even if their reason changes', () => {
+    const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' });
+
+    builder.atMinute(11).stall({ reason: 'unreachable' });
+
+    expect(builder.migration.history).toMatchObject({
+      firstFailureAt: isoAtMinute(1),
+      stall: { at: isoAtMinute(1) },
+    });
+  });
+
+  it('are forgotten once the checks pass and the migration is scheduled', () => {
+    const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' });
+
+    builder.atMinute(11).record({ type: 'scheduled', until: isoAtMinute(60) });
+
+    expect(builder.migration.history).toMatchObject({
+      firstFailureAt: undefined,
+      scheduledFor: isoAtMinute(60),
+    });
+  });
+
+  it('are remembered although the checks pass if OCP has rejected the move-out, which it may do again', () => {
+    const builder = buildRequest().approve().atMinute(1).send('move-out').atMinute(2).rejectOperation();
+
+    builder.atMinute(12).record({ type: 'scheduled', until: isoAtMinute(60) });
+
+    expect(builder.migration.history.firstFailureAt).toBe(isoAtMinute(2));
+  });
+
+  it("are forgotten with an operator's retry, as is the start, so that the checks run again", () => {
+    const builder = buildRequest().approve().atMinute(1).start().atMinute(2).stall({ reason: 'blocked' });
+
+    builder.atMinute(3).chooseRecovery('retry-blocked');
+
+    expect(builder.migration.history).toMatchObject({
+      startedAt: undefined,
+      firstFailureAt: undefined,
+      retriedAt: isoAtMinute(3),
+    });
+  });
+});
+
+describe('the stalls of a migration that has started', () => {
+  it('add up to their total duration, without the time for which it was blocked before', () => {
+    const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' });
+    builder.atMinute(10).start().send('move-out');
+
+    // Two minutes, during which the outage is reported a second time.
+    builder.atMinute(20).stall({ reason: 'unreachable' });
+    builder.atMinute(21).stall({ reason: 'unreachable' });
+    builder.atMinute(22).chooseRecovery('retry');
+
+    // Five more minutes.
+    builder.atMinute(30).stall({ reason: 'unreachable' });
+    builder.atMinute(35).chooseRecovery('resend');
+
+    expect(builder.migration.history.stalledMs).toBe((2 + 5) * 60_000);
+  });
+
+  it('keep the times of the start and of the first stall through retries, and that of the latest retry', () => {
+    const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' });
+    builder.atMinute(10).start().atMinute(11).send('move-out');
+
+    builder.atMinute(20).stall({ reason: 'unreachable' }).atMinute(22).chooseRecovery('retry');
+    builder.atMinute(30).stall({ reason: 'unreachable' }).atMinute(35).chooseRecovery('resend');
+
+    expect(builder.migration.history).toMatchObject({
+      startedAt: isoAtMinute(10),
+      firstStallAt: isoAtMinute(20),
+      retriedAt: isoAtMinute(35),
+    });
+  });
+
+  it('lose the time of the first stall when an operator chooses a destination, which begins another step', () => {
+    const builder = buildRequest().approve().send('move-out').stall({ reason: 'unreachable' });
+
+    builder.chooseRecovery('roll-forward', { isOcpAbandoned: true });
+
+    expect(builder.migration.history.firstStallAt).toBeUndefined();
+  });
+
+  it('keep their last reason when a rollback leaves the cluster in the source, which is no new stall', () => {
+    const builder = buildRequest().approve().send('move-out').stall({ reason: 'unreachable' });
+
+    builder.record({ type: 'operation-rolled-back', location: 'source' });
+
+    expect(builder.migration.history.stall?.reason).toBe('unreachable');
+  });
+
+  it('get a new reason when a rollback that no operator chose leaves the cluster unmanaged', () => {
+    const builder = buildRequest().approve().send('move-out').stall({ reason: 'unreachable' });
+
+    builder.record({ type: 'operation-rolled-back', location: 'none' });
+
+    expect(builder.migration.history.stall?.reason).toBe('task-rolled-back');
+  });
+});
+
+describe('the list of hosts that remain in the source', () => {
+  it("drops a cluster's host once it is deleted after all, but keeps a retained one and another cluster's", () => {
+    const builder = buildRequest().approve();
+    builder.record({ type: 'hosts-retained', hosts: ['shared'], reason: { code: 'in-use' } });
+    builder.record({
+      type: 'hosts-deleted',
+      clusters: [PAYMENTS],
+      remainingHosts: ['payments-a1', 'standby-a1'],
+    });
+
+    // This replaces only what the earlier result said about `payments-a1`, the host of `payments`.
+    builder.record({ type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] });
+
+    expect(builder.migration.history).toMatchObject({
+      remainingHosts: ['shared', 'standby-a1'],
+      clustersWithDeletedHosts: [PAYMENTS],
+    });
+  });
+
+  it('adds the hosts that Take Over Anyway stops waiting for to all that were retained', () => {
+    const builder = buildRequest().approve();
+    builder.record({ type: 'hosts-retained', hosts: ['shared-1'], reason: { code: 'in-use' } });
+    builder.record({ type: 'hosts-retained', hosts: ['shared-2'], reason: { code: 'in-use' } });
+    builder.stall({ reason: 'hosts-not-deleted', hosts: ['payments-a1'] });
+
+    builder.chooseRecovery('take-over-anyway');
+
+    expect(builder.migration.history.remainingHosts).toEqual(['shared-1', 'shared-2', 'payments-a1']);
+  });
+});
+
+describe('the history of backup strategies', () => {
+  it("records a rejection for only one tenant of one cluster, and changes nothing else, such as the step's timers", () => {
+    const [pay, crm] = [{ scope: 'pay' }, { scope: 'crm' }];
+    const state = { kind: 'rejected', reason: 'No such storage' } as const;
+    const entry = { ocp: 'sh', id: 5 };
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+    builder.record({ type: 'strategies-read', cluster: REPLICA_KEY, strategies: [pay] });
+    builder.record({ type: 'strategies-read', cluster: PAYMENTS, strategies: [pay, crm] });
+
+    builder
+      .atMinute(5)
+      .record({ type: 'strategy-states-changed', cluster: PAYMENTS, entry, states: { pay: state } });
+
+    expect(builder.migration.history).toEqual({
+      ...EMPTY_HISTORY,
+      strategies: { [REPLICA_KEY]: [pay], [PAYMENTS]: [pay, crm] },
+      backupSetups: {
+        [PAYMENTS]: { entry, records: { pay: { state, at: isoAtMinute(5), rejectionCount: 1 } } },
+      },
+    });
   });
 });

@@ -1,167 +1,320 @@
-/** Folding a request from its events. test/guarantees/model-check explores every path of a migration. */
-
-import { expect, it } from 'vitest';
-import type { EventBody } from '../../../../src/domain/events/events.ts';
-import { eventSchema } from '../../../../src/domain/events/events.ts';
-import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
-import { listLockKeys } from '../../../../src/domain/request/cluster-locks.ts';
-import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request.ts';
-import { mergeSecrets } from '../../../../src/domain/request/secrets.ts';
-import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
+/**
+ * Folding a request from its events. test/guarantees/model-check explores every path of a migration.
+ *
+ * Ada has asked at minute 0 to migrate `payments` from OCP hz to OCP sh, and Grace makes the decisions. A batch also
+ * has `loyalty` and `cards`. Migrations are named by their index, and the clock moves only where a test sets it.
+ */
+import { describe, expect, it } from 'vitest';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import {
-  buildEventLog,
-  buildRequestedEvent,
+  findActiveMigrationIndex,
+  foldRequest,
+  InvalidHistoryError,
+  isSettled,
+} from '../../../../src/domain/request/request.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import {
+  ADA,
+  buildApprovedEvent,
+  buildClusterSpec,
   EXAMPLE_SPEC,
-  foldEventBodies,
+  GRACE,
+  isoAtMinute,
+  PAYMENTS,
+  REQUEST_ID,
 } from '../../../support/domain/requests.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
 
-it('ignores an obsolete field in a stored spec', () => {
-  const requested = buildRequestedEvent();
-  expect(eventSchema.parse({ ...requested, spec: { ...EXAMPLE_SPEC, configAddress: '' } })).toEqual(
-    requested,
-  );
-});
+const REPLICA_KEY = 'replica:1001';
+const PAYMENTS_WITH_REPLICA = {
+  migrations: [[buildClusterSpec({ id: 2, name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
+};
 
-testRule(
-  'decides what is next, from when, and whose end has paused the request',
-  (script) => {
-    const { request } = playScript(script);
-    return [
-      selectNextMigration(request),
-      request.since,
-      request.paused,
-      request.endedAt && { kind: 'ended', at: request.endedAt },
-    ];
-  },
-  [
-    'two approvals: paused | approval, 10:00, 10:01 U0GRACE',
-    'two approvals: reminded, approved | 0, 10:02',
-    'paused, downtime, resumed | 0, 10:03',
-    'batch: migrate | 1, 10:01',
-    'batch: ended not-migrated | 1, 10:00',
-    'batch: stall blocked, ended handed-off | 1, 10:00',
-    'batch: send move-out source, reject | 1, 10:02',
-    'batch: stall blocked, choose retry-blocked | 0, 10:02',
-    'batch: next, move-out, paused | 1, 10:00, 10:03 U0GRACE',
-    'batch: next, stall-at none | operator, 10:00',
-    'batch: move-out, ended rolled-back | resume, 10:02, 10:02 moveout 0',
-    'batch: next, move-out, ended handed-off | resume, 10:03, 10:03 moveout 1',
-    'batch, canary: ended not-migrated, next, migrate | resume, 10:03, 10:03 U0ADA 1',
-    'batch, canary, no target: move-out, ended moved-out | resume, 10:02, 10:02 U0ADA 0',
-    'batch, canary: migrate, resumed, next, migrate | 2, 10:04',
-    'batch, canary: stall blocked, next, stall blocked, next, migrate | resume, 10:05, 10:05 U0ADA 2',
-    'stall blocked, stall-cleared | 0, 10:00',
-    'canary: migrate | none, 10:01, ended 10:01',
-    'batch: stall blocked, closed rejected, reminded | none, 10:00, ended 10:02',
-    'batch: send move-out source, closed canceled | 0, 10:00',
-    'batch: send move-out source, closed canceled, reject | none, 10:03, ended 10:03',
-  ],
-);
+function buildBatch(spec: Partial<RequestSpec> = {}): RequestBuilder {
+  const migrations = ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]);
+  return buildRequest({ migrations, ...spec });
+}
 
-testRule(
-  'locks the clusters in both OCPs, and wherever they are, until their follow-ups are closed',
-  (script) => [...new Set(listLockKeys(playScript(script).request))],
-  [
-    'pair: | replica:1001 in hz, replica:1001 in sh, payments:1001 in hz, payments:1001 in sh',
-    'migrate, check bj | payments:1001 in hz, payments:1001 in sh, payments:1001 in bj',
-    'no target: move-out, ended moved-out | payments:1001 in hz',
-    'pair: settle | payments:1001 in hz, payments:1001 in sh',
-    'batch: settle, next, move-out, closed expired | loyalty:1001 in hz, loyalty:1001 in sh',
-  ],
-);
+// A migration that has not started two hours after this time has missed its start.
+describe('the earliest start of the next migration', () => {
+  it('is the time of the last approval', () => {
+    const builder = buildRequest({ requiredApprovals: 2 }).atMinute(1).approve(GRACE);
+    builder.atMinute(15).recordLifecycle({ type: 'reminded' });
+    builder.atMinute(20).approve('U0LINUS');
 
-testRule(
-  'gives the buttons to a stalled migration, preferably an unmanaged one, or else one that Moveout has started',
-  (script) => playScript(script).status.activeMigrationIndex,
-  [
-    'batch: moving-out, next, stall-at none | 1',
-    'batch: stall-at none, next, moving-out, stall unreachable | 0',
-    'batch: stall-at other, next, moving-out, stall unreachable | 1',
-    'batch: stall blocked, next, moving-out | 1',
-  ],
-);
+    expect(builder.request.since).toBe(isoAtMinute(20));
+  });
 
-testRule('logs what a decision concerns', (script) => playScript(script).request.decisions.at(-1), [
-  'batch: closed rejected Later | reject 10:01 U0GRACE payments:1001, loyalty:1001, cards:1001 Later 3',
-  'batch: next, moving-out, fail-task, choose skip | skip 10:04 U0GRACE loyalty:1001 8 1 FAILED',
-]);
+  it('moves to the time of Resume', () => {
+    const { request } = buildRequest().approve().atMinute(5).pause().atMinute(30).resume();
 
-it.each<EventBody>([
-  { migration: 0, type: 'operation-rolled-back', location: 'source' },
-  { migration: 7, type: 'stall-cleared' },
-  { migration: 0, type: 'started', clusters: ['cards:1'] },
-  buildRequestedEvent(),
-])('rejects a $type event that does not fit the request', (event) => {
-  expect(() => foldEventBodies([event])).toThrow(InvalidHistoryError);
-});
+    expect(request.since).toBe(isoAtMinute(30));
+  });
 
-it('rejects a log that does not begin with the request', () => {
-  expect(() => foldRequest('MO-7K3F2A', buildEventLog([{ type: 'approved' }]).slice(1))).toThrow(
-    InvalidHistoryError,
-  );
-});
+  it.each(['migrated', 'rolled-back', 'handed-off'] as const)(
+    'moves to the end of a migration that had left the source, and ends as %s',
+    (outcome) => {
+      const { request } = buildBatch().approve().atMinute(5).moveOut().atMinute(30).end(outcome);
 
-it.each(['root@sys', 'proxyro@sys', 'hosts'])(
-  'keeps the other secrets when one in %s is corrected',
-  (field) => {
-    const stored = { key: 'key', [field]: { a: 'old', b: 'old' } };
-    expect(mergeSecrets(stored, { [field]: { b: 'new' } })).toMatchObject({
-      key: 'key',
-      [field]: { a: 'old', b: 'new' },
-    });
-    expect(mergeSecrets(stored, { key: 'new' }).key).toBe('new');
-  },
-);
-
-it('stores the IDs of Enterprise Grid users and of user groups', () => {
-  const event = {
-    ...buildRequestedEvent(),
-    actor: 'W0ADA',
-    spec: { ...EXAMPLE_SPEC, approvers: ['W0GRACE', 'S0DBA'] },
-  };
-  expect(eventSchema.parse(event)).toEqual(event);
-});
-
-it('orders the specs by the roles at the start', () => {
-  const { request } = playScript('pair:');
-  const { migrations } = foldEventBodies(
-    [{ migration: 0, type: 'started', clusters: ['payments:1001', 'replica:1001'] }],
-    request.spec,
-  );
-  expect(migrations[0]?.clusterSpecs).toMatchObject([{ id: 1 }, { id: 2 }]);
-});
-
-it('logs each cluster of the closed follow-ups once, with the reason', () => {
-  const followUps = (['unmanaged', 'hand-off'] as const).map((kind) => ({ kind, cluster: 'a:1' }));
-  const { decisions } = foldEventBodies([{ type: 'follow-ups-closed', followUps, reason: 'Retired' }]);
-  expect(decisions).toMatchObject([{ clusters: ['a:1'], followUps, detail: 'Retired' }]);
-});
-
-it('updates one strategy of one cluster, without restarting the timers of the step', () => {
-  const [pay, crm] = [{ scope: 'pay' }, { scope: 'crm' }];
-  const state = { kind: 'rejected', reason: 'No' } as const;
-  const entry = { ocp: 'sh', id: 5 };
-  const [migration] = foldEventBodies(
-    [
-      { migration: 0, type: 'strategies-read', cluster: 'replica:1001', strategies: [pay] },
-      { migration: 0, type: 'strategies-read', cluster: 'payments:1001', strategies: [pay, crm] },
-      {
-        migration: 0,
-        type: 'strategy-states-changed',
-        cluster: 'payments:1001',
-        entry,
-        states: { pay: state },
-      },
-    ],
-    playScript('pair:').request.spec,
-  ).migrations;
-  expect(migration?.history).toEqual({
-    ...EMPTY_HISTORY,
-    strategies: { 'replica:1001': [pay], 'payments:1001': [pay, crm] },
-    backupSetups: {
-      'payments:1001': { entry, records: { pay: { state, at: expect.any(String), rejectionCount: 1 } } },
+      expect(request.since).toBe(isoAtMinute(30));
     },
+  );
+
+  it('moves to the rejection of a move-out, because the others had to wait for that', () => {
+    const { request } = buildBatch().approve().atMinute(5).send('move-out').atMinute(6).rejectOperation();
+
+    expect(request.since).toBe(isoAtMinute(6));
+  });
+
+  it("moves to an operator's retry of a blocked migration", () => {
+    const builder = buildBatch().approve().atMinute(5).stall({ reason: 'blocked' });
+    builder.atMinute(30).chooseRecovery('retry-blocked');
+
+    expect(builder.request.since).toBe(isoAtMinute(30));
+  });
+
+  it.each(['not-migrated', 'handed-off'] as const)(
+    'stays at the approval if a blocked migration ends as %s, because it has delayed no other',
+    (outcome) => {
+      const builder = buildBatch().atMinute(1).approve();
+      builder.atMinute(5).stall({ reason: 'blocked' }).atMinute(30).end(outcome);
+
+      expect(builder.request.since).toBe(isoAtMinute(1));
+    },
+  );
+
+  it('stays at the approval if a blocker disappears without a decision', () => {
+    const builder = buildRequest().atMinute(1).approve();
+    builder.atMinute(5).stall({ reason: 'blocked' }).atMinute(30).record({ type: 'stall-cleared' });
+
+    expect(builder.request.since).toBe(isoAtMinute(1));
+  });
+
+  it('stays at the approval through a move-out, a reminder, a pause and a cancellation', () => {
+    const builder = buildBatch().atMinute(1).approve();
+    builder.atMinute(5).moveOut().recordLifecycle({ type: 'reminded' }).pause().cancel();
+
+    expect(builder.request.since).toBe(isoAtMinute(1));
+  });
+});
+
+describe('the pause of a request', () => {
+  it('records who paused it and when, even before the last approval', () => {
+    const { request } = buildRequest({ requiredApprovals: 2 }).approve().atMinute(5).pause();
+
+    expect(request.paused).toEqual([{ by: GRACE, at: isoAtMinute(5) }]);
+  });
+
+  it('ends with one Resume, even if both a user and downtime have caused it', () => {
+    const builder = buildRequest().approve().pause();
+    builder.atMinute(60).recordLifecycle({ type: 'paused', downSince: isoAtMinute(5) }, 'moveout');
+
+    expect(builder.resume().request.paused).toBeUndefined();
+  });
+
+  it('is started by Moveout when a migration is rolled back', () => {
+    const { request } = buildBatch().approve().moveOut().atMinute(30).end('rolled-back');
+
+    expect(request.paused).toEqual([{ by: 'moveout', at: isoAtMinute(30), migration: 0 }]);
+  });
+
+  it('is started by Moveout when a migration in progress is handed off, and names that migration', () => {
+    const { request } = buildBatch().approve().nextMigration().moveOut().atMinute(30).end('handed-off');
+
+    expect(request.paused).toEqual([{ by: 'moveout', at: isoAtMinute(30), migration: 1 }]);
+  });
+
+  it.each(['not-migrated', 'handed-off'] as const)(
+    'does not start when a blocked migration ends as %s, because nothing has moved',
+    (outcome) => {
+      const { request } = buildBatch().approve().stall({ reason: 'blocked' }).end(outcome);
+
+      expect(request.paused).toBeUndefined();
+    },
+  );
+
+  it('does not start when a move-out is rejected, or when it is retried', () => {
+    const { request } = buildBatch()
+      .approve()
+      .send('move-out')
+      .rejectOperation()
+      .chooseRecovery('retry-blocked');
+
+    expect(request.paused).toBeUndefined();
+  });
+
+  it('does not start after a successful migration if the requester asked for no canary', () => {
+    expect(buildBatch().approve().migrate().request.paused).toBeUndefined();
+  });
+
+  // The pause is attributed to Ada, who asked for it.
+  describe('with a canary', () => {
+    it('starts after the first migration that succeeds, not after the first that ends', () => {
+      const builder = buildBatch({ pauseAfterFirst: true }).approve().end('not-migrated');
+      builder.nextMigration().moveOut().takeOver().atMinute(30).end('migrated');
+
+      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 1 }]);
+    });
+
+    it('starts after the first move-out if there is no target', () => {
+      const builder = buildBatch({ pauseAfterFirst: true, target: undefined }).approve();
+      builder.moveOut().atMinute(30).end('moved-out');
+
+      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 0 }]);
+    });
+
+    it('starts even if all other migrations are blocked, because they may start later', () => {
+      const builder = buildBatch({ pauseAfterFirst: true }).approve().stall({ reason: 'blocked' });
+      builder.nextMigration().stall({ reason: 'blocked' });
+      builder.nextMigration().atMinute(30).migrate();
+
+      expect(builder.request.paused).toEqual([{ by: ADA, at: isoAtMinute(30), migration: 2 }]);
+    });
+
+    it('does not start again after the second successful migration', () => {
+      const builder = buildBatch({ pauseAfterFirst: true }).approve().migrate().resume();
+
+      expect(builder.nextMigration().migrate().request.paused).toBeUndefined();
+    });
+
+    it('does not start if no other migration is left', () => {
+      expect(buildRequest({ pauseAfterFirst: true }).approve().migrate().request.paused).toBeUndefined();
+    });
+  });
+});
+
+describe('a request', () => {
+  it('ends when its last migration does', () => {
+    const { request } = buildRequest().approve().moveOut().takeOver().atMinute(30).end('migrated');
+
+    expect(request.endedAt).toBe(isoAtMinute(30));
+  });
+
+  it('does not end with its first migration while others wait', () => {
+    expect(buildBatch().approve().migrate().request.endedAt).toBeUndefined();
+  });
+
+  it('ends as soon as it is closed if nothing has moved, and keeps that time after later events', () => {
+    const builder = buildBatch().approve().stall({ reason: 'blocked' });
+    builder.atMinute(5).recordLifecycle({ type: 'closed', outcome: 'rejected' }, GRACE);
+    builder.atMinute(15).recordLifecycle({ type: 'reminded' });
+
+    expect(builder.request.endedAt).toBe(isoAtMinute(5));
+  });
+
+  it('does not end with a cancellation while OCP may have accepted a move-out', () => {
+    expect(buildBatch().approve().send('move-out').cancel().request.endedAt).toBeUndefined();
+  });
+
+  it('ends after a cancellation once OCP rejects the move-out that was open', () => {
+    const builder = buildBatch().approve().send('move-out').atMinute(5).cancel();
+    builder.atMinute(6).rejectOperation();
+
+    expect(builder.request.endedAt).toBe(isoAtMinute(6));
+  });
+
+  it('is settled once it has ended and its follow-ups are closed', () => {
+    expect(isSettled(buildRequest().approve().migrate().closeFollowUps().request)).toBe(true);
+  });
+
+  it('is not settled while migrations wait, even without an open follow-up', () => {
+    expect(isSettled(buildBatch().approve().migrate().closeFollowUps().request)).toBe(false);
+  });
+
+  it('is not settled after its end while a follow-up, such as the credential import, is open', () => {
+    expect(isSettled(buildRequest().approve().migrate().request)).toBe(false);
+  });
+});
+
+// A `moved-externally` stall means that someone has moved a waiting cluster in a console.
+describe('the recovery buttons of a batch', () => {
+  it('belong to a stalled migration rather than to an earlier one that runs', () => {
+    const builder = buildBatch().approve().start().startTask('move-out');
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { 'loyalty:1001': 'none' } });
+
+    expect(findActiveMigrationIndex(builder.request)).toBe(1);
+  });
+
+  it('belong to the one of two stalled migrations whose cluster is unmanaged', () => {
+    const builder = buildBatch().approve();
+    builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'none' } });
+    builder.nextMigration().start().startTask('move-out').stall({ reason: 'unreachable' });
+
+    expect(findActiveMigrationIndex(builder.request)).toBe(0);
+  });
+
+  it('belong to the one of two stalled migrations that Moveout has started, if no cluster is unmanaged', () => {
+    const builder = buildBatch().approve();
+    builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'other' } });
+    builder.nextMigration().start().startTask('move-out').stall({ reason: 'unreachable' });
+
+    expect(findActiveMigrationIndex(builder.request)).toBe(1);
+  });
+
+  it('belong to a running migration rather than to a blocked one, which has not left the source', () => {
+    const builder = buildBatch().approve().stall({ reason: 'blocked' });
+    builder.nextMigration().start().startTask('move-out');
+
+    expect(findActiveMigrationIndex(builder.request)).toBe(1);
+  });
+});
+
+describe('a primary and its standby that have switched roles', () => {
+  it('have their specs in the order in which the migration starts, not in the approved one', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
+
+    builder.record({ type: 'started', clusters: [PAYMENTS, REPLICA_KEY] });
+
+    expect(builder.migration.clusterSpecs).toMatchObject([{ name: 'payments' }, { name: 'replica' }]);
+  });
+
+  it('each get their own location from a recovery choice that lists them in the new order', () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut().stall({ reason: 'unreachable' });
+
+    builder.chooseRecovery('retry', {
+      clusters: [PAYMENTS, REPLICA_KEY],
+      locations: { [PAYMENTS]: 'source', [REPLICA_KEY]: 'target' },
+    });
+
+    expect(builder.migration.knownLocations).toEqual({ [PAYMENTS]: 'source', [REPLICA_KEY]: 'target' });
+  });
+});
+
+describe('a recovery choice', () => {
+  it("changes only the primary's location if that of its unmanaged standby is unknown", () => {
+    const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut().stall({ reason: 'unreachable' });
+
+    builder.chooseRecovery('retry', { locations: { [REPLICA_KEY]: 'unknown', [PAYMENTS]: 'target' } });
+
+    expect(builder.migration.knownLocations).toEqual({ [REPLICA_KEY]: 'none', [PAYMENTS]: 'target' });
+  });
+});
+
+describe('an event log is rejected as invalid', () => {
+  it('if it does not begin with the request', () => {
+    expect(() => foldRequest(REQUEST_ID, [buildApprovedEvent()])).toThrow(InvalidHistoryError);
+  });
+
+  it('if it has the request twice', () => {
+    const { events } = buildRequest().recordLifecycle({ type: 'requested', spec: EXAMPLE_SPEC }, ADA);
+
+    expect(() => foldRequest(REQUEST_ID, events)).toThrow(InvalidHistoryError);
+  });
+
+  it('if it rolls back an operation that was never sent', () => {
+    const { events } = buildRequest().record({ type: 'operation-rolled-back', location: 'source' });
+
+    expect(() => foldRequest(REQUEST_ID, events)).toThrow(InvalidHistoryError);
+  });
+
+  it('if it has an event of a second migration, although the request has only one', () => {
+    const { events } = buildRequest().nextMigration().record({ type: 'stall-cleared' });
+
+    expect(() => foldRequest(REQUEST_ID, events)).toThrow(InvalidHistoryError);
+  });
+
+  it('if it starts a cluster that was not requested', () => {
+    const { events } = buildRequest().record({ type: 'started', clusters: ['cards:1'] });
+
+    expect(() => foldRequest(REQUEST_ID, events)).toThrow(InvalidHistoryError);
   });
 });

@@ -1,67 +1,166 @@
+/**
+ * Which migration of a request runs next. The result is its index, or else what the request waits for.
+ * The request migrates `payments` (0) and then `loyalty` (1).
+ */
 import { describe, expect, it } from 'vitest';
-import type { EventBody } from '../../../../src/domain/events/events.ts';
-import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { selectNextMigration } from '../../../../src/domain/request/sequencing.ts';
-import { UNMANAGED, WAITING, withStall } from '../../../support/domain/migration-states.ts';
 import { MOVE_OUT_REQUESTED, PROXY, PROXY_IN_SOURCE } from '../../../support/domain/proxies.ts';
-import { atMinute, foldEventBodies, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { isoAtMinute, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-describe('the group whose OBProxy is out', () => {
-  const sequence = { isApproved: true, currentGroup: [1], migrations: [WAITING, WAITING] };
+const approveBatch = () => buildRequest(TWO_MIGRATIONS).approve();
 
-  it('runs before an earlier migration', () => {
-    expect(selectNextMigration(sequence)).toBe(1);
+describe('the next migration', () => {
+  it('waits for a missing approval, even if the request is also paused', () => {
+    const { request } = buildRequest({ requiredApprovals: 2 }).approve().pause();
+
+    expect(selectNextMigration(request)).toBe('approval');
   });
 
-  it('does not delay the others while it is blocked', () => {
-    expect(selectNextMigration({ ...sequence, migrations: [WAITING, withStall(WAITING, 'blocked')] })).toBe(
-      0,
-    );
+  it('is the first one once the last approval is given', () => {
+    const builder = buildRequest({ ...TWO_MIGRATIONS, requiredApprovals: 2 });
+    builder.approve('U0GRACE').approve('U0LINUS');
+
+    expect(selectNextMigration(builder.request)).toBe(0);
   });
 
-  it('waits for a migration in progress', () => {
-    expect(selectNextMigration({ ...sequence, migrations: [UNMANAGED, WAITING] })).toBe(0);
+  it('waits for Resume during a pause', () => {
+    expect(selectNextMigration(approveBatch().pause().request)).toBe('resume');
   });
 
-  it('waits during a pause', () => {
-    expect(selectNextMigration({ ...sequence, paused: {} })).toBe('resume');
+  it('is the first one again after Resume', () => {
+    expect(selectNextMigration(approveBatch().pause().resume().request)).toBe(0);
+  });
+
+  it('is the second one after the first has succeeded', () => {
+    expect(selectNextMigration(approveBatch().migrate().request)).toBe(1);
+  });
+
+  it.each(['not-migrated', 'handed-off'] as const)(
+    'is the second one after the first has ended as %s without having started',
+    (outcome) => {
+      const { request } = approveBatch().stall({ reason: 'blocked' }).end(outcome);
+
+      expect(selectNextMigration(request)).toBe(1);
+    },
+  );
+
+  it('waits for Resume after the first was rolled back, which pauses the request', () => {
+    expect(selectNextMigration(approveBatch().moveOut().end('rolled-back').request)).toBe('resume');
+  });
+
+  it('is the second one while the first is blocked by a rejected move-out', () => {
+    expect(selectNextMigration(approveBatch().send('move-out').rejectOperation().request)).toBe(1);
+  });
+
+  it('is a blocked one again once an operator retries it', () => {
+    const { request } = approveBatch().stall({ reason: 'blocked' }).chooseRecovery('retry-blocked');
+
+    expect(selectNextMigration(request)).toBe(0);
+  });
+
+  it('is a blocked one again once its blocker disappears', () => {
+    const { request } = approveBatch().stall({ reason: 'blocked' }).record({ type: 'stall-cleared' });
+
+    expect(selectNextMigration(request)).toBe(0);
+  });
+
+  it('is the one in progress, even during a pause and although an earlier one waits', () => {
+    expect(selectNextMigration(approveBatch().nextMigration().moveOut().pause().request)).toBe(1);
+  });
+
+  it('is the one whose move-out was sent, even after a cancellation', () => {
+    expect(selectNextMigration(approveBatch().send('move-out').cancel().request)).toBe(0);
+  });
+
+  it('waits for an operator if someone has moved a later cluster out in a console', () => {
+    const builder = approveBatch().nextMigration();
+    builder.stall({ reason: 'moved-externally', locations: { 'loyalty:1001': 'none' } });
+
+    expect(selectNextMigration(builder.request)).toBe('operator');
+  });
+
+  it('is none once all have run', () => {
+    expect(selectNextMigration(approveBatch().migrateRest().request)).toBe('none');
+  });
+
+  it('is none after a cancellation, which ends both a blocked and a waiting one', () => {
+    expect(selectNextMigration(approveBatch().stall({ reason: 'blocked' }).cancel().request)).toBe('none');
   });
 });
 
-describe('the wait for an OBProxy', () => {
-  function buildApproved(...events: EventBody[]): MigrationRequest {
-    return foldEventBodies([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, proxies: [PROXY] });
+// An OBProxy should be out only briefly, so the migrations that need it moved run one after another.
+describe('the second migration, for which an OBProxy has moved out,', () => {
+  /** Leaves the second migration as the builder's current one. */
+  function moveProxyOutForSecond(): RequestBuilder {
+    const builder = buildRequest({ ...TWO_MIGRATIONS, proxies: [PROXY] }).approve();
+    return builder
+      .nextMigration()
+      .record({ ...MOVE_OUT_REQUESTED, migrations: [1] }, { type: 'proxies-left' });
   }
 
-  it('outlasts a check', () => {
-    const request = buildApproved(MOVE_OUT_REQUESTED, {
-      type: 'proxy-checked',
-      proxy: PROXY.name,
-      check: PROXY_IN_SOURCE,
-    });
+  it('runs before the first', () => {
+    expect(selectNextMigration(moveProxyOutForSecond().request)).toBe(1);
+  });
 
-    expect(request.proxyWait).toEqual({
+  it('lets the first run while it is blocked', () => {
+    expect(selectNextMigration(moveProxyOutForSecond().stall({ reason: 'blocked' }).request)).toBe(0);
+  });
+
+  it('waits for the first if that is already in progress', () => {
+    expect(selectNextMigration(moveProxyOutForSecond().previousMigration().moveOut().request)).toBe(0);
+  });
+
+  it('waits for Resume during a pause', () => {
+    expect(selectNextMigration(moveProxyOutForSecond().pause().request)).toBe('resume');
+  });
+});
+
+describe("the first migration's wait for a user to move an OBProxy out", () => {
+  function beginWaitAtMinute5(): RequestBuilder {
+    const builder = buildRequest({ ...TWO_MIGRATIONS, proxies: [PROXY] }).approve();
+    return builder.atMinute(5).record({ ...MOVE_OUT_REQUESTED, until: isoAtMinute(120) });
+  }
+
+  it('continues unchanged after a check finds the OBProxy still in the source', () => {
+    const builder = beginWaitAtMinute5();
+
+    builder.atMinute(6).recordLifecycle({ type: 'proxy-checked', proxy: PROXY.name, check: PROXY_IN_SOURCE });
+
+    expect(builder.request.proxyWait).toEqual({
       migration: 0,
       proxies: [PROXY.name],
-      since: atMinute(2).toISOString(),
-      until: MOVE_OUT_REQUESTED.until,
+      since: isoAtMinute(5),
+      until: isoAtMinute(120),
     });
   });
 
-  it.each<{ cause: string; event: EventBody }>([
-    { cause: 'its move-out', event: { type: 'proxies-left', migration: 0 } },
-    { cause: 'a pause', event: { type: 'paused' } },
-    { cause: 'a cancellation', event: { type: 'closed', outcome: 'canceled' } },
-    { cause: 'the expiry', event: { type: 'closed', outcome: 'expired' } },
-    { cause: 'an outage', event: { type: 'stalled', reason: 'unreachable', migration: 0 } },
+  // `since` is the next migration's earliest start. The wait was planned, so it must not make that start late.
+  it.each<{ title: string; act: (builder: RequestBuilder) => RequestBuilder }>([
     {
-      cause: 'a new start time',
-      event: { type: 'scheduled', until: atMinute(900).toISOString(), migration: 0 },
+      title: 'ends when the OBProxy has left, and a late start counts from then',
+      act: (builder) => builder.record({ type: 'proxies-left' }),
     },
-  ])('ends with $cause, and does not count as a late start', ({ event }) => {
-    expect(buildApproved(MOVE_OUT_REQUESTED, event)).toMatchObject({
-      proxyWait: undefined,
-      since: atMinute(3).toISOString(),
-    });
+    { title: 'ends with a pause, and a late start counts from then', act: (builder) => builder.pause() },
+    {
+      title: 'ends with a cancellation, and a late start counts from then',
+      act: (builder) => builder.cancel(),
+    },
+    {
+      title: 'ends when the request expires, and a late start counts from then',
+      act: (builder) => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }),
+    },
+    {
+      title: 'ends when an outage blocks the migration, and a late start counts from then',
+      act: (builder) => builder.stall({ reason: 'unreachable' }),
+    },
+    {
+      title: 'ends when the migration gets a new start time, and a late start counts from then',
+      act: (builder) => builder.record({ type: 'scheduled', until: isoAtMinute(900) }),
+    },
+  ])('$title', ({ act }) => {
+    const { request } = act(beginWaitAtMinute5().atMinute(30));
+
+    expect(request).toMatchObject({ proxyWait: undefined, since: isoAtMinute(30) });
   });
 });
