@@ -1,4 +1,12 @@
-import { expect, it } from 'vitest';
+/**
+ * How each kind of follow-up behaves. Every test lists all kinds that have one trait, the most urgent first.
+ *
+ * Of an OBProxy's kinds, `obproxy-out` means that no OCP lists it, as planned, and `obproxy-unmanaged` that it is still
+ * out although its request has stalled or ended. `obproxy-mismatch` means that it is not wholly in its clusters' OCP,
+ * and `obproxy-left-behind` that the source still has it. A user confirms `obproxy-takeover` for a request from
+ * version 4, and `obproxy-requested` if it has stayed although Moveout asked for its move-out.
+ */
+import { describe, expect, it } from 'vitest';
 import type { MigrationOutcome } from '../../../../src/domain/events/events.ts';
 import {
   FOLLOW_UP_KINDS,
@@ -20,18 +28,21 @@ function listKinds(matches: (followUp: FollowUpRef) => boolean): FollowUpKind[] 
   return FOLLOW_UP_KINDS.filter((kind) => matches({ kind }));
 }
 
-it.each<{ trait: string; matches: (followUp: FollowUpRef) => boolean; expected: FollowUpKind[] }>([
-  {
-    trait: 'are about the location',
-    matches: isAboutLocation,
-    expected: ['managed-twice', 'unmanaged', 'location-unknown'],
-  },
-  { trait: 'are routine', matches: isRoutine, expected: ['hand-off', 'credential-import', 'backup-check'] },
-  { trait: 'prevent an all-clear', matches: isUnknown, expected: ['location-unknown', 'backups-unknown'] },
-  {
-    trait: 'need a reason',
-    matches: (followUp) => needsReason(followUp, WITH_TARGET),
-    expected: [
+describe('a follow-up', () => {
+  it('is about the location if its cluster is not known to be in exactly one OCP', () => {
+    expect(listKinds(isAboutLocation)).toEqual(['managed-twice', 'unmanaged', 'location-unknown']);
+  });
+
+  it('is routine if it is ordinary work that remains although nothing is wrong', () => {
+    expect(listKinds(isRoutine)).toEqual(['hand-off', 'credential-import', 'backup-check']);
+  });
+
+  it('counts as unknown, which prevents an all-clear, if a check could not tell what the cluster lacks', () => {
+    expect(listKinds(isUnknown)).toEqual(['location-unknown', 'backups-unknown']);
+  });
+
+  it('needs a reason to be closed if that overrides what Moveout observes', () => {
+    expect(listKinds((followUp) => needsReason(followUp, WITH_TARGET))).toEqual([
       'managed-twice',
       'unmanaged',
       'location-unknown',
@@ -41,58 +52,90 @@ it.each<{ trait: string; matches: (followUp: FollowUpRef) => boolean; expected: 
       'backups-off',
       'backups-unknown',
       'obproxy-left-behind',
-    ],
-  },
-  {
-    trait: 'need a reason without a target',
-    matches: (followUp) => needsReason(followUp, WITHOUT_TARGET),
-    expected: [
+    ]);
+  });
+
+  // Compared with the list above, `unmanaged`, `obproxy-out`, `backups-off` and `backups-unknown` are missing.
+  it('needs no reason without a target if it is about a takeover or backups, which are left to the users', () => {
+    const kindsWithReason = listKinds((followUp) => needsReason(followUp, WITHOUT_TARGET));
+
+    expect(kindsWithReason).toEqual([
       'managed-twice',
       'location-unknown',
       'obproxy-unmanaged',
       'obproxy-mismatch',
       'obproxy-left-behind',
-    ],
-  },
-  {
-    trait: 'are critical',
-    matches: (followUp) => getFollowUpRule(followUp, WITH_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'unmanaged', 'obproxy-unmanaged'],
-  },
-  {
-    trait: 'are critical without a target',
-    matches: (followUp) => getFollowUpRule(followUp, WITHOUT_TARGET).urgency === 'critical',
-    expected: ['managed-twice', 'obproxy-unmanaged'],
-  },
-  {
-    trait: 'lock no cluster',
-    matches: (followUp) => !getFollowUpRule(followUp, WITH_TARGET).locksCluster,
-    expected: [
+    ]);
+  });
+
+  it('is critical if two OCPs manage a cluster, or none manages a cluster or an OBProxy that should have one', () => {
+    const critical = listKinds((followUp) => getFollowUpRule(followUp, WITH_TARGET).urgency === 'critical');
+
+    expect(critical).toEqual(['managed-twice', 'unmanaged', 'obproxy-unmanaged']);
+  });
+
+  it('is not critical for an unmanaged cluster without a target, because that is what was approved', () => {
+    const critical = listKinds(
+      (followUp) => getFollowUpRule(followUp, WITHOUT_TARGET).urgency === 'critical',
+    );
+
+    expect(critical).toEqual(['managed-twice', 'obproxy-unmanaged']);
+  });
+
+  it('keeps its cluster out of other requests, unless it is about an OBProxy', () => {
+    const kindsWithoutLock = listKinds((followUp) => !getFollowUpRule(followUp, WITH_TARGET).locksCluster);
+
+    expect(kindsWithoutLock).toEqual([
       'obproxy-unmanaged',
       'obproxy-takeover',
       'obproxy-out',
       'obproxy-mismatch',
       'obproxy-left-behind',
       'obproxy-requested',
-    ],
-  },
-  {
-    trait: 'need no checklist',
-    matches: (followUp) => !getFollowUpRule(followUp, WITH_TARGET).needsChecklist,
-    expected: ['obproxy-requested', 'credential-import', 'backup-check'],
-  },
-])('knows which follow-ups $trait', ({ matches, expected }) => {
-  expect(listKinds(matches)).toEqual(expected);
+    ]);
+  });
+
+  it('is a reason to post the checklist, except for three ordinary steps for which the card is enough', () => {
+    const kindsWithoutChecklist = listKinds(
+      (followUp) => !getFollowUpRule(followUp, WITH_TARGET).needsChecklist,
+    );
+
+    expect(kindsWithoutChecklist).toEqual(['obproxy-requested', 'credential-import', 'backup-check']);
+  });
 });
 
-it.each<{ outcome: MigrationOutcome; expected: FollowUpKind[] }>([
-  { outcome: 'migrated', expected: ['managed-twice', 'unmanaged', 'backups-off'] },
-  { outcome: 'rolled-back', expected: ['managed-twice', 'unmanaged'] },
-  { outcome: 'not-migrated', expected: ['managed-twice', 'unmanaged'] },
-  { outcome: 'moved-out', expected: ['managed-twice'] },
-  { outcome: 'handed-off', expected: ['managed-twice'] },
-])('knows which follow-ups page after the outcome $outcome', ({ outcome, expected }) => {
-  expect(
-    listKinds((followUp) => getFollowUpRule(followUp, WITH_TARGET).pagesAfter.includes(outcome)),
-  ).toEqual(expected);
+describe("a cluster's follow-up pages if it is worse than what its migration's outcome promises", () => {
+  it.each<{ title: string; outcome: MigrationOutcome; paging: FollowUpKind[] }>([
+    {
+      title: 'a migrated cluster must be in exactly one OCP, and have its backups',
+      outcome: 'migrated',
+      paging: ['managed-twice', 'unmanaged', 'backups-off'],
+    },
+    {
+      title: 'a cluster that was rolled back must be in exactly one OCP, but may lack backups',
+      outcome: 'rolled-back',
+      paging: ['managed-twice', 'unmanaged'],
+    },
+    {
+      title: 'a cluster that was not migrated must be in exactly one OCP, but may lack backups',
+      outcome: 'not-migrated',
+      paging: ['managed-twice', 'unmanaged'],
+    },
+    {
+      title: 'a cluster that only moved out may be in no OCP, but not in two',
+      outcome: 'moved-out',
+      paging: ['managed-twice'],
+    },
+    {
+      title: 'a cluster that an operator finishes manually may be in no OCP, but not in two',
+      outcome: 'handed-off',
+      paging: ['managed-twice'],
+    },
+  ])('$title', ({ outcome, paging }) => {
+    const kinds = listKinds((followUp) =>
+      getFollowUpRule(followUp, WITH_TARGET).pagesAfter.includes(outcome),
+    );
+
+    expect(kinds).toEqual(paging);
+  });
 });

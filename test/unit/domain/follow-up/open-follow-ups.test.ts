@@ -1,63 +1,302 @@
-import { expect, it } from 'vitest';
+/**
+ * What the clusters of a request still lack after their migrations.
+ *
+ * The request migrates `payments` from OCP hz to OCP sh. That cluster has a backup strategy. Leaving the source costs
+ * it that strategy and its credentials, even if it returns. A check, and each follow-up, names the OCPs that manage it
+ * (`ocps`). `.migrate()` ends with a check that finds it in sh, and reports on no strategy.
+ */
+import { describe, expect, it } from 'vitest';
+import type { StrategyState } from '../../../../src/domain/backup/strategy-state.ts';
+import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
-import { isSettled } from '../../../../src/domain/request/request.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const listOpen = (script: string) =>
-  listFollowUps(playScript(script).request).map(({ cluster, ...followUp }) => followUp);
+const LOYALTY_KEY = 'loyalty:1001';
+const CARDS_KEY = 'cards:1001';
+const BATCH_OF_THREE = {
+  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
+};
 
-testRule('lists the open follow-ups, the most urgent first', listOpen, [
-  'move-out |',
-  'closed canceled |',
-  'cluster-returned, closed canceled | location-unknown, backup-setup, credential-import',
-  'closed canceled, check none | unmanaged, backup-setup, credential-import',
-  'closed canceled, check hz+sh | managed-twice hz, sh',
-  'migrate | location-unknown, credential-import',
-  'migrate, check sh, check unknown | location-unknown, credential-import',
-  'migrate, check sh on | credential-import sh, backup-check sh',
-  'move-out, ended rolled-back, check hz backups-off | backups-off hz pay, credential-import hz',
-  'moving-out, ended rolled-back | location-unknown',
-  'moving-out, ended rolled-back, check hz |',
-  'moving-out, ended handed-off, check hz | hand-off hz',
-  'moving-out, ended handed-off, check sh backups-unknown | backups-unknown sh pay, hand-off sh, credential-import sh',
-  'batch: settle, check unknown, next, settle, check none, next, settle, check hz+sh | managed-twice hz, sh, unmanaged, location-unknown',
-  'batch: settle, check sh backups-unknown, next, settle, check sh on, next, settle, check sh backups-off | backups-off sh pay, backups-unknown sh pay, backup-check sh',
-]);
+/** What a check can find of the strategy of the tenant `pay`. */
+const PAY_IS_ON: Record<string, StrategyState> = { pay: { kind: 'on' } };
+const PAY_IS_OFF: Record<string, StrategyState> = { pay: { kind: 'unsent' } };
+const PAY_IS_UNREADABLE: Record<string, StrategyState> = { pay: { kind: 'unreadable' } };
 
-testRule('opens the OBProxy takeover at the end of an approved request from version 4', listOpen, [
-  'proxy: migrate, check sh backups-off | obproxy-takeover, backups-off sh pay, credential-import sh',
-  'proxy: settle, check none | unmanaged, obproxy-takeover',
-  'proxy: closed canceled | obproxy-takeover',
-  'proxy, two approvals: closed canceled |',
-  'proxy, batch: settle |',
-  'settle |',
-]);
+const listOpen = ({ request }: RequestBuilder) => listFollowUps(request);
 
-testRule('keeps exactly the named follow-up closed, until a check shows it gone', listOpen, [
-  'settle, check none, close unmanaged, check none |',
-  'settle, check none, close unmanaged, check sh, check none | unmanaged',
-  'settle, check sh backups-off, close backups-off pay |',
-  'settle, check sh backups-off, close backups-off crm | backups-off sh pay',
-  'settle, check sh backups-off, close backups-off pay, check sh backups-unknown | backups-unknown sh pay',
-  'settle, check sh backups-off, close backups-off pay, check sh on, check sh backups-off | backups-off sh pay',
-  'batch: settle, next, migrate, check bj | credential-import bj',
-]);
+/** Runs the current migration, and confirms its credential import, so that it has no follow-up. */
+function migrateAndImport(builder: RequestBuilder): RequestBuilder {
+  return builder.migrate().closeFollowUps({ kind: 'credential-import' });
+}
 
-testRule(
-  'settles a request that has ended and has no follow-up',
-  (script) => isSettled(playScript(script).request),
-  ['settle | true', 'batch: settle | false', 'migrate, check sh | false'],
-);
+describe('a cluster whose migration is running', () => {
+  it('has no follow-up while it is unmanaged, because Moveout is still taking care of it', () => {
+    expect(listOpen(buildRequest().approve().moveOut())).toEqual([]);
+  });
 
-it('asks for the backups of a cluster without a target as soon as it has left', () => {
-  expect(listOpen('no target: moving-out')).toEqual([]);
-  expect(listOpen('no target: move-out')).toEqual([{ kind: 'backup-setup', ocps: [] }]);
+  it('has no follow-up without a target until its move-out is confirmed', () => {
+    expect(listOpen(buildRequest({ target: undefined }).approve().start().startTask('move-out'))).toEqual([]);
+  });
+
+  it('needs its backups set up as soon as it has left without a target, because Moveout never restores them', () => {
+    expect(listOpen(buildRequest({ target: undefined }).approve().moveOut())).toEqual([
+      { kind: 'backup-setup', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
 });
 
-it('asks for the backups of a cluster that was handed off in no OCP', () => {
-  expect(listOpen('move-out, ended handed-off, check none')).toContainEqual({
-    kind: 'backup-setup',
-    ocps: [],
+describe('a cluster whose migration was canceled before its start', () => {
+  it('has no follow-up if nothing has touched it', () => {
+    expect(listOpen(buildRequest().approve().cancel())).toEqual([]);
+  });
+
+  it('needs a check, its backups and its credentials if it had left the source and returned', () => {
+    const builder = buildRequest().approve().record({ type: 'cluster-returned', cluster: PAYMENTS }).cancel();
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'location-unknown', cluster: PAYMENTS, ocps: [] },
+      { kind: 'backup-setup', cluster: PAYMENTS, ocps: [] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
+
+  it('needs an OCP, its backups and its credentials if a check finds that it has left', () => {
+    const builder = buildRequest().approve().cancel().check({ ocps: [], hasLeft: true });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'unmanaged', cluster: PAYMENTS, ocps: [] },
+      { kind: 'backup-setup', cluster: PAYMENTS, ocps: [] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
+
+  it('is managed twice, but has lost nothing, if the target has it although it never left the source', () => {
+    const builder = buildRequest().approve().cancel();
+    builder.check({ ocps: ['hz', 'sh'], hasLeft: false });
+
+    expect(listOpen(builder)).toEqual([{ kind: 'managed-twice', cluster: PAYMENTS, ocps: ['hz', 'sh'] }]);
+  });
+});
+
+describe('a migrated cluster', () => {
+  it('has an unknown location until its first check, and needs its credentials', () => {
+    const builder = buildRequest().approve().moveOut().takeOver().end('migrated');
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'location-unknown', cluster: PAYMENTS, ocps: [] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
+
+  it('has an unknown location again if the latest check cannot tell which OCPs manage it', () => {
+    const builder = buildRequest().approve().migrate().check({ ocps: undefined });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'location-unknown', cluster: PAYMENTS, ocps: [] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
+
+  it('needs its credentials, and a user to check that backups run, if it has an active schedule', () => {
+    const builder = buildRequest().approve().migrate().check({ backups: PAY_IS_ON });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: ['sh'] },
+      { kind: 'backup-check', cluster: PAYMENTS, ocps: ['sh'] },
+    ]);
+  });
+
+  it('has no follow-up once its credentials are imported, if it has no active schedule', () => {
+    expect(listOpen(migrateAndImport(buildRequest().approve()))).toEqual([]);
+  });
+});
+
+describe('a cluster that was rolled back', () => {
+  it('needs its credentials and its missing strategy in the source if it had left', () => {
+    const builder = buildRequest().approve().moveOut().end('rolled-back');
+    builder.check({ ocps: ['hz'], hasLeft: false, backups: PAY_IS_OFF });
+
+    // Moveout saw the cluster leave, even if the check cannot tell.
+    expect(listOpen(builder)).toEqual([
+      { kind: 'backups-off', cluster: PAYMENTS, scope: 'pay', ocps: ['hz'] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: ['hz'] },
+    ]);
+  });
+
+  it('needs only a check of its location if its move-out never finished', () => {
+    const builder = buildRequest().approve().start().startTask('move-out').end('rolled-back');
+
+    expect(listOpen(builder)).toEqual([{ kind: 'location-unknown', cluster: PAYMENTS, ocps: [] }]);
+  });
+
+  it('has no follow-up once a check shows that it never left the source', () => {
+    const builder = buildRequest().approve().start().startTask('move-out').end('rolled-back');
+    builder.check({ ocps: ['hz'], hasLeft: false });
+
+    expect(listOpen(builder)).toEqual([]);
+  });
+});
+
+describe('a cluster that was handed off during its move-out', () => {
+  const handOff = () => buildRequest().approve().start().startTask('move-out').end('handed-off');
+
+  it('needs only the confirmation that the operator has finished if it never left the source', () => {
+    const builder = handOff().check({ ocps: ['hz'], hasLeft: false });
+
+    expect(listOpen(builder)).toEqual([{ kind: 'hand-off', cluster: PAYMENTS, ocps: ['hz'] }]);
+  });
+
+  it('also has follow-ups for its unreadable strategy and its credentials if the target has it', () => {
+    const builder = handOff().check({ ocps: ['sh'], hasLeft: true, backups: PAY_IS_UNREADABLE });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'backups-unknown', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
+      { kind: 'hand-off', cluster: PAYMENTS, ocps: ['sh'] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: ['sh'] },
+    ]);
+  });
+
+  it('needs its backups set up if it is in no OCP where Moveout could check them', () => {
+    const builder = handOff().check({ ocps: [], hasLeft: true });
+
+    expect(listOpen(builder)).toContainEqual({ kind: 'backup-setup', cluster: PAYMENTS, ocps: [] });
+  });
+});
+
+describe('the follow-ups of a batch, which are sorted by urgency instead of by cluster,', () => {
+  it('have a cluster that is managed twice before an unmanaged one, and an unknown location last', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve();
+    migrateAndImport(builder).check({ ocps: undefined }).nextMigration();
+    migrateAndImport(builder).check({ ocps: [] }).nextMigration();
+    migrateAndImport(builder).check({ ocps: ['hz', 'sh'] });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'managed-twice', cluster: CARDS_KEY, ocps: ['hz', 'sh'] },
+      { kind: 'unmanaged', cluster: LOYALTY_KEY, ocps: [] },
+      { kind: 'location-unknown', cluster: PAYMENTS, ocps: [] },
+    ]);
+  });
+
+  it('have backups that are off before unknown ones, and the routine check of active ones last', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve();
+    migrateAndImport(builder).check({ backups: PAY_IS_UNREADABLE }).nextMigration();
+    migrateAndImport(builder).check({ backups: PAY_IS_ON }).nextMigration();
+    migrateAndImport(builder).check({ backups: PAY_IS_OFF });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'backups-off', cluster: CARDS_KEY, scope: 'pay', ocps: ['sh'] },
+      { kind: 'backups-unknown', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
+      { kind: 'backup-check', cluster: LOYALTY_KEY, ocps: ['sh'] },
+    ]);
+  });
+});
+
+// Version 4 did not record the OBProxy, which moved out before its clusters. So a user must confirm its takeover.
+describe("the takeover of a version 4 request's OBProxy", () => {
+  const FROM_VERSION_4 = { hasUnwatchedProxy: true } as const;
+  const PROXY_TAKEOVER = { kind: 'obproxy-takeover', ocps: [] };
+
+  it('is a follow-up after the last migration, and more urgent than backups and credentials', () => {
+    const builder = buildRequest(FROM_VERSION_4).approve().migrate().check({ backups: PAY_IS_OFF });
+
+    expect(listOpen(builder)).toEqual([
+      PROXY_TAKEOVER,
+      { kind: 'backups-off', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
+      { kind: 'credential-import', cluster: PAYMENTS, ocps: ['sh'] },
+    ]);
+  });
+
+  it('is less urgent than an unmanaged cluster', () => {
+    const builder = migrateAndImport(buildRequest(FROM_VERSION_4).approve()).check({ ocps: [] });
+
+    expect(listOpen(builder)).toEqual([{ kind: 'unmanaged', cluster: PAYMENTS, ocps: [] }, PROXY_TAKEOVER]);
+  });
+
+  it('is a follow-up even if the approved request was canceled before any cluster moved', () => {
+    expect(listOpen(buildRequest(FROM_VERSION_4).approve().cancel())).toEqual([PROXY_TAKEOVER]);
+  });
+
+  it('is no follow-up if the request was canceled before its last approval', () => {
+    const builder = buildRequest({ ...FROM_VERSION_4, requiredApprovals: 2 }).approve();
+
+    expect(listOpen(builder.cancel())).toEqual([]);
+  });
+
+  it('is no follow-up yet while another migration waits', () => {
+    const builder = buildRequest({ ...FROM_VERSION_4, ...TWO_MIGRATIONS }).approve();
+
+    expect(listOpen(migrateAndImport(builder))).toEqual([]);
+  });
+});
+
+describe('a follow-up that a user has closed', () => {
+  const PAY_BACKUPS_OFF = { kind: 'backups-off', cluster: PAYMENTS, scope: 'pay' } as const;
+
+  function close(builder: RequestBuilder, followUp: FollowUpRef): RequestBuilder {
+    return builder.recordLifecycle(
+      { type: 'follow-ups-closed', followUps: [followUp], reason: 'Agreed' },
+      GRACE,
+    );
+  }
+
+  const migrateWithPayOff = () => migrateAndImport(buildRequest().approve()).check({ backups: PAY_IS_OFF });
+
+  it('stays closed while later checks find the same', () => {
+    const builder = migrateAndImport(buildRequest().approve()).check({ ocps: [] });
+    close(builder, { kind: 'unmanaged', cluster: PAYMENTS });
+
+    builder.check({ ocps: [] });
+
+    expect(listOpen(builder)).toEqual([]);
+  });
+
+  it('opens again if the cluster is seen in an OCP, and then is unmanaged once more', () => {
+    const builder = migrateAndImport(buildRequest().approve()).check({ ocps: [] });
+    close(builder, { kind: 'unmanaged', cluster: PAYMENTS });
+
+    builder.check({ ocps: ['sh'] }).check({ ocps: [] });
+
+    expect(listOpen(builder)).toEqual([{ kind: 'unmanaged', cluster: PAYMENTS, ocps: [] }]);
+  });
+
+  it("is no longer listed, although the tenant's backups are still off", () => {
+    expect(listOpen(close(migrateWithPayOff(), PAY_BACKUPS_OFF))).toEqual([]);
+  });
+
+  it('does not close the same kind of follow-up for another tenant', () => {
+    const builder = close(migrateWithPayOff(), { ...PAY_BACKUPS_OFF, scope: 'crm' });
+
+    expect(listOpen(builder)).toEqual([{ ...PAY_BACKUPS_OFF, ocps: ['sh'] }]);
+  });
+
+  it('does not close another kind of follow-up for the same tenant', () => {
+    const builder = close(migrateWithPayOff(), PAY_BACKUPS_OFF);
+
+    builder.check({ backups: PAY_IS_UNREADABLE });
+
+    expect(listOpen(builder)).toEqual([
+      { kind: 'backups-unknown', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
+    ]);
+  });
+
+  it("opens again if the tenant's backups are seen on, and then off once more", () => {
+    const builder = close(migrateWithPayOff(), PAY_BACKUPS_OFF);
+
+    builder.check({ backups: PAY_IS_ON }).check({ backups: PAY_IS_OFF });
+
+    expect(listOpen(builder)).toEqual([{ ...PAY_BACKUPS_OFF, ocps: ['sh'] }]);
+  });
+
+  it('does not close the same kind of follow-up for another cluster', () => {
+    const builder = buildRequest(TWO_MIGRATIONS).approve().migrate();
+    close(builder, { kind: 'credential-import', cluster: PAYMENTS });
+
+    builder
+      .nextMigration()
+      .migrate()
+      .check({ ocps: ['bj'] });
+
+    expect(listOpen(builder)).toEqual([{ kind: 'credential-import', cluster: LOYALTY_KEY, ocps: ['bj'] }]);
   });
 });

@@ -1,10 +1,19 @@
+/**
+ * What a request's OBProxy still needs. The OBProxy `odp` has two servers and serves `payments`, which migrates from
+ * OCP hz to OCP sh. It has at most one of these follow-ups:
+ *
+ * - `obproxy-requested`: Moveout has asked a user to move it out, and has not seen that happen.
+ * - `obproxy-left-behind`: the source still has it, although its cluster has left.
+ * - `obproxy-out`: no OCP lists it, which is expected for now.
+ * - `obproxy-unmanaged`: no OCP lists it, and the request has stalled or ended. Only this one pages.
+ * - `obproxy-mismatch`: an OCP lists it, but no single OCP runs all of its servers and has all of its clusters.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ProxyCheck, ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
-import type { EventBody, RequestSpec } from '../../../../src/domain/events/events.ts';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import type { FollowUpKind } from '../../../../src/domain/events/follow-up-ref.ts';
 import { listFollowUps, listProxiedClusters } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { listClustersInSource } from '../../../../src/domain/follow-up/proxy-follow-ups.ts';
-import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import { listUnapprovedResults } from '../../../../src/domain/request/unapproved-results.ts';
 import {
   listServersIn,
@@ -15,62 +24,28 @@ import {
   PROXY_IN_SOURCE,
   PROXY_IN_TARGET,
 } from '../../../support/domain/proxies.ts';
-import {
-  foldEventBodies,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-  TWO_MIGRATIONS,
-} from '../../../support/domain/requests.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-interface Situation {
-  /** What has happened since the approval. */
-  readonly events: readonly EventBody[];
-  readonly proxy?: Partial<ProxySpec>;
-  readonly spec?: Partial<RequestSpec>;
-}
-
-interface FollowUpCase extends Situation {
-  readonly title: string;
-  readonly expected: FollowUpKind | undefined;
-}
-
+/** A cluster that is not part of the request. */
 const OUTSIDER = 'search:1006';
-const SHARED: Partial<ProxySpec> = { serves: [PAYMENTS, OUTSIDER] };
-const AHEAD_OF_OUTSIDER: ProxyCheck = {
-  ...PROXY_IN_TARGET,
-  clusters: [...PROXY_IN_TARGET.clusters, { ocp: 'hz', key: OUTSIDER }],
-};
+const SHARED_PROXY: ProxySpec = { ...PROXY, serves: [PAYMENTS, OUTSIDER] };
 
-const CANCELED: EventBody = { type: 'closed', outcome: 'canceled' };
-const HANDED_OFF: EventBody = { type: 'ended', outcome: 'handed-off', migration: 0 };
-const MOVING_OUT = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2));
-const MOVED_OUT = inFirstMigration(...MOVE_OUT_EVENTS);
-const MIGRATED = inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS, {
-  type: 'ended',
-  outcome: 'migrated',
-});
-
-function seeProxy(check: ProxyCheck): EventBody {
-  return { type: 'proxy-checked', proxy: PROXY.name, check };
+function approveWithProxy(spec: Partial<RequestSpec> = {}): RequestBuilder {
+  return buildRequest({ proxies: [PROXY], ...spec }).approve();
 }
 
-function seeClusterIn(ocp: string): EventBody {
-  return { type: 'cluster-checked', cluster: PAYMENTS, check: { ocps: [ocp], hasLeft: true, backups: {} } };
+function seeProxy(builder: RequestBuilder, check: ProxyCheck, proxy = PROXY.name): RequestBuilder {
+  return builder.recordLifecycle({ type: 'proxy-checked', proxy, check });
 }
 
-function close(kind: FollowUpKind): EventBody {
-  return { type: 'follow-ups-closed', followUps: [{ kind, proxy: PROXY.name }], reason: 'Agreed' };
+function closeFollowUp(builder: RequestBuilder, kind: FollowUpKind, proxy = PROXY.name): RequestBuilder {
+  const followUps = [{ kind, proxy }];
+  return builder.recordLifecycle({ type: 'follow-ups-closed', followUps, reason: 'Agreed' }, GRACE);
 }
 
-function buildSituation({ events, proxy, spec }: Situation): MigrationRequest {
-  return foldEventBodies([{ type: 'approved' }, ...events], { proxies: [{ ...PROXY, ...proxy }], ...spec });
-}
-
-/** Checks the OBProxy's follow-up, and that only an unmanaged one pages. */
-function expectFollowUp({ expected, ...situation }: FollowUpCase): void {
-  const request = buildSituation(situation);
+/** Checks the OBProxy's follow-up, and that it pages only if it is `obproxy-unmanaged`. */
+function expectFollowUp({ request }: RequestBuilder, expected: FollowUpKind | undefined): void {
   const followUp = listFollowUps(request).find(({ proxy }) => proxy === PROXY.name);
   const isPaging = listUnapprovedResults(request).some(({ proxy }) => proxy === PROXY.name);
 
@@ -81,178 +56,238 @@ function expectFollowUp({ expected, ...situation }: FollowUpCase): void {
 }
 
 describe('an OBProxy that the source lists', () => {
-  it.each<FollowUpCase>([
-    { title: 'needs nothing before its first check', events: [], expected: undefined },
-    {
-      title: 'needs nothing after an early cancellation',
-      events: [seeProxy(PROXY_IN_SOURCE), CANCELED],
-      expected: undefined,
-    },
-    { title: 'is left behind from the first move-out', events: MOVED_OUT, expected: 'obproxy-left-behind' },
-    {
-      title: 'is left behind after the request',
-      events: [...MIGRATED, seeProxy(PROXY_IN_SOURCE)],
-      expected: 'obproxy-left-behind',
-    },
-    {
-      title: 'is left behind by a handed-off move-out',
-      events: [...MOVING_OUT, HANDED_OFF, seeClusterIn('sh')],
-      expected: 'obproxy-left-behind',
-    },
-    {
-      title: 'needs nothing after a rollback',
-      events: [...MOVED_OUT, { type: 'ended', outcome: 'rolled-back', migration: 0 }],
-      expected: undefined,
-    },
-    {
-      title: 'needs nothing after a manual rollback',
-      events: [...MOVED_OUT, HANDED_OFF, seeClusterIn('hz')],
-      expected: undefined,
-    },
-    {
-      title: 'stays requested after a cancellation',
-      events: [MOVE_OUT_REQUESTED, CANCELED, seeProxy(PROXY_IN_SOURCE)],
-      expected: 'obproxy-requested',
-    },
-    {
-      title: 'stays requested after one wrong list',
-      events: [MOVE_OUT_REQUESTED, seeProxy(PROXY_IN_NO_OCP), seeProxy(PROXY_BACK_IN_SOURCE), CANCELED],
-      expected: 'obproxy-requested',
-    },
-    {
-      title: 'is done once a user says that it stayed',
-      events: [MOVE_OUT_REQUESTED, CANCELED, close('obproxy-requested')],
-      expected: undefined,
-    },
-    {
-      title: 'is requested again after Resume',
-      events: [
-        MOVE_OUT_REQUESTED,
-        { type: 'paused' },
-        close('obproxy-requested'),
-        { type: 'resumed' },
-        MOVE_OUT_REQUESTED,
-      ],
-      expected: 'obproxy-requested',
-    },
-    {
-      title: 'is done once it is back with its cluster',
-      events: [MOVE_OUT_REQUESTED, seeProxy(PROXY_IN_NO_OCP), CANCELED, seeProxy(PROXY_BACK_IN_SOURCE)],
-      expected: undefined,
-    },
-    {
-      title: 'is a mismatch if the target has it too',
-      events: [seeProxy({ ...PROXY_IN_SOURCE, servers: [...listServersIn('hz'), ...listServersIn('sh')] })],
-      expected: 'obproxy-mismatch',
-    },
-  ])('$title', expectFollowUp);
+  it('needs nothing before its first check, while nothing has moved', () => {
+    expectFollowUp(approveWithProxy(), undefined);
+  });
+
+  it('needs nothing if the request is canceled before Moveout has asked for its move-out', () => {
+    expectFollowUp(seeProxy(approveWithProxy(), PROXY_IN_SOURCE).cancel(), undefined);
+  });
+
+  it('is left behind as soon as its cluster has moved out', () => {
+    expectFollowUp(approveWithProxy().moveOut(), 'obproxy-left-behind');
+  });
+
+  it('is still left behind after its cluster has been migrated', () => {
+    const builder = approveWithProxy().moveOut().takeOver().end('migrated');
+
+    expectFollowUp(seeProxy(builder, PROXY_IN_SOURCE), 'obproxy-left-behind');
+  });
+
+  it('is left behind if a check finds its cluster in the target after a handed-off move-out', () => {
+    const builder = approveWithProxy().startTask('move-out').end('handed-off');
+
+    expectFollowUp(builder.check({ ocps: ['sh'] }), 'obproxy-left-behind');
+  });
+
+  it('needs nothing once a rollback has returned its cluster', () => {
+    expectFollowUp(approveWithProxy().moveOut().end('rolled-back'), undefined);
+  });
+
+  it('needs nothing once a check finds its cluster back in the source after a hand-off', () => {
+    const builder = approveWithProxy().moveOut().end('handed-off');
+
+    expectFollowUp(builder.check({ ocps: ['hz'] }), undefined);
+  });
+
+  it('stays requested after a cancellation, because a user may still move it out as asked', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED).cancel();
+
+    expectFollowUp(seeProxy(builder, PROXY_IN_SOURCE), 'obproxy-requested');
+  });
+
+  it('stays requested if it reappears while Moveout still waits, because one list may have been wrong', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED);
+    seeProxy(builder, PROXY_IN_NO_OCP);
+    seeProxy(builder, PROXY_BACK_IN_SOURCE);
+
+    expectFollowUp(builder.cancel(), 'obproxy-requested');
+  });
+
+  it('is done if it has moved out, and is back with its cluster after a cancellation', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED);
+    seeProxy(builder, PROXY_IN_NO_OCP).cancel();
+
+    expectFollowUp(seeProxy(builder, PROXY_BACK_IN_SOURCE), undefined);
+  });
+
+  it('is done once a user confirms that it has stayed, despite the request to move it out', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED).cancel();
+
+    expectFollowUp(closeFollowUp(builder, 'obproxy-requested'), undefined);
+  });
+
+  it('is requested again if Moveout asks anew after Resume, although a user had closed that follow-up', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED).pause();
+    closeFollowUp(builder, 'obproxy-requested');
+
+    expectFollowUp(builder.resume().record(MOVE_OUT_REQUESTED), 'obproxy-requested');
+  });
+
+  it('is a mismatch if the target lists its servers too', () => {
+    const servers = [...listServersIn('hz'), ...listServersIn('sh')];
+
+    expectFollowUp(seeProxy(approveWithProxy(), { ...PROXY_IN_SOURCE, servers }), 'obproxy-mismatch');
+  });
 });
 
 describe('an OBProxy that no OCP lists', () => {
-  const out = seeProxy(PROXY_IN_NO_OCP);
+  const moveProxyOut = (spec?: Partial<RequestSpec>) => seeProxy(approveWithProxy(spec), PROXY_IN_NO_OCP);
 
-  it.each<FollowUpCase>([
-    { title: 'does not page during a migration', events: [out, ...MOVED_OUT], expected: 'obproxy-out' },
-    {
-      title: 'does not page between two migrations',
-      spec: TWO_MIGRATIONS,
-      events: [out, ...MIGRATED],
-      expected: 'obproxy-out',
-    },
-    { title: 'does not page during a pause', events: [out, { type: 'paused' }], expected: 'obproxy-out' },
-    {
-      title: 'does not page without a target',
-      spec: { target: undefined },
-      events: [out, CANCELED],
-      expected: 'obproxy-out',
-    },
-    {
-      title: 'pages during a stall',
-      spec: TWO_MIGRATIONS,
-      events: [out, ...MOVED_OUT, { type: 'stalled', reason: 'rejected', migration: 0 }],
-      expected: 'obproxy-unmanaged',
-    },
-    {
-      title: 'pages if every migration is blocked',
-      events: [out, { type: 'stalled', reason: 'blocked', migration: 0 }],
-      expected: 'obproxy-unmanaged',
-    },
-    { title: 'pages after the last migration', events: [out, ...MIGRATED], expected: 'obproxy-unmanaged' },
-    {
-      title: 'pages although a user said that it stayed',
-      events: [MOVE_OUT_REQUESTED, CANCELED, close('obproxy-requested'), out],
-      expected: 'obproxy-unmanaged',
-    },
-    {
-      title: 'can be closed by a user',
-      events: [out, CANCELED, close('obproxy-unmanaged')],
-      expected: undefined,
-    },
-  ])('$title', expectFollowUp);
+  it('does not page while its cluster is on its way', () => {
+    expectFollowUp(moveProxyOut().moveOut(), 'obproxy-out');
+  });
+
+  it('does not page between two migrations', () => {
+    expectFollowUp(moveProxyOut(TWO_MIGRATIONS).migrate(), 'obproxy-out');
+  });
+
+  it('does not page during a pause, while a migration is ready to start', () => {
+    expectFollowUp(moveProxyOut().pause(), 'obproxy-out');
+  });
+
+  it('does not page after a request without a target, because an OCP that Moveout cannot see may have it', () => {
+    expectFollowUp(moveProxyOut({ target: undefined }).cancel(), 'obproxy-out');
+  });
+
+  it('pages while a migration is stalled, even if another one waits', () => {
+    expectFollowUp(moveProxyOut(TWO_MIGRATIONS).moveOut().stall({ reason: 'rejected' }), 'obproxy-unmanaged');
+  });
+
+  it('pages if every migration is blocked', () => {
+    expectFollowUp(moveProxyOut().stall({ reason: 'blocked' }), 'obproxy-unmanaged');
+  });
+
+  it('pages after the last migration', () => {
+    expectFollowUp(moveProxyOut().migrate(), 'obproxy-unmanaged');
+  });
+
+  it('pages after a cancellation, even if a user had confirmed that it stayed in the source', () => {
+    const builder = approveWithProxy().record(MOVE_OUT_REQUESTED).cancel();
+    closeFollowUp(builder, 'obproxy-requested');
+
+    expectFollowUp(seeProxy(builder, PROXY_IN_NO_OCP), 'obproxy-unmanaged');
+  });
+
+  it('stops paging once a user closes its follow-up', () => {
+    expectFollowUp(closeFollowUp(moveProxyOut().cancel(), 'obproxy-unmanaged'), undefined);
+  });
 });
 
 describe('an OBProxy that another OCP lists', () => {
-  it.each<FollowUpCase>([
-    {
-      title: 'is done once all of its servers run there',
-      events: [...MIGRATED, seeProxy(PROXY_IN_TARGET)],
-      expected: undefined,
-    },
-    {
-      title: 'stays open while a server is missing',
-      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('sh').slice(1) })],
-      expected: 'obproxy-mismatch',
-    },
-    {
-      title: 'stays open until its servers run',
-      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('sh', 'UNAVAILABLE') })],
-      expected: 'obproxy-mismatch',
-    },
-    {
-      title: 'stays open in an OCP without its cluster',
-      events: [seeProxy({ ...PROXY_IN_TARGET, servers: listServersIn('bj') })],
-      expected: 'obproxy-mismatch',
-    },
-    {
-      title: 'stays open while its cluster is in no OCP',
-      events: [seeProxy({ ...PROXY_IN_TARGET, clusters: [] })],
-      expected: 'obproxy-mismatch',
-    },
-    {
-      title: 'waits for a cluster outside the request',
-      proxy: SHARED,
-      events: [seeProxy(AHEAD_OF_OUTSIDER)],
-      expected: 'obproxy-mismatch',
-    },
-    {
-      title: 'does not wait for a metadata cluster',
-      proxy: { ...SHARED, metadataClusters: [OUTSIDER] },
-      events: [seeProxy(AHEAD_OF_OUTSIDER)],
-      expected: undefined,
-    },
-    {
-      title: 'does not wait for a deleted cluster',
-      proxy: SHARED,
-      events: [seeProxy(PROXY_IN_TARGET)],
-      expected: undefined,
-    },
-  ])('$title', expectFollowUp);
-});
+  const AHEAD_OF_OUTSIDER: ProxyCheck = {
+    ...PROXY_IN_TARGET,
+    clusters: [
+      { ocp: 'sh', key: PAYMENTS },
+      { ocp: 'hz', key: OUTSIDER },
+    ],
+  };
 
-it('does not name a cluster as still in the source if it has left since the last check', () => {
-  const clusters = [PAYMENTS, OUTSIDER].map((key) => ({ ocp: 'hz', key }));
-  const request = buildSituation({
-    proxy: SHARED,
-    events: [seeProxy({ ...PROXY_IN_SOURCE, clusters }), ...MOVED_OUT],
+  it('is done once the OCP that has its cluster runs all of its servers', () => {
+    expectFollowUp(seeProxy(approveWithProxy().migrate(), PROXY_IN_TARGET), undefined);
   });
 
-  expect(listClustersInSource(request, { ...PROXY, ...SHARED })).toEqual([OUTSIDER]);
+  it('is a mismatch while one of its two servers is missing', () => {
+    const servers = listServersIn('sh').slice(1);
+
+    expectFollowUp(seeProxy(approveWithProxy(), { ...PROXY_IN_TARGET, servers }), 'obproxy-mismatch');
+  });
+
+  it('is a mismatch while its servers are listed but do not run', () => {
+    const servers = listServersIn('sh', 'UNAVAILABLE');
+
+    expectFollowUp(seeProxy(approveWithProxy(), { ...PROXY_IN_TARGET, servers }), 'obproxy-mismatch');
+  });
+
+  it('is a mismatch if its servers run in a third OCP, while the target has its cluster', () => {
+    const servers = listServersIn('bj');
+
+    expectFollowUp(seeProxy(approveWithProxy(), { ...PROXY_IN_TARGET, servers }), 'obproxy-mismatch');
+  });
+
+  it('is a mismatch while its requested cluster is in no OCP', () => {
+    expectFollowUp(seeProxy(approveWithProxy(), { ...PROXY_IN_TARGET, clusters: [] }), 'obproxy-mismatch');
+  });
+
+  it('is a mismatch while the source still has a cluster that it serves, even one outside the request', () => {
+    const builder = approveWithProxy({ proxies: [SHARED_PROXY] });
+
+    expectFollowUp(seeProxy(builder, AHEAD_OF_OUTSIDER), 'obproxy-mismatch');
+  });
+
+  it('is done although the source still has a metadata cluster that it serves, because that never moves', () => {
+    const builder = approveWithProxy({ proxies: [{ ...SHARED_PROXY, metadataClusters: [OUTSIDER] }] });
+
+    expectFollowUp(seeProxy(builder, AHEAD_OF_OUTSIDER), undefined);
+  });
+
+  it('is done although no OCP lists its cluster outside the request, which may have been deleted', () => {
+    const builder = approveWithProxy({ proxies: [SHARED_PROXY] });
+
+    expectFollowUp(
+      seeProxy(builder, { ...PROXY_IN_TARGET, clusters: [{ ocp: 'sh', key: PAYMENTS }] }),
+      undefined,
+    );
+  });
 });
 
-it('links all clusters of an OBProxy only while its follow-up is open', () => {
-  const open = buildSituation({ proxy: SHARED, events: [seeProxy(PROXY_IN_NO_OCP)] });
-  const done = buildSituation({ proxy: SHARED, events: [seeProxy(PROXY_IN_TARGET)] });
+describe('two OBProxies, one for each cluster of a request,', () => {
+  const LOYALTY_PROXY: ProxySpec = {
+    ...PROXY,
+    name: 'odp-loyalty',
+    servers: [{ ip: '10.0.8.1', sqlPort: 2883 }],
+    serves: ['loyalty:1001'],
+    requestedClusters: ['loyalty:1001'],
+  };
+  const approveWithBoth = () => approveWithProxy({ ...TWO_MIGRATIONS, proxies: [PROXY, LOYALTY_PROXY] });
 
-  expect(listProxiedClusters(open)).toEqual([PAYMENTS, OUTSIDER]);
-  expect(listProxiedClusters(done)).toEqual([]);
+  it('are left behind only where their own cluster has left', () => {
+    const { request } = approveWithBoth().nextMigration().moveOut();
+
+    expect(listFollowUps(request)).toEqual([{ kind: 'obproxy-left-behind', proxy: 'odp-loyalty', ocps: [] }]);
+  });
+
+  it('each get the follow-up of their own check', () => {
+    const builder = approveWithBoth().record({ ...MOVE_OUT_REQUESTED, proxies: ['odp', 'odp-loyalty'] });
+
+    seeProxy(builder, PROXY_IN_NO_OCP, 'odp-loyalty');
+
+    expect(listFollowUps(builder.request)).toEqual([
+      { kind: 'obproxy-out', proxy: 'odp-loyalty', ocps: [] },
+      { kind: 'obproxy-requested', proxy: 'odp', ocps: [] },
+    ]);
+  });
+
+  it("keep one's follow-up open when a user closes the same kind for the other", () => {
+    const builder = approveWithBoth().record({ ...MOVE_OUT_REQUESTED, proxies: ['odp', 'odp-loyalty'] });
+
+    closeFollowUp(builder, 'obproxy-requested', 'odp');
+
+    expect(listFollowUps(builder.request)).toEqual([
+      { kind: 'obproxy-requested', proxy: 'odp-loyalty', ocps: [] },
+    ]);
+  });
+});
+
+describe('the clusters of an OBProxy', () => {
+  it('are no longer named as in the source once they have moved out, even if its last check is older', () => {
+    const clusters = [PAYMENTS, OUTSIDER].map((key) => ({ ocp: 'hz', key }));
+    const builder = seeProxy(approveWithProxy({ proxies: [SHARED_PROXY] }), { ...PROXY_IN_SOURCE, clusters });
+
+    builder.moveOut();
+
+    expect(listClustersInSource(builder.request, SHARED_PROXY)).toEqual([OUTSIDER]);
+  });
+
+  it('all count as using an OBProxy while it is out, because the source no longer shows those links', () => {
+    const { request } = seeProxy(approveWithProxy({ proxies: [SHARED_PROXY] }), PROXY_IN_NO_OCP);
+
+    expect(listProxiedClusters(request)).toEqual([PAYMENTS, OUTSIDER]);
+  });
+
+  it('are no longer remembered as using an OBProxy once its takeover has closed its follow-up', () => {
+    const { request } = seeProxy(approveWithProxy({ proxies: [SHARED_PROXY] }), PROXY_IN_TARGET);
+
+    expect(listProxiedClusters(request)).toEqual([]);
+  });
 });
