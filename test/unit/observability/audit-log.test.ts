@@ -1,137 +1,125 @@
-import { expect, it, vi } from 'vitest';
-import type { ActionKind, EventBody } from '../../../src/domain/events/events.ts';
-import { foldRequest } from '../../../src/domain/request/request.ts';
+/** The `decision` lines that the log gets for a request's new events. Ada is the requester, and Grace decides. */
+import { describe, expect, it, vi } from 'vitest';
 import { writeAuditLog } from '../../../src/observability/audit-log.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import type { LogFields } from '../../../src/ports/runtime.ts';
+import { buildRequest, type RequestBuilder } from '../../support/domain/request-builder.ts';
 import {
   ADA,
   buildClusterSpec,
-  buildEvent,
-  buildEventLog,
   GRACE,
   PAYMENTS,
+  REQUEST_ID,
   TWO_MIGRATIONS,
 } from '../../support/domain/requests.ts';
 
-it('logs each decision among several new events once', () => {
-  const events = buildEventLog([{ type: 'approved' }, { type: 'paused' }], TWO_MIGRATIONS);
-  const at = '2026-11-02T11:00:00.000Z';
-  events.push(
-    buildEvent({ type: 'paused' }, 'moveout', at),
-    buildEvent(
-      { type: 'recovery-chosen', migration: 1, action: 'retry', locations: {}, clusters: ['loyalty:1001'] },
-      ADA,
-      at,
-    ),
-  );
-  const lines: unknown[] = [];
-  writeAuditLog(
-    createLogger('info', (line) => lines.push(JSON.parse(line))),
-    foldRequest('MO-AAAAAA', events),
-    events,
-  );
-  expect(lines).toMatchObject([
-    { user: ADA, action: 'request', clusters: 'payments:1001, loyalty:1001', source: 'hz', target: 'sh' },
-    { user: 'moveout', action: 'pause' },
-    { user: GRACE, action: 'approve' },
-    { user: GRACE, action: 'pause' },
-    { action: 'retry', clusters: 'loyalty:1001' },
-  ]);
+describe('several events that are stored together', () => {
+  it("get one line each: first the request and Moveout's own pause, and then the users' decisions", () => {
+    const builder = buildRequest(TWO_MIGRATIONS).approve().pause();
+    builder.recordLifecycle({ type: 'paused' }, 'moveout');
+    builder.nextMigration().chooseRecovery('retry');
+    const lines: unknown[] = [];
+    const log = createLogger('info', (line) => lines.push(JSON.parse(line)));
+
+    writeAuditLog(log, builder.request, builder.events);
+
+    expect(lines).toMatchObject([
+      { user: ADA, action: 'request', clusters: 'payments:1001, loyalty:1001', source: 'hz', target: 'sh' },
+      { user: 'moveout', action: 'pause' },
+      { user: GRACE, action: 'approve' },
+      { user: GRACE, action: 'pause' },
+      { user: GRACE, action: 'retry', clusters: 'loyalty:1001' },
+    ]);
+  });
 });
 
-interface DecisionCase {
-  readonly title: string;
-  /** What happens between the start of `payments` and the decision. */
-  readonly before: readonly EventBody[];
-  readonly decision: EventBody & { readonly action: ActionKind };
-  readonly expected: LogFields;
-}
+describe('the line for a decision about the second of three migrations', () => {
+  /** Starts `payments`. Before it, `cards` has ended, and after it, `loyalty` waits. */
+  function startPayments(): RequestBuilder {
+    const migrations = ['cards', 'payments', 'loyalty'].map((name) => [buildClusterSpec({ name })]);
+    return buildRequest({ migrations }).approve().end('not-migrated').nextMigration().start();
+  }
 
-const STALL = { type: 'stalled', migration: 1 } as const;
-const RECOVERY = { type: 'recovery-chosen' as const, migration: 1, locations: {}, clusters: [PAYMENTS] };
-const MISSING_BACKUP = { kind: 'backups-off', cluster: PAYMENTS, scope: 'app' } as const;
-const BACKUP_STALL: EventBody = {
-  ...STALL,
-  reason: 'backups-failed',
-  missingBackups: [{ cluster: PAYMENTS, scope: 'app', state: { kind: 'unlisted' } }],
-};
+  function stallOnBackupsOfApp(): RequestBuilder {
+    return startPayments().stall({
+      reason: 'backups-failed',
+      missingBackups: [{ cluster: PAYMENTS, scope: 'app', state: { kind: 'unlisted' } }],
+    });
+  }
 
-it.each<DecisionCase>([
-  {
-    title: 'the remaining clusters whose missing backups are accepted in advance',
-    before: [BACKUP_STALL],
-    decision: { ...RECOVERY, action: 'skip-backups', coversRest: true },
-    expected: {
+  /** Logs only the last event, and checks that its one line has no other fields than these, the request and Grace. */
+  function expectLine({ request, events }: RequestBuilder, fields: LogFields): void {
+    const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+
+    writeAuditLog(log, request, events.slice(-1));
+
+    expect(log.info.mock.calls).toEqual([['decision', { request: REQUEST_ID, user: GRACE, ...fields }]]);
+  }
+
+  it('also names the waiting cluster if missing backups are accepted for the rest of the request', () => {
+    const builder = stallOnBackupsOfApp().chooseRecovery('skip-backups', { coversRest: true });
+
+    expectLine(builder, {
+      action: 'skip-backups',
       clusters: 'payments:1001, loyalty:1001',
       missingBackups: 'payments:1001 app',
       coversRest: true,
-    },
-  },
-  {
-    title: "neither other clusters nor an earlier waiver for a decision about one cluster's backups",
-    before: [BACKUP_STALL],
-    decision: { ...RECOVERY, action: 'skip-backups', waivedOcps: ['hz'] },
-    expected: { clusters: PAYMENTS, missingBackups: 'payments:1001 app' },
-  },
-  {
-    title: 'the OCPs that an operator continues without',
-    before: [{ ...STALL, reason: 'unreachable' }],
-    decision: { ...RECOVERY, action: 'roll-back', waivedOcps: ['sh', 'bj'] },
-    expected: { clusters: PAYMENTS, waivedOcps: 'sh, bj' },
-  },
-  {
-    title: 'the hosts that may remain in the source',
-    before: [{ ...STALL, reason: 'hosts-not-deleted', hosts: ['payments-a1'] }],
-    decision: { ...RECOVERY, action: 'take-over-anyway' },
-    expected: { clusters: PAYMENTS, remainingHosts: 'payments-a1' },
-  },
-  {
-    title: 'the skipped subtasks',
-    before: [
-      {
-        ...STALL,
-        reason: 'task-failed',
-        task: {
-          prohibitRollback: false,
-          subtasks: [
-            { id: 7, name: 'Uninstall agent', host: 'payments-a1' },
-            { id: 8, name: 'Clean up' },
-          ],
-        },
-      },
-    ],
-    decision: { ...RECOVERY, action: 'skip', skip: [7, 8] },
-    expected: { clusters: PAYMENTS, skipped: 'Uninstall agent (payments-a1), Clean up' },
-  },
-  {
-    title: 'closed follow-ups without their reason',
-    before: [],
-    decision: {
-      type: 'follow-ups-closed',
+    });
+  });
+
+  it('names only the stalled cluster if only its missing backups are accepted', () => {
+    const builder = stallOnBackupsOfApp().chooseRecovery('skip-backups');
+
+    expectLine(builder, { action: 'skip-backups', clusters: PAYMENTS, missingBackups: 'payments:1001 app' });
+  });
+
+  it("leaves out the waived OCP that a decision about backups carries along, which may be another operator's", () => {
+    const builder = stallOnBackupsOfApp().chooseRecovery('skip-backups', { waivedOcps: ['hz'] });
+
+    expectLine(builder, { action: 'skip-backups', clusters: PAYMENTS, missingBackups: 'payments:1001 app' });
+  });
+
+  it('names the OCPs that an operator continues without', () => {
+    const builder = startPayments().stall({ reason: 'unreachable' });
+    builder.chooseRecovery('roll-back', { waivedOcps: ['sh', 'bj'] });
+
+    expectLine(builder, { action: 'roll-back', clusters: PAYMENTS, waivedOcps: 'sh, bj' });
+  });
+
+  it('names the hosts that Take Over Anyway may leave in the source', () => {
+    const builder = startPayments().stall({ reason: 'hosts-not-deleted', hosts: ['payments-a1'] });
+    builder.chooseRecovery('take-over-anyway');
+
+    expectLine(builder, { action: 'take-over-anyway', clusters: PAYMENTS, remainingHosts: 'payments-a1' });
+  });
+
+  it('names the skipped subtasks, each with its host if it has one', () => {
+    const subtasks = [
+      { id: 7, name: 'Uninstall agent', host: 'payments-a1' },
+      { id: 8, name: 'Clean up' },
+    ];
+    const builder = startPayments().stall({
+      reason: 'task-failed',
+      task: { prohibitRollback: false, subtasks },
+    });
+    builder.chooseRecovery('skip', { skip: [7, 8] });
+
+    expectLine(builder, {
+      action: 'skip',
+      clusters: PAYMENTS,
+      skipped: 'Uninstall agent (payments-a1), Clean up',
+    });
+  });
+
+  it('names the closed follow-ups, but not the typed reason, in which a secret may have been pasted', () => {
+    const followUp = { kind: 'backups-off', cluster: PAYMENTS, scope: 'app' } as const;
+    const builder = startPayments();
+    builder.recordLifecycle({ type: 'follow-ups-closed', followUps: [followUp], reason: 'Retired' }, GRACE);
+
+    expectLine(builder, {
       action: 'close-follow-ups',
-      followUps: [MISSING_BACKUP],
-      reason: 'Retired',
-    },
-    expected: { clusters: PAYMENTS, followUps: 'backups-off payments:1001 app' },
-  },
-])('logs $title', ({ before, decision, expected }) => {
-  const migrations = ['cards', 'payments', 'loyalty'].map((name) => [buildClusterSpec({ name })]);
-  const events = buildEventLog(
-    [
-      { type: 'approved' },
-      { type: 'ended', migration: 0, outcome: 'not-migrated' },
-      { type: 'started', migration: 1, clusters: [PAYMENTS] },
-      ...before,
-    ],
-    { migrations },
-  );
-  const event = buildEvent(decision, ADA, '2026-11-02T11:00:00.000Z');
-  const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-
-  writeAuditLog(log, foldRequest('MO-AAAAAA', [...events, event]), [event]);
-
-  expect(log.info.mock.calls).toEqual([
-    ['decision', { request: 'MO-AAAAAA', user: ADA, action: decision.action, ...expected }],
-  ]);
+      clusters: PAYMENTS,
+      followUps: 'backups-off payments:1001 app',
+    });
+  });
 });

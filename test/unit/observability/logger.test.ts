@@ -1,10 +1,11 @@
+/** The JSON log, and how it masks secrets: those that it was given, and those that it recognizes by itself. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { createMasker } from '../../../src/lib/redaction.ts';
 import { withRequestId } from '../../../src/lib/request-context.ts';
-import { createLogger, LOG_LEVELS } from '../../../src/observability/logger.ts';
+import { createLogger, type LogLevel } from '../../../src/observability/logger.ts';
 
-/** Logs one line and parses it. */
+/** Logs at the level `info`, checks that the output is one line of JSON, and returns it parsed. */
 function logLine(message: string, fields = {}, secrets: readonly string[] = []) {
   let output = '';
   createLogger('info', (line) => (output += line), secrets).info(message, fields);
@@ -13,34 +14,51 @@ function logLine(message: string, fields = {}, secrets: readonly string[] = []) 
 }
 
 describe('a log line', () => {
-  it('is one JSON object, whose time, level, numbers and IDs stay intact if a secret equals them', () => {
-    const ids = ['request', 'user', 'action', 'clusters', 'ocp', 'source', 'target', 'operation', 'version'];
-    const fields = { ms: 1234, note: 'two\nlines', ...Object.fromEntries(ids.map((name) => [name, '1234'])) };
-    // Short secrets would match harmless words.
-    expect(logLine('ready', fields, ['1234', 'info', '', 'rea'])).toEqual({
-      ...fields,
+  it('is one JSON object with its level, time, message and fields, even if a field has a line break', () => {
+    expect(logLine('ready', { ms: 1234, note: 'two\nlines' })).toEqual({
       level: 'info',
       at: expect.stringMatching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/),
       message: 'ready',
+      ms: 1234,
+      note: 'two\nlines',
     });
   });
 
-  it.each(LOG_LEVELS)('is written only at or above the configured level (%s)', (level) => {
-    const lines: string[] = [];
-    const log = createLogger(level, (line) => lines.push(JSON.parse(line).level));
-    for (const lineLevel of LOG_LEVELS) log[lineLevel]('something');
-    expect(lines).toEqual(LOG_LEVELS.slice(LOG_LEVELS.indexOf(level)));
+  it.each<{ level: LogLevel; written: LogLevel[] }>([
+    { level: 'debug', written: ['debug', 'info', 'warn', 'error'] },
+    { level: 'info', written: ['info', 'warn', 'error'] },
+    { level: 'warn', written: ['warn', 'error'] },
+    { level: 'error', written: ['error'] },
+  ])('is written only if it is at least as severe as the configured level $level', ({ level, written }) => {
+    const writtenLevels: string[] = [];
+    const log = createLogger(level, (line) => writtenLevels.push(JSON.parse(line).level));
+
+    log.debug('something');
+    log.info('something');
+    log.warn('something');
+    log.error('something');
+
+    expect(writtenLevels).toEqual(written);
   });
 
-  it('carries the ID of its own request across asynchronous calls', async () => {
-    const logLater = (request?: string) => sleep(1).then(() => logLine('done', { request }).request);
-    const ids = [
+  it('carries the ID of its own request, or none, while the work of several requests is interleaved', async () => {
+    const logLater = () => sleep(1).then(() => logLine('done'));
+
+    const [inA, inB, outside] = await Promise.all([
       withRequestId('A', logLater),
       withRequestId('B', logLater),
       logLater(),
-      withRequestId('A', () => logLater('C')),
-    ];
-    expect(await Promise.all(ids)).toEqual(['A', 'B', undefined, 'C']);
+    ]);
+
+    expect(inA.request).toBe('A');
+    expect(inB.request).toBe('B');
+    expect(outside.request).toBeUndefined();
+  });
+
+  it('carries the request ID from its own fields rather than that of the surrounding work', async () => {
+    const line = await withRequestId('A', async () => logLine('done', { request: 'C' }));
+
+    expect(line.request).toBe('C');
   });
 });
 
@@ -48,13 +66,38 @@ describe('a secret', () => {
   it('is masked in the message, the stack, and the names and values of fields', () => {
     const secret = 'S3"cret/Wörd+=';
     const fields = { stack: secret, [secret]: encodeURIComponent(secret) };
-    expect(logLine(secret, fields, ['S3"cret', secret])).toMatchObject({
-      message: '***',
-      stack: '***',
-      '***': '***',
-    });
+
+    expect(logLine(secret, fields, [secret])).toMatchObject({ message: '***', stack: '***', '***': '***' });
   });
 
+  it('is masked as a whole, even if another secret equals its beginning', () => {
+    expect(logLine('S3cret/Word', {}, ['S3cret', 'S3cret/Word']).message).toBe('***');
+  });
+
+  it('is not masked in the level, in numbers or in IDs that equal it, because that would reveal it', () => {
+    const idNames = [
+      'request',
+      'user',
+      'action',
+      'clusters',
+      'ocp',
+      'source',
+      'target',
+      'operation',
+      'version',
+    ];
+    const ids = Object.fromEntries(idNames.map((name) => [name, '1234']));
+
+    const line = logLine('ready', { ms: 1234, ...ids }, ['1234', 'info']);
+
+    expect(line).toMatchObject({ level: 'info', ms: 1234, ...ids });
+  });
+
+  it('is not masked if it has fewer than four characters, because it would match harmless words', () => {
+    expect(logLine('ready', {}, ['', 'rea']).message).toBe('ready');
+  });
+
+  // Each row writes the secret a&b<c"d é/+ in another way.
   it.each([
     ['plain text', 'a&b<c"d é/+'],
     ['JSON', String.raw`a&b<c\"d é/+`],
@@ -71,7 +114,7 @@ describe('a secret', () => {
   });
 
   it.each([`it''s "it"`, `it's ""it""`, String.raw`it\'s \"it\"`])(
-    'is masked in SQL quoting: %s',
+    'is masked even if SQL has escaped its quotes, as in %s',
     (escaped) => {
       expect(createMasker([`it's "it"`])(`near '${escaped}' at line 1`)).toBe("near '***' at line 1");
     },
@@ -82,7 +125,7 @@ describe('a secret', () => {
     `'it'"'"'s mine'`,
     String.raw`'it'\\''s mine'`,
     String.raw`'it'\''\'\'''\''s mine'`,
-  ])('is masked in shell quoting: %s', (quoted) => {
+  ])('is masked even if one or more shells have escaped its quote, as in %s', (quoted) => {
     expect(createMasker([`it's mine`])(`obclient -p${quoted} failed`)).toBe("obclient -p'***' failed");
   });
 
@@ -93,25 +136,33 @@ describe('a secret', () => {
     'Basic aGlkZGVu',
     'Bearer hidden.hid_den',
     'OCP-ACCESS-KEY-HMACSHA1 AKID:hidden=',
-  ])('is masked by its format: %s', (secret) => {
-    const { message } = logLine(`${secret}, (${secret})`);
-    expect(message).not.toMatch(/hid|aGlk/i);
-    expect(message).toMatch(/\*\*\*, .*\*\*\*\)/);
-  });
+  ])(
+    'is masked wherever it occurs, without being known, if it looks like the token or credential %s',
+    (secret) => {
+      const { message } = logLine(`${secret}, (${secret})`);
+
+      // Only the prefix may remain. `aGlkZGVu` is "hidden" in Base64.
+      expect(message).not.toMatch(/hid|aGlk/i);
+      expect(message).toMatch(/\*\*\*, .*\*\*\*\)/);
+    },
+  );
 
   it.each([
     'from the page "Basic Information" of the app',
     "from your app's Basic Information page at api.slack.com/apps",
     'under Basic Information, and start',
     'Basic Information.',
-  ])('is not detected in the name of Slack\'s "Basic Information" page: %s', (text) => {
+  ])('is not suspected in the name of a Slack page that only looks like Basic authentication: %s', (text) => {
     expect(logLine(text).message).toBe(text);
   });
 
   it.each(['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'])(
-    'is masked by its field name: %s',
+    'is masked without being known if its field is named %s',
     (name) => {
-      expect(logLine('odd', { [name]: 'hidden' }, [name])[name]).toBe('***');
+      // Another secret equals the field's name. Masking that name would keep the field from being recognized.
+      const line = logLine('odd', { [name]: 'hidden' }, [name]);
+
+      expect(line[name]).toBe('***');
     },
   );
 });
