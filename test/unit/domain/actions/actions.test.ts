@@ -24,8 +24,8 @@ describe('a request', () => {
   function expectActions({ request }: RequestBuilder, expected: ActionKind[]): void {
     const acceptedKinds = ACTION_KINDS.filter((kind) => {
       const versionToken = createVersionToken(request, kind);
-      const input = { kind, versionToken, reason: 'Agreed', followUps: listFollowUps(request) };
-      return 'events' in decideAction(request, input, { id: 'U0LINUS', isAdmin: false }, new Map());
+      const submission = { kind, versionToken, reason: 'Agreed', followUps: listFollowUps(request) };
+      return 'events' in decideAction(request, submission, { id: 'U0LINUS', isAdmin: false }, new Map());
     });
 
     expect(getAvailableActions(request)).toEqual(expected);

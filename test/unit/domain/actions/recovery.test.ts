@@ -35,12 +35,12 @@ describe('a migration that has stalled in an outage', () => {
   });
 
   it('offers nothing once all clusters are back in the source, because it then ends as rolled back', () => {
-    const actions = listActionsInOutage(moveOnlyStandbyOut(), {
+    const offered = listActionsInOutage(moveOnlyStandbyOut(), {
       [PAYMENTS]: 'source',
       [REPLICA_KEY]: 'source',
     });
 
-    expect(actions).toEqual([]);
+    expect(offered).toEqual([]);
   });
 
   it('offers nothing while both OCPs manage the cluster', () => {
