@@ -1,3 +1,9 @@
+/**
+ * What has become of a cluster's backup strategies in the OCP that has taken it over.
+ *
+ * `TENANT_STRATEGY` belongs to the tenant `pay`, and `OTHER_STRATEGY` to `crm`. OCP may set a strategy up in a task. If that
+ * fails, it may have left the strategy in OCP's list (`FAILED_AND_LISTED`) or not (`FAILED_AND_MISSING`).
+ */
 import { describe, expect, it } from 'vitest';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type { BackupReport } from '../../../../src/domain/backup/backup-strategy.ts';
@@ -16,165 +22,191 @@ import {
   ON,
   OTHER_STRATEGY,
   REJECTED,
-  TASK_ID,
+  SETUP_TASK_ID,
   TASK_RUNNING,
   TENANT_STRATEGY,
 } from '../../../support/domain/backups.ts';
 
-interface StateCase {
-  title: string;
+interface Circumstances {
+  /** The strategy that the source had. Defaults to the active one of the tenant `pay`. */
   previous?: PreviousStrategy;
-  last?: StrategyState;
+  /** The state that was last stored. By default, there is none. */
+  last?: StrategyState | undefined;
+  /** What the new OCP reports. By default, it lists no strategy and hides none. */
   report?: Partial<BackupReport>;
-  task?: 'running' | 'failed';
-  expected: StrategyState;
+  /** The state of the setup task; `undefined` if there is none, or if it has ended. */
+  task?: 'running' | 'failed' | undefined;
 }
 
 const PAUSED_STRATEGY = { ...TENANT_STRATEGY, isPaused: true } as const;
-const LISTED = { strategies: [TENANT_STRATEGY] };
-const HIDDEN = { unreadable: ['pay'] };
+const LISTS_PAY = { strategies: [TENANT_STRATEGY] };
+const HIDES_PAY = { unreadable: ['pay'] };
 const MANUAL: StrategyState = { kind: 'manual', obstacle: 'storage-key-missing' };
 
-function buildFacts(report?: StateCase['report'], task?: StateCase['task']): BackupFacts {
+function buildBackupFacts({ report, task }: Circumstances = {}): BackupFacts {
   return {
     report: { strategies: [], unreadable: [], ...report },
-    unfinishedTasks: new Map(task === undefined ? [] : [[TASK_ID, task]]),
+    unfinishedTasks: new Map(task === undefined ? [] : [[SETUP_TASK_ID, task]]),
   };
 }
 
-describe('a strategy', () => {
-  const cases: StateCase[] = [
-    { title: 'is unsent at first', expected: { kind: 'unsent' } },
-    { title: 'is on once OCP lists it', report: LISTED, expected: ON },
-    { title: 'is on if someone created it after a rejection', last: REJECTED, report: LISTED, expected: ON },
-    {
-      title: 'is not replaced by that of the cluster or another tenant',
-      report: { strategies: [CLUSTER_STRATEGY, OTHER_STRATEGY], coversAllTenants: true },
-      expected: { kind: 'unsent' },
-    },
-    {
-      title: 'is not done if it has become paused',
-      report: { strategies: [PAUSED_STRATEGY] },
-      expected: { kind: 'paused' },
-    },
-    {
-      title: 'may be paused as before',
-      previous: PAUSED_STRATEGY,
-      report: { strategies: [PAUSED_STRATEGY] },
-      expected: { kind: 'paused-as-before' },
-    },
-    {
-      title: 'is on if its paused schedule was switched on',
-      previous: PAUSED_STRATEGY,
-      report: LISTED,
-      expected: ON,
-    },
-    { title: 'stays done if it disappears', last: ON, expected: ON },
-    {
-      title: 'stays done if someone pauses it',
-      last: ON,
-      report: { strategies: [PAUSED_STRATEGY] },
-      expected: ON,
-    },
+/** Returns the state of a cluster's only strategy. */
+function classifyStrategy(circumstances: Circumstances): StrategyState | undefined {
+  const { previous = TENANT_STRATEGY, last } = circumstances;
+  const lastStates = last === undefined ? {} : { [previous.scope]: last };
 
-    { title: 'keeps the reason of its rejection', last: REJECTED, expected: REJECTED },
-    { title: 'keeps its rejection while it is hidden', last: REJECTED, report: HIDDEN, expected: REJECTED },
-    { title: 'keeps its obstacle', last: MANUAL, expected: MANUAL },
-    { title: 'is unreadable if OCP hides it', report: HIDDEN, expected: { kind: 'unreadable' } },
-    {
-      title: 'is unreadable if OCP hides the tenants',
-      report: { unreadable: [ALL_TENANTS_SCOPE] },
-      expected: { kind: 'unreadable' },
-    },
-    {
-      title: 'is unreadable if it may never have existed',
-      previous: { scope: 'pay' },
-      expected: { kind: 'unreadable' },
-    },
+  const states = classifyStrategies([previous], lastStates, buildBackupFacts(circumstances));
 
-    {
-      title: 'is not done while its task runs',
-      last: TASK_RUNNING,
-      report: LISTED,
-      task: 'running',
-      expected: TASK_RUNNING,
-    },
-    { title: 'is on once its task has ended', last: TASK_RUNNING, report: LISTED, expected: ON },
-    { title: 'is unlisted if its task ended without it', last: TASK_RUNNING, expected: { kind: 'unlisted' } },
-    {
-      title: 'is not done if its task has failed',
-      last: TASK_RUNNING,
-      report: LISTED,
-      task: 'failed',
-      expected: FAILED_AND_LISTED,
-    },
-    {
-      title: 'notes that its failed task has left nothing',
-      last: TASK_RUNNING,
-      task: 'failed',
-      expected: FAILED_AND_MISSING,
-    },
-    {
-      title: 'is on if it appears after its task has left nothing',
-      last: FAILED_AND_MISSING,
-      report: LISTED,
-      task: 'failed',
-      expected: ON,
-    },
-    {
-      title: 'may have been left by its failed task if it is hidden',
-      last: TASK_RUNNING,
-      report: HIDDEN,
-      task: 'failed',
-      expected: FAILED_AND_LISTED,
-    },
-    {
-      title: 'is still known to be missing after its task if it is hidden later',
-      last: FAILED_AND_MISSING,
-      report: HIDDEN,
-      task: 'failed',
-      expected: FAILED_AND_MISSING,
-    },
-    {
-      title: 'follows a task that someone retries',
-      last: FAILED_AND_MISSING,
-      report: LISTED,
-      task: 'running',
-      expected: TASK_RUNNING,
-    },
+  expect(Object.keys(states)).toEqual([previous.scope]);
+  return states[previous.scope];
+}
 
-    {
-      title: 'of the cluster may be replaced by one for each tenant',
-      previous: CLUSTER_STRATEGY,
-      report: { ...LISTED, coversAllTenants: true },
-      expected: ON,
-    },
-    {
-      title: 'of the cluster is not replaced by those of some tenants',
-      previous: CLUSTER_STRATEGY,
-      report: LISTED,
-      expected: { kind: 'unsent' },
-    },
-    {
-      title: 'of the cluster is paused if any replacement is',
-      previous: CLUSTER_STRATEGY,
-      report: { strategies: [PAUSED_STRATEGY, OTHER_STRATEGY], coversAllTenants: true },
-      expected: { kind: 'paused' },
-    },
-    {
-      title: 'of unknown tenants is on once each has one',
-      previous: { scope: ALL_TENANTS_SCOPE },
-      report: { ...LISTED, coversAllTenants: true },
-      expected: ON,
-    },
-  ];
+describe("a tenant's strategy that OCP lists", () => {
+  it('is on', () => {
+    expect(classifyStrategy({ report: LISTS_PAY })).toEqual(ON);
+  });
 
-  it.each(cases)('$title', ({ previous = TENANT_STRATEGY, last, report, task, expected }) => {
-    const lastStates = last === undefined ? {} : { [previous.scope]: last };
+  it('is on even after a rejection, because someone has then created it in the console', () => {
+    expect(classifyStrategy({ last: REJECTED, report: LISTS_PAY })).toEqual(ON);
+  });
 
-    expect(classifyStrategies([previous], lastStates, buildFacts(report, task))).toEqual({
-      [previous.scope]: expected,
+  it('is paused, and so not done, if its schedule was active before the move', () => {
+    expect(classifyStrategy({ report: { strategies: [PAUSED_STRATEGY] } })).toEqual({ kind: 'paused' });
+  });
+
+  it('is paused as before if its schedule was already paused in the source', () => {
+    const state = classifyStrategy({ previous: PAUSED_STRATEGY, report: { strategies: [PAUSED_STRATEGY] } });
+
+    expect(state).toEqual({ kind: 'paused-as-before' });
+  });
+
+  it('is on if its schedule was paused in the source, and is active now', () => {
+    expect(classifyStrategy({ previous: PAUSED_STRATEGY, report: LISTS_PAY })).toEqual(ON);
+  });
+});
+
+describe("a strategy that was on, whose later changes are the user's business", () => {
+  it('stays on if it disappears', () => {
+    expect(classifyStrategy({ last: ON, report: { strategies: [] } })).toEqual(ON);
+  });
+
+  it('stays on if someone pauses it', () => {
+    expect(classifyStrategy({ last: ON, report: { strategies: [PAUSED_STRATEGY] } })).toEqual(ON);
+  });
+});
+
+describe("a tenant's strategy that OCP does not list", () => {
+  it('is unsent until Moveout has made an attempt', () => {
+    expect(classifyStrategy({ last: undefined })).toEqual({ kind: 'unsent' });
+  });
+
+  it('stays unsent if OCP lists only the strategies of the cluster and of another tenant', () => {
+    const report = { strategies: [CLUSTER_STRATEGY, OTHER_STRATEGY], coversAllTenants: true };
+
+    expect(classifyStrategy({ report })).toEqual({ kind: 'unsent' });
+  });
+
+  it('keeps its last rejection, which explains why it is missing', () => {
+    expect(classifyStrategy({ last: REJECTED })).toEqual(REJECTED);
+  });
+
+  it('keeps its last rejection even while OCP hides whether it exists', () => {
+    expect(classifyStrategy({ last: REJECTED, report: HIDES_PAY })).toEqual(REJECTED);
+  });
+
+  it('keeps the obstacle because of which only the console can create it', () => {
+    expect(classifyStrategy({ last: MANUAL })).toEqual(MANUAL);
+  });
+
+  it('is unreadable if OCP hides whether it exists', () => {
+    expect(classifyStrategy({ report: HIDES_PAY })).toEqual({ kind: 'unreadable' });
+  });
+
+  it('is unreadable if OCP hides the strategies of all tenants', () => {
+    expect(classifyStrategy({ report: { unreadable: [ALL_TENANTS_SCOPE] } })).toEqual({ kind: 'unreadable' });
+  });
+
+  it('is unreadable if the source never reported its summary, because it may never have existed', () => {
+    expect(classifyStrategy({ previous: { scope: 'pay', summary: undefined } })).toEqual({
+      kind: 'unreadable',
     });
+  });
+});
+
+describe('a strategy whose setup task was last seen running', () => {
+  const last = TASK_RUNNING;
+
+  it('is not on while that task runs, even if OCP already lists it', () => {
+    expect(classifyStrategy({ last, task: 'running', report: LISTS_PAY })).toEqual(TASK_RUNNING);
+  });
+
+  it('is on once the task has ended and OCP lists it', () => {
+    expect(classifyStrategy({ last, task: undefined, report: LISTS_PAY })).toEqual(ON);
+  });
+
+  it('is unlisted if the task has ended and OCP does not list it', () => {
+    expect(classifyStrategy({ last, task: undefined, report: { strategies: [] } })).toEqual({
+      kind: 'unlisted',
+    });
+  });
+
+  it('is not on if the task has failed, because the strategy that OCP lists may be half finished', () => {
+    expect(classifyStrategy({ last, task: 'failed', report: LISTS_PAY })).toEqual(FAILED_AND_LISTED);
+  });
+
+  it('is known to be missing if the task has failed and OCP does not list it', () => {
+    expect(classifyStrategy({ last, task: 'failed', report: { strategies: [] } })).toEqual(
+      FAILED_AND_MISSING,
+    );
+  });
+
+  it('is assumed to be listed if the task has failed and OCP hides it', () => {
+    // Otherwise, a half-finished strategy would later be mistaken for one from the console.
+    expect(classifyStrategy({ last, task: 'failed', report: HIDES_PAY })).toEqual(FAILED_AND_LISTED);
+  });
+});
+
+describe('a strategy whose setup task was seen to fail without creating it', () => {
+  const last = FAILED_AND_MISSING;
+
+  it('is on once OCP lists it, because it must then come from the console', () => {
+    expect(classifyStrategy({ last, task: 'failed', report: LISTS_PAY })).toEqual(ON);
+  });
+
+  it('is still known to be missing if OCP hides it later', () => {
+    expect(classifyStrategy({ last, task: 'failed', report: HIDES_PAY })).toEqual(FAILED_AND_MISSING);
+  });
+
+  it('waits for the task again if someone retries it', () => {
+    expect(classifyStrategy({ last, task: 'running', report: LISTS_PAY })).toEqual(TASK_RUNNING);
+  });
+});
+
+describe('a strategy for the whole cluster, which one strategy for each tenant can replace', () => {
+  it('is on once every tenant has its own', () => {
+    const report = { ...LISTS_PAY, coversAllTenants: true };
+
+    expect(classifyStrategy({ previous: CLUSTER_STRATEGY, report })).toEqual(ON);
+  });
+
+  it('stays unsent while only some tenants have their own', () => {
+    const report = { ...LISTS_PAY, coversAllTenants: false };
+
+    expect(classifyStrategy({ previous: CLUSTER_STRATEGY, report })).toEqual({ kind: 'unsent' });
+  });
+
+  it('is paused if any of its replacements is', () => {
+    const report = { strategies: [PAUSED_STRATEGY, OTHER_STRATEGY], coversAllTenants: true };
+
+    expect(classifyStrategy({ previous: CLUSTER_STRATEGY, report })).toEqual({ kind: 'paused' });
+  });
+});
+
+describe('the strategies of tenants that the source could not list', () => {
+  it('are on once every tenant has its own', () => {
+    const report = { ...LISTS_PAY, coversAllTenants: true };
+
+    expect(classifyStrategy({ previous: { scope: ALL_TENANTS_SCOPE }, report })).toEqual(ON);
   });
 });
 
@@ -182,23 +214,24 @@ describe("a cluster's strategy beside a tenant's", () => {
   const strategies = [CLUSTER_STRATEGY, TENANT_STRATEGY];
 
   it.each<StrategyState>([REJECTED, { kind: 'not-ready' }, { kind: 'unlisted' }])(
-    "is held back while the tenant's is $kind",
+    "is held back while the tenant's is $kind, because that tenant would otherwise inherit it",
     (pay) => {
-      expect(classifyStrategies(strategies, { pay }, buildFacts())).toEqual({
+      expect(classifyStrategies(strategies, { pay }, buildBackupFacts())).toEqual({
         [CLUSTER_SCOPE]: { kind: 'held-back' },
         pay,
       });
     },
   );
 
-  it('is not held back by one that only the console can create', () => {
-    expect(classifyStrategies(strategies, { pay: MANUAL }, buildFacts())[CLUSTER_SCOPE]).toEqual({
-      kind: 'unsent',
+  it("is not held back if only the console can create the tenant's, so that Moveout has nothing to wait for", () => {
+    expect(classifyStrategies(strategies, { pay: MANUAL }, buildBackupFacts())).toEqual({
+      [CLUSTER_SCOPE]: { kind: 'unsent' },
+      pay: MANUAL,
     });
   });
 
-  it('is unneeded if every tenant has its own again', () => {
-    const facts = buildFacts({ ...LISTED, coversAllTenants: true });
+  it('is unneeded if every tenant has its own again, because none would use it', () => {
+    const facts = buildBackupFacts({ report: { ...LISTS_PAY, coversAllTenants: true } });
 
     expect(classifyStrategies(strategies, {}, facts)).toEqual({
       [CLUSTER_SCOPE]: { kind: 'unneeded' },
@@ -206,19 +239,45 @@ describe("a cluster's strategy beside a tenant's", () => {
     });
   });
 
-  it('is unknown without a response, unlike the one that is done', () => {
-    expect(classifyStrategies(strategies, { pay: ON }, undefined)).toEqual({
+  it("is unknown if OCP does not respond, while the tenant's stays on", () => {
+    const withoutResponse = undefined;
+
+    expect(classifyStrategies(strategies, { pay: ON }, withoutResponse)).toEqual({
       [CLUSTER_SCOPE]: { kind: 'no-response' },
       pay: ON,
     });
   });
 });
 
-it.each([
-  { verdict: 'done', kinds: ['on', 'paused-as-before', 'unneeded'] },
-  { verdict: 'backups-unknown', kinds: ['unreadable', 'no-response'] },
-])('gives the verdict $verdict only to $kinds', ({ verdict, kinds }) => {
-  const allKinds = strategyStateSchema.options.map(({ shape }) => shape.kind.value);
+describe('the strategies of two tenants', () => {
+  it('each follow their own setup task', () => {
+    const lastStates = {
+      pay: { kind: 'task-running', taskId: 20 },
+      crm: { kind: 'task-running', taskId: 21 },
+    } as const;
+    const onlyTask21HasFailed: BackupFacts = {
+      report: { strategies: [TENANT_STRATEGY, OTHER_STRATEGY], unreadable: [] },
+      unfinishedTasks: new Map([[21, 'failed']]),
+    };
 
-  expect(allKinds.filter((kind) => getVerdict({ kind } as StrategyState) === verdict)).toEqual(kinds);
+    expect(classifyStrategies([TENANT_STRATEGY, OTHER_STRATEGY], lastStates, onlyTask21HasFailed)).toEqual({
+      pay: ON,
+      crm: { kind: 'task-failed', taskId: 21, isListed: true },
+    });
+  });
+});
+
+describe('the verdict on a strategy', () => {
+  function listKindsWithVerdict(verdict: ReturnType<typeof getVerdict>): StrategyState['kind'][] {
+    const allKinds = strategyStateSchema.options.map(({ shape }) => shape.kind.value);
+    return allKinds.filter((kind) => getVerdict({ kind } as StrategyState) === verdict);
+  }
+
+  it('is "done" only if it is on, paused as it was before, or not needed', () => {
+    expect(listKindsWithVerdict('done')).toEqual(['on', 'paused-as-before', 'unneeded']);
+  });
+
+  it('is "backups-unknown" only if OCP hides it or does not respond', () => {
+    expect(listKindsWithVerdict('backups-unknown')).toEqual(['unreadable', 'no-response']);
+  });
 });

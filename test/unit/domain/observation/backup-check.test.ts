@@ -1,4 +1,9 @@
-import { expect, it } from 'vitest';
+/**
+ * The check of a cluster's backups after OCP sh has taken it over. The cluster had one strategy, that of the tenant `pay`.
+ *
+ * A check gets the `lastStates` that are known of the strategies, and the result of the `lastCheck` if there was one.
+ */
+import { describe, expect, it } from 'vitest';
 import type { StrategyStates } from '../../../../src/domain/backup/strategy-state.ts';
 import type { ClusterCheck } from '../../../../src/domain/cluster/cluster-check.ts';
 import { checkBackups } from '../../../../src/domain/observation/backup-check.ts';
@@ -12,7 +17,7 @@ import {
   FAILED_AND_LISTED,
   ON,
   REJECTED,
-  TASK_ID,
+  SETUP_TASK_ID,
   TASK_RUNNING,
   TENANT_STRATEGY,
 } from '../../../support/domain/backups.ts';
@@ -20,12 +25,13 @@ import { buildTask, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts
 import { answerQuery, managing, type OcpState } from '../../../support/domain/ocp-states.ts';
 
 interface CheckCase {
+  /** What OCP sh reports about the cluster. By default, it lists no strategy. */
   sh?: OcpState;
   lastStates?: StrategyStates;
   lastCheck?: ClusterCheck;
 }
 
-const LISTING: OcpState = { backups: { strategies: [TENANT_STRATEGY] } };
+const LISTS_STRATEGY: OcpState = { backups: { strategies: [TENANT_STRATEGY] } };
 
 /** Checks the strategy of `pay`, and lists the reads that this took in their order. */
 function runCheck({ sh, lastStates = {}, lastCheck }: CheckCase): {
@@ -50,50 +56,61 @@ function runCheck({ sh, lastStates = {}, lastCheck }: CheckCase): {
   }
 }
 
-it('reads nothing once every strategy is done', () => {
-  const result = { backups: { pay: ON }, needsFirstBackup: false };
+describe('what the check reads', () => {
+  it('reads nothing and repeats the last result once every strategy is done', () => {
+    const lastResult = { backups: { pay: ON }, needsFirstBackup: false };
 
-  expect(runCheck({ lastStates: { pay: ON }, lastCheck: { hasLeft: true, ...result } })).toEqual({
-    result,
-    queries: [],
+    const { result, queries } = runCheck({
+      lastStates: { pay: ON },
+      lastCheck: { hasLeft: true, ...lastResult },
+    });
+
+    expect(queries).toEqual([]);
+    expect(result).toEqual(lastResult);
+  });
+
+  it('reads a setup task before the strategies, so that a task that ends in between does not seem to have left nothing', () => {
+    const sh = { ...LISTS_STRATEGY, tasks: [buildTask(SETUP_TASK_ID, 'failed')] };
+
+    const { result, queries } = runCheck({ sh, lastStates: { pay: TASK_RUNNING } });
+
+    expect(queries).toEqual(['task', 'backups']);
+    expect(result).toEqual({ backups: { pay: FAILED_AND_LISTED } });
   });
 });
 
-it('reads a setup task before the strategies', () => {
-  const sh = { ...LISTING, tasks: [buildTask(TASK_ID, 'failed')] };
+describe('a check with a read that fails', () => {
+  it('does not call a listed strategy done while OCP does not respond about its setup task', () => {
+    const sh: OcpState = { ...LISTS_STRATEGY, failing: ['task'] };
 
-  expect(runCheck({ sh, lastStates: { pay: TASK_RUNNING } })).toEqual({
-    result: { backups: { pay: FAILED_AND_LISTED } },
-    queries: ['task', 'backups'],
+    const { result } = runCheck({ sh, lastStates: { pay: TASK_RUNNING } });
+
+    expect(result).toEqual({ backups: { pay: { kind: 'no-response' } } });
+  });
+
+  it.each<[string, OcpState]>([
+    ['does not respond', { failing: ['backups'] }],
+    ['hides the strategy', { backups: { unreadable: ['pay'] } }],
+  ])('keeps the result of the last check if OCP %s', (_, sh) => {
+    const { result } = runCheck({ sh, lastCheck: { hasLeft: true, backups: { pay: REJECTED } } });
+
+    expect(result).toEqual({ backups: { pay: REJECTED } });
   });
 });
 
-it('does not call a listed strategy done while OCP does not respond about its task', () => {
-  const { result } = runCheck({ sh: { ...LISTING, failing: ['task'] }, lastStates: { pay: TASK_RUNNING } });
+describe('a check that finds an active schedule', () => {
+  it("notes that a first backup is needed if OCP's version requires one", () => {
+    const overrides = { 'backup-support': { hasTenantStrategyApi: true, needsFirstBackups: true } };
 
-  expect(result).toEqual({ backups: { pay: { kind: 'no-response' } } });
-});
+    const { result } = runCheck({ sh: { ...LISTS_STRATEGY, overrides } });
 
-it.each<{ problem: string; sh: OcpState }>([
-  { problem: 'does not respond', sh: { failing: ['backups'] } },
-  { problem: 'hides the strategy', sh: { backups: { unreadable: ['pay'] } } },
-])('keeps the last result if OCP $problem', ({ sh }) => {
-  const backups = { pay: REJECTED };
-
-  expect(runCheck({ sh, lastCheck: { hasLeft: true, backups } }).result).toEqual({ backups });
-});
-
-it('notes that OCP runs an active schedule only after a first backup', () => {
-  const overrides = { 'backup-support': { hasTenantStrategyApi: true, needsFirstBackups: true } };
-
-  expect(runCheck({ sh: { ...LISTING, overrides } }).result).toEqual({
-    backups: { pay: ON },
-    needsFirstBackup: true,
+    expect(result).toEqual({ backups: { pay: ON }, needsFirstBackup: true });
   });
-});
 
-it("has no property for a first backup while OCP's version is unknown", () => {
-  expect(runCheck({ sh: { ...LISTING, failing: ['backup-support'] } }).result).toStrictEqual({
-    backups: { pay: ON },
+  it("says nothing about a first backup while OCP's version is unknown", () => {
+    const { result } = runCheck({ sh: { ...LISTS_STRATEGY, failing: ['backup-support'] } });
+
+    // Even a property that is `undefined` would make the result differ from its stored copy.
+    expect(result).toStrictEqual({ backups: { pay: ON } });
   });
 });

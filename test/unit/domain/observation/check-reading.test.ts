@@ -1,10 +1,17 @@
+/**
+ * The check of the cluster `payments` after its migration from OCP hz to OCP sh has ended. `bj` is a third OCP.
+ *
+ * The cluster is expected where it was last seen. OCP's lists can be stale, so a change that may be for the worse needs a
+ * second read. The cluster had one backup strategy, that of the tenant `pay`. It is `on` if the managing OCP lists it, and
+ * otherwise `unsent`.
+ */
+import { describe, expect, it } from 'vitest';
+import type { StrategyStates } from '../../../../src/domain/backup/strategy-state.ts';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/check-reading.ts';
-import { getQueryKey, type Query } from '../../../../src/domain/observation/snapshot.ts';
-import { getMigration } from '../../../../src/domain/request/request.ts';
-import { TENANT_STRATEGY } from '../../../support/domain/backups.ts';
-import { OFFLINE_HOST, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
+import { ON, TENANT_STRATEGY } from '../../../support/domain/backups.ts';
+import { OFFLINE_HOST, PAYMENTS_HOST, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
 import {
-  answerQuery,
   EMPTY_OCP,
   managing,
   movingOut,
@@ -12,103 +19,341 @@ import {
   takingOver,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { buildClusterSpec } from '../../../support/domain/requests.ts';
-import { combine, testRule } from '../../../support/domain/rule-table.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildOcpSnapshot } from './ocp-snapshot.ts';
 
-const SOURCES = ['hz', 'sh', 'bj'].map((ocp) => ({ ocp }));
-const clusterSpec = buildClusterSpec({
-  backups: { ...buildClusterSpec().backups, strategies: [{ scope: 'pay', summary: 'daily' }] },
+/** The cluster's ID in the source. A takeover assigns a new one. */
+const ORIGINAL_ID = 1;
+const NEW_ID = 5;
+const PAYMENTS_SPEC = buildClusterSpec({
+  id: ORIGINAL_ID,
+  backups: { strategies: [{ scope: 'pay', summary: 'daily' }], recreated: ['pay'] },
 });
-const REPORTS: Record<string, OcpState> = {
-  original: managing(),
-  manages: { ...managing({ id: 5 }), backups: { strategies: [TENANT_STRATEGY] } },
-  'no strategy': managing({ id: 5 }),
-  'unread backups': { ...managing(), failing: ['backups'] },
-  offline: managing({ hosts: [OFFLINE_HOST] }),
-  'odd status': managing({ status: 'ODD' }),
-  hidden: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] },
-  arriving: takingOver('running'),
-  leaving: movingOut('running'),
-  down: UNREACHABLE_OCP,
-  empty: EMPTY_OCP,
-};
 
-function buildSubject(script: string) {
-  const { request } = playScript(script);
-  return { request, migration: getMigration(request, 0), clusterSpec };
+const LISTS_ONLY_OTHERS: OcpState = {};
+const MANAGES_WITHOUT_STRATEGY = managing({ id: NEW_ID });
+const MANAGES_WITH_STRATEGY = { ...MANAGES_WITHOUT_STRATEGY, backups: { strategies: [TENANT_STRATEGY] } };
+const UNSENT = { kind: 'unsent' } as const;
+
+function approveRequest(spec: Partial<RequestSpec> = {}): RequestBuilder {
+  return buildRequest({ migrations: [[PAYMENTS_SPEC]], ...spec }).approve();
 }
 
-/** Takes what each OCP reports. By default, it lists only another cluster. */
-function check(script: string, hz: string, sh: string, bj: string) {
-  const situation = { hz: combine(REPORTS, hz), sh: combine(REPORTS, sh), bj: combine(REPORTS, bj) };
-  const queries = SOURCES.flatMap(({ ocp }): Query[] => [
-    { kind: 'clusters', ocp },
-    { kind: 'hosts', ocp },
-    { kind: 'backup-support', ocp },
-    ...(['cluster', 'tasks', 'backups'] as const).flatMap((kind) => [1, 5].map((id) => ({ kind, ocp, id }))),
-  ]);
-  const reads = new Map(queries.map((query) => [getQueryKey(query), answerQuery(situation, query)]));
-  const reading = checkCluster({ scope: {}, startedAt: 0, reads }, SOURCES, buildSubject(script));
-  if (reading === undefined) return 'no result';
-  const {
-    check: { ocps, backups, hasLeft },
-    ...flags
-  } = reading;
-  return [ocps ? `in [${ocps}]` : 'unknown', backups, { neverLeft: !hasLeft }, flags];
+/** Migrates the cluster to sh. It has not been checked yet. */
+function migrateToSh(): RequestBuilder {
+  return approveRequest().moveOut().takeOver().end('migrated');
 }
 
-testRule('needs a second read for any move but an arrival, given hz, sh and bj', check, [
-  'migrate | | manages | | in [sh], on',
-  'migrate | | | | in [], needsSecondRead',
-  'migrate | | empty | | in [], isListEmpty needsSecondRead',
-  'migrate | empty | manages | empty | in [sh], on',
-  'migrate | | | manages | in [bj], on, needsSecondRead',
-  'migrate | manages | manages | | in [hz,sh], needsSecondRead',
-  'migrate, check none | | arriving | | in []',
-  'migrate, check none | | manages | | in [sh], on',
-  'migrate, check none | | manages | manages | in [sh,bj], needsSecondRead',
-  'migrate, check none | manages | | | in [hz], on, needsSecondRead',
-  'migrate, check hz+sh | | manages | | in [sh], on, needsSecondRead',
-]);
+interface CheckResult {
+  /** The OCPs that manage the cluster; `undefined` if that is unknown. */
+  ocps: readonly string[] | undefined;
+  /** Only the backups of a cluster that has left the source, and is in exactly one OCP, are read. */
+  backups?: StrategyStates;
+  /** Whether the cluster has ever left the source. */
+  hasLeft?: boolean;
+  needsSecondRead?: boolean;
+  /** Whether an OCP that should have the cluster lists none at all. */
+  isListEmpty?: boolean;
+}
 
-testRule('needs an answer only from the OCPs that matter, given hz, sh and bj', check, [
-  'migrate | down | manages | down | in [sh], on',
-  'migrate | offline | manages | | in [sh], on',
-  'migrate | | offline | | in [sh], unsent',
-  'migrate | | down | | no result',
-  'migrate | | hidden | | no result',
-  'migrate | | | down | unknown, needsSecondRead',
-  'migrate | | down | manages | unknown, needsSecondRead',
-  'migrate, check none | down | | | in []',
-  'migrate, check none | odd status | | | no result',
-  'migrate, check none | | | down | no result',
-  'migrate, check unconfigured | | | | no result',
-  'migrate, check hz+sh | down | manages | | no result',
-]);
+/** Completes an expected result with the usual values. */
+function buildResult(result: CheckResult): CheckResult {
+  return { backups: {}, hasLeft: true, needsSecondRead: false, isListEmpty: false, ...result };
+}
 
-testRule('reads the backups only of a cluster that has left, given hz, sh and bj', check, [
-  'moving-out, ended handed-off | leaving | | | in [hz], neverLeft',
-  'moving-out, ended handed-off | no strategy | | | in [hz], unsent',
-  'moving-out, ended handed-off | | | | in [], needsSecondRead',
-  'moving-out, ended handed-off | | original | | in [sh], unsent, needsSecondRead',
-  'moving-out, ended handed-off | original | manages | | in [hz,sh], neverLeft, needsSecondRead',
-  'moving-out, ended handed-off | | down | | unknown, neverLeft, needsSecondRead',
-  'moving-out, ended handed-off, check none | original | | | in [hz], unsent, needsSecondRead',
-  'move-out, ended rolled-back | original | | | in [hz], unsent',
-]);
+/** Checks the cluster in all three OCPs. One that is not described lists only other clusters. */
+function checkPayments(
+  { request, migration }: RequestBuilder,
+  states: { hz?: OcpState; sh?: OcpState; bj?: OcpState },
+): CheckResult | undefined {
+  const snapshot = buildOcpSnapshot({
+    hz: LISTS_ONLY_OTHERS,
+    sh: LISTS_ONLY_OTHERS,
+    bj: LISTS_ONLY_OTHERS,
+    ...states,
+  });
+  const sources = [{ ocp: 'hz' }, { ocp: 'sh' }, { ocp: 'bj' }];
 
-testRule('keeps the last state of backups that are unread or done, given hz, sh and bj', check, [
-  'migrate | | unread backups | | in [sh], no-response',
-  'migrate, check sh on | | unread backups | | in [sh], on',
-  'migrate, check sh on | | | unread backups | in [bj], no-response, needsSecondRead',
-  'migrate, check sh on | | no strategy | | in [sh], on',
-  'migrate, check sh backups-unknown | | no strategy | | in [sh], unsent',
-]);
+  const reading = checkCluster(snapshot, sources, { request, migration, clusterSpec: PAYMENTS_SPEC });
+  if (reading === undefined) return undefined;
 
-testRule('expects a cluster where it was last seen', (script) => listExpectedOcps(buildSubject(script)), [
-  'no target: move-out, ended moved-out |',
-  'move-out, ended handed-off |',
-  'stall-at both, ended handed-off | hz, sh',
-  'stall-at both, ended migrated | sh',
-]);
+  const { check, ...flags } = reading;
+  return { ocps: check.ocps, backups: check.backups, hasLeft: check.hasLeft, ...flags };
+}
+
+describe('a cluster that was migrated to sh', () => {
+  it('needs no second read if sh manages it', () => {
+    const result = checkPayments(migrateToSh(), { sh: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }));
+  });
+
+  it('needs a second read if no OCP lists it', () => {
+    const result = checkPayments(migrateToSh(), { sh: LISTS_ONLY_OTHERS });
+
+    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: true }));
+  });
+
+  it('notes the empty list if sh lists no clusters at all, as it does while it restarts', () => {
+    const result = checkPayments(migrateToSh(), { sh: EMPTY_OCP });
+
+    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: true, isListEmpty: true }));
+  });
+
+  it('does not note the empty lists of OCPs that should not have it', () => {
+    const result = checkPayments(migrateToSh(), { hz: EMPTY_OCP, sh: MANAGES_WITH_STRATEGY, bj: EMPTY_OCP });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, isListEmpty: false }));
+  });
+
+  it('needs a second read if it has moved on to a third OCP', () => {
+    const result = checkPayments(migrateToSh(), { bj: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['bj'], backups: { pay: ON }, needsSecondRead: true }));
+  });
+
+  it('needs a second read if the source manages it too', () => {
+    const result = checkPayments(migrateToSh(), { hz: MANAGES_WITH_STRATEGY, sh: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz', 'sh'], needsSecondRead: true }));
+  });
+
+  it('is in sh even if the other OCPs are unreachable, because only the expected one must answer', () => {
+    const states = { hz: UNREACHABLE_OCP, sh: MANAGES_WITH_STRATEGY, bj: UNREACHABLE_OCP };
+
+    expect(checkPayments(migrateToSh(), states)).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+  });
+
+  it('is only in sh if the source lists it but reaches none of its hosts', () => {
+    const states = { hz: managing({ hosts: [OFFLINE_HOST] }), sh: MANAGES_WITH_STRATEGY };
+
+    expect(checkPayments(migrateToSh(), states)).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+  });
+
+  it('is in sh even if all of its hosts are offline there, because that is where it is expected', () => {
+    const result = checkPayments(migrateToSh(), { sh: managing({ hosts: [OFFLINE_HOST] }) });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: UNSENT } }));
+  });
+
+  it('gets no result while sh is unreachable and no other OCP contradicts the last one', () => {
+    expect(checkPayments(migrateToSh(), { sh: UNREACHABLE_OCP })).toBeUndefined();
+  });
+
+  it('gets no result while sh hides it from its cluster list, although a host there runs it', () => {
+    expect(checkPayments(migrateToSh(), { sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } })).toBeUndefined();
+  });
+
+  it('has an unknown location if sh has lost it, and a third OCP that may have it is unreachable', () => {
+    const result = checkPayments(migrateToSh(), { sh: LISTS_ONLY_OTHERS, bj: UNREACHABLE_OCP });
+
+    expect(result).toEqual(buildResult({ ocps: undefined, needsSecondRead: true }));
+  });
+
+  it('has an unknown location if a third OCP manages it, and sh, which may do so too, is unreachable', () => {
+    const result = checkPayments(migrateToSh(), { sh: UNREACHABLE_OCP, bj: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: undefined, needsSecondRead: true }));
+  });
+});
+
+describe('a cluster that the last check found in no OCP', () => {
+  const findUnmanaged = () => migrateToSh().check({ ocps: [] });
+
+  it('is still in no OCP while its takeover is running', () => {
+    const result = checkPayments(findUnmanaged(), { sh: takingOver('running') });
+
+    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: false }));
+  });
+
+  it('needs no second read once it has arrived in sh, which is a change for the better', () => {
+    const result = checkPayments(findUnmanaged(), { sh: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }));
+  });
+
+  it('needs a second read if it has arrived in two OCPs', () => {
+    const result = checkPayments(findUnmanaged(), { sh: MANAGES_WITH_STRATEGY, bj: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh', 'bj'], needsSecondRead: true }));
+  });
+
+  it("needs a second read if it is back in the source, because the source's list may be out of date", () => {
+    const result = checkPayments(findUnmanaged(), { hz: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz'], backups: { pay: ON }, needsSecondRead: true }));
+  });
+
+  it('is still in no OCP if the source is unreachable, because the source may have been decommissioned', () => {
+    expect(checkPayments(findUnmanaged(), { hz: UNREACHABLE_OCP })).toEqual(buildResult({ ocps: [] }));
+  });
+
+  it('gets no result if the source lists it with an undocumented status, and so may have it', () => {
+    expect(checkPayments(findUnmanaged(), { hz: managing({ status: 'ODD' }) })).toBeUndefined();
+  });
+
+  it('gets no result while a third OCP, which may have taken it over, is unreachable', () => {
+    expect(checkPayments(findUnmanaged(), { bj: UNREACHABLE_OCP })).toBeUndefined();
+  });
+});
+
+describe('a cluster that the last check found in two OCPs', () => {
+  const findManagedTwice = () => migrateToSh().check({ ocps: ['hz', 'sh'], hasLeft: false });
+
+  it('needs a second read if one of them no longer lists it', () => {
+    const result = checkPayments(findManagedTwice(), { hz: LISTS_ONLY_OTHERS, sh: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: true }));
+  });
+
+  it('gets no result while one of them is unreachable, even if that is the source', () => {
+    expect(
+      checkPayments(findManagedTwice(), { hz: UNREACHABLE_OCP, sh: MANAGES_WITH_STRATEGY }),
+    ).toBeUndefined();
+  });
+});
+
+describe('a cluster that the last check found in an OCP that is no longer configured', () => {
+  it('gets no result, because that OCP cannot answer', () => {
+    const builder = migrateToSh().check({ ocps: ['unconfigured'] });
+
+    expect(checkPayments(builder, {})).toBeUndefined();
+  });
+});
+
+// Leaving the source deletes a cluster's strategies, so only then are its backups read.
+describe('a cluster that was handed off during its move-out, and so was last seen in the source', () => {
+  const handOff = () => approveRequest().start().startTask('move-out').end('handed-off');
+
+  it('has not left while that move-out is running', () => {
+    const result = checkPayments(handOff(), { hz: movingOut('running') });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: false }));
+  });
+
+  it('has left and returned if the source lists it under a new ID', () => {
+    const result = checkPayments(handOff(), { hz: managing({ id: NEW_ID }) });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
+  });
+
+  it('has left if no OCP lists it', () => {
+    const result = checkPayments(handOff(), { hz: LISTS_ONLY_OTHERS });
+
+    expect(result).toEqual(buildResult({ ocps: [], hasLeft: true, needsSecondRead: true }));
+  });
+
+  it('has left if only sh manages it, even under the ID that it had in the source', () => {
+    const result = checkPayments(handOff(), { sh: managing({ id: ORIGINAL_ID }) });
+
+    expect(result).toEqual(
+      buildResult({ ocps: ['sh'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
+    );
+  });
+
+  it('has not left while the source manages it, even if sh does too', () => {
+    const result = checkPayments(handOff(), { hz: managing({ id: ORIGINAL_ID }), sh: MANAGES_WITH_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz', 'sh'], hasLeft: false, needsSecondRead: true }));
+  });
+
+  it('does not count as having left while its location is unknown', () => {
+    const result = checkPayments(handOff(), { hz: LISTS_ONLY_OTHERS, sh: UNREACHABLE_OCP });
+
+    expect(result).toEqual(buildResult({ ocps: undefined, hasLeft: false, needsSecondRead: true }));
+  });
+
+  it('has left if an earlier check saw it gone, even if the source lists it under its original ID again', () => {
+    const builder = handOff().check({ ocps: [], hasLeft: true });
+
+    const result = checkPayments(builder, { hz: managing({ id: ORIGINAL_ID }) });
+
+    expect(result).toEqual(
+      buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
+    );
+  });
+});
+
+describe('a cluster that was rolled back after its move-out', () => {
+  it('has left and lost its strategy, even if the source lists it under its original ID', () => {
+    const builder = approveRequest().moveOut({ deletesHosts: false }).end('rolled-back');
+
+    const result = checkPayments(builder, { hz: managing({ id: ORIGINAL_ID }) });
+
+    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
+  });
+});
+
+describe("a migrated cluster's strategy", () => {
+  const managesWithUnreadableBackups: OcpState = { ...managing(), failing: ['backups'] };
+  const findStrategyOn = () => migrateToSh().check({ ocps: ['sh'], backups: { pay: ON } });
+
+  it('is unknown if the first check cannot read it', () => {
+    const result = checkPayments(migrateToSh(), { sh: managesWithUnreadableBackups });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: { kind: 'no-response' } } }));
+  });
+
+  it('stays on if a later check cannot read it', () => {
+    const result = checkPayments(findStrategyOn(), { sh: managesWithUnreadableBackups });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+  });
+
+  it("stays on if it later disappears, because that is the user's business", () => {
+    const result = checkPayments(findStrategyOn(), { sh: MANAGES_WITHOUT_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+  });
+
+  it('no longer counts as on after a move to another OCP, because a move deletes it', () => {
+    const result = checkPayments(findStrategyOn(), { bj: managesWithUnreadableBackups });
+
+    expect(result).toEqual(
+      buildResult({ ocps: ['bj'], backups: { pay: { kind: 'no-response' } }, needsSecondRead: true }),
+    );
+  });
+
+  it('is read again if it was unreadable at the last check', () => {
+    const builder = migrateToSh().check({ ocps: ['sh'], backups: { pay: { kind: 'unreadable' } } });
+
+    const result = checkPayments(builder, { sh: MANAGES_WITHOUT_STRATEGY });
+
+    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: UNSENT } }));
+  });
+});
+
+describe('where a cluster is expected', () => {
+  const listOcpsFor = ({ request, migration }: RequestBuilder, clusterSpec = PAYMENTS_SPEC) =>
+    listExpectedOcps({ request, migration, clusterSpec });
+  const stallInBoth = () =>
+    approveRequest().stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
+
+  it('is in no OCP after a request without a target', () => {
+    const builder = approveRequest({ target: undefined }).moveOut().end('moved-out');
+
+    expect(listOcpsFor(builder)).toEqual([]);
+  });
+
+  it('is in no OCP if it was handed off after its move-out', () => {
+    expect(listOcpsFor(approveRequest().moveOut().end('handed-off'))).toEqual([]);
+  });
+
+  it('is in the source and the target if it was handed off while both managed it', () => {
+    expect(listOcpsFor(stallInBoth().end('handed-off'))).toEqual(['hz', 'sh']);
+  });
+
+  it('is only in the target if it ended as migrated, even if both had managed it before', () => {
+    expect(listOcpsFor(stallInBoth().end('migrated'))).toEqual(['sh']);
+  });
+
+  it('is where its own last check found it, which may differ for a primary and its standby', () => {
+    const builder = approveRequest({ migrations: [[REPLICA_SPEC, PAYMENTS_SPEC]] }).migrate();
+
+    builder.check({ ocps: ['sh'] }, [PAYMENTS]).check({ ocps: ['bj'] }, ['replica:1001']);
+
+    expect(listOcpsFor(builder, PAYMENTS_SPEC)).toEqual(['sh']);
+    expect(listOcpsFor(builder, REPLICA_SPEC)).toEqual(['bj']);
+  });
+});

@@ -1,4 +1,12 @@
-import { expect, it } from 'vitest';
+/**
+ * The precheck in which OCP sh says whether it could take over the cluster `payments:1001`, and what Moveout makes of it.
+ *
+ * OCP connects to one of the cluster's hosts, names the cluster that responded, and may raise objections. An objection is
+ * `definite` if an error code proves its kind, and `probable` if Moveout has guessed that from its text.
+ * `buildExampleHost(n)` is at 10.0.0.n.
+ */
+import { describe, expect, it } from 'vitest';
+import { UNREPORTED_CLUSTER_ID } from '../../../../src/domain/cluster/cluster.ts';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import {
   explainStaleRecord,
@@ -10,118 +18,311 @@ import {
   resolveNewHostParams,
   selectPrecheckHosts,
 } from '../../../../src/domain/observation/precheck.ts';
-import { buildExampleHost } from '../../../support/domain/clusters.ts';
-import { parseClusters } from '../../../support/domain/inventory.ts';
-import { buildClusterSpec } from '../../../support/domain/requests.ts';
-import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
+import { buildExampleHost, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
-const cluster = buildClusterSpec({
-  obClusterId: 1,
-  proxyClusters: ['odp'],
-  retainedHosts: [{ ...buildExampleHost(1), isOffline: true }, buildExampleHost(2), buildExampleHost(3)],
-  hostsToDelete: [{ ...buildExampleHost(4), zone: 'zone2', sshPort: 2222 }],
+const PRIMARY_SPEC = buildClusterSpec({ type: 'PRIMARY' });
+const STANDBY_SPEC = buildClusterSpec({ type: 'STANDBY' });
+
+const BEFORE_MOVE_OUT: PrecheckStage = { kind: 'before-move-out', clusterCount: 1 };
+const BEFORE_MOVE_OUT_OF_PAIR: PrecheckStage = { kind: 'before-move-out', clusterCount: 2 };
+
+const STILL_MANAGED: Failure = { kind: 'still-managed', certainty: 'definite' };
+const PROBABLY_STILL_MANAGED: Failure = { kind: 'still-managed', certainty: 'probable' };
+const PRIMARY_FIRST: Failure = { kind: 'primary-first', detail: 'Take the primary over first.' };
+const IDC_MISMATCH: Failure = { kind: 'idc-mismatch', certainty: 'definite', detail: 'The IDC differs.' };
+
+/** Builds a result in which, by default, the right cluster has responded and OCP refuses the takeover. */
+function buildResult(result: Partial<PrecheckResult>): PrecheckResult {
+  const cluster = { name: 'payments', obClusterId: 1001 };
+  return { valid: false, objections: [], unknownHosts: [], cluster, ...result };
+}
+
+describe("OCP's objections, of which Moveout waives only those that its next steps resolve", () => {
+  const cause = { code: 'precheck-failed', ocp: 'sh', isStopped: false, hasIdcMismatch: false };
+
+  describe('before the move-out', () => {
+    it('waives that a standby is still managed and that its primary must come first, if that is in the same migration', () => {
+      const result = buildResult({ objections: [PROBABLY_STILL_MANAGED, PRIMARY_FIRST] });
+
+      expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toBeUndefined();
+    });
+
+    it('fails for an IDC mismatch, which no step of the migration resolves', () => {
+      const result = buildResult({ objections: [IDC_MISMATCH] });
+
+      expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toEqual({
+        ...IDC_MISMATCH,
+        cause: { ...cause, hasIdcMismatch: true },
+      });
+    });
+
+    it('fails for a standby that moves without its primary, with the kind of the first objection left and the words of all', () => {
+      const result = buildResult({ objections: [STILL_MANAGED, PRIMARY_FIRST, IDC_MISMATCH] });
+
+      expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT)).toEqual({
+        kind: 'primary-first',
+        detail: 'Take the primary over first. The IDC differs.',
+        cause: { ...cause, hasIdcMismatch: true },
+      });
+    });
+
+    it('fails if OCP wants a primary first for the cluster that Moveout believes to be the primary', () => {
+      const result = buildResult({ objections: [PRIMARY_FIRST] });
+
+      expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toEqual({
+        ...PRIMARY_FIRST,
+        cause,
+      });
+    });
+  });
+
+  describe('before the takeover', () => {
+    it('fails if the cluster is still managed, because it should have moved out by then', () => {
+      const result = buildResult({ objections: [STILL_MANAGED] });
+
+      expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, { kind: 'before-takeover' })).toEqual({
+        ...STILL_MANAGED,
+        cause,
+      });
+    });
+  });
+
+  describe("before a rollback aborts another OCP's failed takeover", () => {
+    const beforeAbort: PrecheckStage = { kind: 'before-abort' };
+
+    it('waives that the cluster is definitely still managed, which the abort resolves', () => {
+      const result = buildResult({ objections: [STILL_MANAGED] });
+
+      expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toBeUndefined();
+    });
+
+    it('fails if it is only probably still managed, because a guess is not enough for a step that is final', () => {
+      const result = buildResult({ objections: [PROBABLY_STILL_MANAGED] });
+
+      expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toEqual({
+        ...PROBABLY_STILL_MANAGED,
+        cause,
+      });
+    });
+
+    it('fails for an IDC mismatch, which the abort does not resolve', () => {
+      const result = buildResult({ objections: [IDC_MISMATCH] });
+
+      expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toEqual({
+        ...IDC_MISMATCH,
+        cause: { ...cause, hasIdcMismatch: true },
+      });
+    });
+  });
 });
-const FAILED: PrecheckResult = { valid: false, objections: [], unknownHosts: [], cluster };
-const RESULTS: Record<string, Partial<PrecheckResult>> = {
-  valid: { valid: true },
-  'no cluster': { cluster: undefined },
-  'same ID': { cluster: { ...cluster, name: 'orders' } },
-  namesake: { cluster: { ...cluster, obClusterId: 7 } },
-};
-const OBJECTIONS: Record<string, Failure> = {
-  managed: { kind: 'still-managed', certainty: 'definite' },
-  'maybe managed': { kind: 'still-managed', certainty: 'probable' },
-  order: { kind: 'primary-first', detail: 'Order.' },
-  IDC: { kind: 'idc-mismatch', certainty: 'definite', detail: 'IDC.' },
-  record: { kind: 'record-exists', detail: 'Exists.' },
-};
-const STAGES: Record<string, PrecheckStage> = {
-  alone: { kind: 'before-move-out', clusterCount: 1 },
-  pair: { kind: 'before-move-out', clusterCount: 2 },
-  abort: { kind: 'before-abort' },
-  takeover: { kind: 'before-takeover' },
-};
-const buildResult = (names: string) => ({ ...FAILED, ...combine(RESULTS, names) });
 
-testRule(
-  'waives only the objections that the next steps resolve',
-  (type, stage, names) => {
-    const objections = splitList(names).map((name) => combine(OBJECTIONS, name));
-    return findPrecheckFailure('sh', { ...cluster, type }, { ...FAILED, objections }, combine(STAGES, stage));
-  },
-  [
-    'STANDBY | pair | maybe managed, order |',
-    'STANDBY | pair | IDC | idc-mismatch precheck-failed hasIdcMismatch sh definite IDC.',
-    'STANDBY | alone | managed, order, IDC | primary-first precheck-failed hasIdcMismatch sh Order. IDC.',
-    'PRIMARY | pair | order | primary-first precheck-failed sh Order.',
-    'PRIMARY | takeover | managed | still-managed precheck-failed sh definite',
-    'PRIMARY | abort | managed |',
-    'PRIMARY | abort | maybe managed | still-managed precheck-failed sh probable',
-    'PRIMARY | abort | IDC | idc-mismatch precheck-failed hasIdcMismatch sh definite IDC.',
-  ],
-);
+describe('the cluster that responds to the precheck', () => {
+  const unconfirmed = { code: 'identity-unconfirmed', ocp: 'sh', cluster: 'payments:1001' };
+  const findFailure = (result: Partial<PrecheckResult>, clusterSpec = PRIMARY_SPEC) =>
+    findPrecheckFailure('sh', clusterSpec, buildResult(result), BEFORE_MOVE_OUT);
 
-testRule(
-  'requires the right cluster to respond',
-  (result) =>
-    findPrecheckFailure(
-      'sh',
-      { ...cluster, status: 'STOPPED' },
-      buildResult(result),
-      combine(STAGES, 'alone'),
-    ),
-  [
-    'valid, no cluster | identity-unconfirmed payments:1 sh',
-    'valid, same ID | identity-unconfirmed payments:1 orders:1 sh',
-    'valid, namesake | identity-unconfirmed payments:1 payments:7 sh',
-    'namesake | identity-unconfirmed payments:1 payments:7 sh',
-    'no cluster | precheck-failed isStopped sh',
-  ],
-);
+  it('must be named, even if OCP calls the takeover valid', () => {
+    expect(findFailure({ valid: true, cluster: undefined })).toEqual({ cause: unconfirmed });
+  });
 
-it('tries three hosts, preferring online ones in different zones', () => {
-  expect(selectPrecheckHosts(cluster).map(({ id }) => id)).toEqual([2, 4, 3]);
+  it('must have the right name, even if OCP calls the takeover valid', () => {
+    const failure = findFailure({ valid: true, cluster: { name: 'orders', obClusterId: 1001 } });
+
+    expect(failure).toEqual({ cause: { ...unconfirmed, found: 'orders:1001' } });
+  });
+
+  it('must have the right ID, even if OCP calls the takeover valid', () => {
+    const failure = findFailure({ valid: true, cluster: { name: 'payments', obClusterId: 7 } });
+
+    expect(failure).toEqual({ cause: { ...unconfirmed, found: 'payments:7' } });
+  });
+
+  it("is reported as the wrong one in place of OCP's refusal, which is then about that other cluster", () => {
+    const failure = findFailure({ valid: false, cluster: { name: 'payments', obClusterId: 7 } });
+
+    expect(failure).toEqual({ cause: { ...unconfirmed, found: 'payments:7' } });
+  });
+
+  it('need not be named in a refusal, which fails as such and notes that a stopped cluster cannot respond', () => {
+    const failure = findFailure(
+      { valid: false, cluster: undefined },
+      buildClusterSpec({ status: 'STOPPED' }),
+    );
+
+    expect(failure).toEqual({
+      cause: { code: 'precheck-failed', ocp: 'sh', isStopped: true, hasIdcMismatch: false },
+    });
+  });
 });
 
-testRule(
-  'decides whether other hosts would get the same result',
-  (objection, result) => isConclusive(combine(OBJECTIONS, objection), buildResult(result)),
-  ['managed | no cluster | true', 'maybe managed | | false', 'order | | true', 'order | no cluster | false'],
-);
+describe('the hosts through which the precheck is tried', () => {
+  it('are at most three: one of each zone first, and online ones before offline ones', () => {
+    const offlineInZone1 = { ...buildExampleHost(1), zone: 'zone1', isOffline: true } as const;
+    const firstInZone1 = { ...buildExampleHost(2), zone: 'zone1' };
+    const secondInZone1 = { ...buildExampleHost(3), zone: 'zone1' };
+    const onlyInZone2 = { ...buildExampleHost(4), zone: 'zone2' };
+    const clusterSpec = buildClusterSpec({
+      retainedHosts: [offlineInZone1, firstInZone1, secondInZone1],
+      hostsToDelete: [onlyInZone2],
+    });
 
-const hosts = { sh: { credentialId: 3, hostTypeId: 5 }, bj: { credentialId: 4 } };
-testRule(
-  "adds hosts with that OCP's settings and one SSH port",
-  (ocp, unknown) =>
-    resolveNewHostParams(ocp, cluster, { ...FAILED, unknownHosts: splitList(unknown) }, { hosts }),
-  [
-    'hz | |',
-    'sh | 10.0.0.4 | 3 2222 5',
-    'sh | 10.0.0.1, 10.0.0.2 | 3 22 5',
-    'sh | 10.9.9.9 | 3 22 5',
-    'sh | 10.0.0.1, 10.0.0.4 | ssh-ports-differ 10.0.0.1, 10.0.0.4 sh',
-    'bj | 10.0.0.1 | host-type-missing 10.0.0.1 bj',
-    'hz | 10.0.0.1 | wrong-ssh-credential ssh-credential-missing 10.0.0.1 hz',
-  ],
-);
+    expect(selectPrecheckHosts(clusterSpec)).toEqual([firstInZone1, onlyInZone2, secondInZone1]);
+  });
+});
 
-const passwords = { 'root@sys': { a: '', b: '' }, 'proxyro@sys': { a: '' } };
-testRule('finds a missing password', (key, mode) => findMissingPassword(passwords, key, mode === 'proxy'), [
-  'a | proxy |',
-  'b | direct |',
-  'b | proxy | wrong-proxyro-password password-missing proxyro@sys b',
-  'c | proxy | wrong-password password-missing root@sys c',
-]);
+describe('a failure through one host, which is conclusive if the other hosts would get the same', () => {
+  const afterResponse = buildResult({});
+  const withoutResponse = buildResult({ cluster: undefined });
 
-testRule(
-  'names the stale record behind a failure',
-  (objection, records) => explainStaleRecord(parseClusters(records), cluster, combine(OBJECTIONS, objection)),
-  [
-    'record | payments MOVED_OUT | record-exists stale-record payments:1 hz odp moved-out hz',
-    'record | payments TAKINGOVER | record-exists stale-record payments:1 hz taking-over hz',
-    'record | payments:0 TAKINGOVER | record-exists stale-record payments:1 hz taking-over hz',
-    'record | payments:2 MOVED_OUT, payments STOPPED | record-exists Exists.',
-    'record | orders MOVED_OUT, payments | record-exists Exists.',
-    'order | payments MOVED_OUT | primary-first Order.',
-  ],
-);
+  it('is conclusive if it is definite, even if no cluster responded', () => {
+    expect(isConclusive({ certainty: 'definite' }, withoutResponse)).toBe(true);
+  });
+
+  it('is not conclusive if it is a guess, even if the cluster responded', () => {
+    expect(isConclusive({ certainty: 'probable' }, afterResponse)).toBe(false);
+  });
+
+  it('is conclusive without a certainty if the cluster responded, because the host then works', () => {
+    expect(isConclusive({ certainty: undefined }, afterResponse)).toBe(true);
+  });
+
+  it('is not conclusive without a certainty if no cluster responded, because this host may be unreachable', () => {
+    expect(isConclusive({ certainty: undefined }, withoutResponse)).toBe(false);
+  });
+});
+
+describe('the settings with which an OCP adds the hosts that it does not know', () => {
+  const clusterSpec = buildClusterSpec({
+    retainedHosts: [
+      { ...buildExampleHost(1), sshPort: 22 },
+      { ...buildExampleHost(2), sshPort: 22 },
+    ],
+    hostsToDelete: [{ ...buildExampleHost(4), sshPort: 2222 }],
+  });
+  // The requester has chosen both settings for sh, only a credential for bj, and nothing for hz.
+  const secrets = { hosts: { sh: { credentialId: 3, hostTypeId: 5 }, bj: { credentialId: 4 } } };
+  const resolveSettings = (ocp: string, unknownHosts: string[]) =>
+    resolveNewHostParams(ocp, clusterSpec, buildResult({ unknownHosts }), secrets);
+
+  it('are not needed if it knows every host', () => {
+    expect(resolveSettings('hz', [])).toBeUndefined();
+  });
+
+  it("are that OCP's credential and host type, and the SSH port of the unknown host", () => {
+    expect(resolveSettings('sh', ['10.0.0.4'])).toEqual({ credentialId: 3, typeId: 5, sshPort: 2222 });
+  });
+
+  it('have the SSH port that several unknown hosts share', () => {
+    expect(resolveSettings('sh', ['10.0.0.1', '10.0.0.2'])).toEqual({
+      credentialId: 3,
+      typeId: 5,
+      sshPort: 22,
+    });
+  });
+
+  it('have the default SSH port for a host that the request has not recorded', () => {
+    expect(resolveSettings('sh', ['10.9.9.9'])).toEqual({ credentialId: 3, typeId: 5, sshPort: 22 });
+  });
+
+  it('fail if the unknown hosts have different SSH ports, because OCP accepts only one', () => {
+    const hosts = ['10.0.0.1', '10.0.0.4'];
+
+    expect(resolveSettings('sh', hosts)).toEqual({ cause: { code: 'ssh-ports-differ', ocp: 'sh', hosts } });
+  });
+
+  it('fail if no host type was chosen for that OCP', () => {
+    expect(resolveSettings('bj', ['10.0.0.1'])).toEqual({
+      cause: { code: 'host-type-missing', ocp: 'bj', hosts: ['10.0.0.1'] },
+    });
+  });
+
+  it('fail like a wrong SSH credential if none was chosen for that OCP, so that an operator is asked for one', () => {
+    expect(resolveSettings('hz', ['10.0.0.1'])).toEqual({
+      kind: 'wrong-ssh-credential',
+      cause: { code: 'ssh-credential-missing', ocp: 'hz', hosts: ['10.0.0.1'] },
+    });
+  });
+});
+
+// A missing password has the kind of a wrong one, so that an operator is asked to enter it.
+describe('the passwords that a takeover needs', () => {
+  const secrets = {
+    'root@sys': { 'has-both:1': '', 'has-root:2': '' },
+    'proxyro@sys': { 'has-both:1': '' },
+  };
+  const behindProxy = true;
+  const withoutProxy = false;
+
+  it('are complete for a cluster behind an OBProxy that has both, even if they are empty', () => {
+    expect(findMissingPassword(secrets, 'has-both:1', behindProxy)).toBeUndefined();
+  });
+
+  it('do not include that of proxyro for a cluster without an OBProxy', () => {
+    expect(findMissingPassword(secrets, 'has-root:2', withoutProxy)).toBeUndefined();
+  });
+
+  it('include that of proxyro for a cluster behind an OBProxy', () => {
+    expect(findMissingPassword(secrets, 'has-root:2', behindProxy)?.failure).toEqual({
+      kind: 'wrong-proxyro-password',
+      cause: { code: 'password-missing', account: 'proxyro@sys', cluster: 'has-root:2' },
+    });
+  });
+
+  it('are reported as lacking that of root first if both are missing', () => {
+    expect(findMissingPassword(secrets, 'has-none:3', behindProxy)?.failure).toEqual({
+      kind: 'wrong-password',
+      cause: { code: 'password-missing', account: 'root@sys', cluster: 'has-none:3' },
+    });
+  });
+});
+
+describe('the objection of OCP hz that it already has a record of the cluster', () => {
+  const recordExists: Failure = { kind: 'record-exists', detail: 'It exists.' };
+  const clusterSpec = buildClusterSpec({ proxyClusters: ['odp'] });
+  const staleRecord = { code: 'stale-record', ocp: 'hz', cluster: PAYMENTS };
+
+  it("is explained, in place of OCP's words, by a Moved Out record and the OBProxies that may still use it", () => {
+    const entries = [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }];
+
+    expect(explainStaleRecord(entries, clusterSpec, recordExists)).toEqual({
+      kind: 'record-exists',
+      ocp: 'hz',
+      cause: { ...staleRecord, status: 'moved-out', proxies: ['odp'] },
+    });
+  });
+
+  it.each([
+    ['with its ID', 1001],
+    ['without an ID', UNREPORTED_CLUSTER_ID],
+  ])('is explained by the record of an unfinished takeover %s, which no OBProxy uses', (_, obClusterId) => {
+    const entries = [{ ...PAYMENTS_CLUSTER, obClusterId, status: 'TAKINGOVER' }];
+
+    expect(explainStaleRecord(entries, clusterSpec, recordExists)).toEqual({
+      kind: 'record-exists',
+      ocp: 'hz',
+      cause: { ...staleRecord, status: 'taking-over', proxies: [] },
+    });
+  });
+
+  it.each([
+    ['another ID', { obClusterId: 2 }],
+    ['another name', { name: 'orders' }],
+  ])('is not explained by the Moved Out record of a cluster with %s', (_, difference) => {
+    const entries = [{ ...PAYMENTS_CLUSTER, ...difference, status: 'MOVED_OUT' }];
+
+    expect(explainStaleRecord(entries, clusterSpec, recordExists)).toEqual(recordExists);
+  });
+
+  it.each(['RUNNING', 'STOPPED'])('is left as it is if OCP really manages the cluster, as %s', (status) => {
+    expect(explainStaleRecord([{ ...PAYMENTS_CLUSTER, status }], clusterSpec, recordExists)).toEqual(
+      recordExists,
+    );
+  });
+
+  it('is the only objection that a stale record explains', () => {
+    const entries = [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }];
+
+    expect(explainStaleRecord(entries, clusterSpec, PRIMARY_FIRST)).toEqual(PRIMARY_FIRST);
+  });
+});

@@ -1,5 +1,13 @@
-import { expect, it } from 'vitest';
-import { readClusterFacts, readListingsWithHosts } from '../../../../src/domain/observation/cluster-facts.ts';
+/**
+ * Whether an OCP has the cluster `payments:1001`, given what it reports and where Moveout expects the cluster. An OCP
+ * manages a cluster if it lists its name, its OceanBase ID and one of its servers.
+ *
+ * `managing(changes)` is an OCP that lists `payments` as entry 1, running on `PAYMENTS_HOST` at 10.0.1.1. `OFFLINE_HOST` is
+ * that host while it is offline, and `IDLE_HOST` while it runs nothing. Except for `EMPTY_OCP`, every OCP also lists an
+ * unrelated cluster and its hosts.
+ */
+import { describe, expect, it } from 'vitest';
+import { UNREPORTED_CLUSTER_ID } from '../../../../src/domain/cluster/cluster.ts';
 import {
   classifyPresence,
   type Expectation,
@@ -7,8 +15,8 @@ import {
   isManaging,
   isUnresponsive,
   mayHaveCluster,
+  type Presence,
 } from '../../../../src/domain/observation/presence.ts';
-import { getPrechecks, getQueryKey, read, readEach } from '../../../../src/domain/observation/snapshot.ts';
 import {
   buildTask,
   IDLE_HOST,
@@ -16,162 +24,399 @@ import {
   PAYMENTS_CLUSTER,
   PAYMENTS_HOST,
 } from '../../../support/domain/clusters.ts';
-import {
-  answerQuery,
-  EMPTY_OCP,
-  managing,
-  movingOut,
-  type OcpState,
-  UNREACHABLE_OCP,
-} from '../../../support/domain/ocp-states.ts';
+import { EMPTY_OCP, managing, type OcpState, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
-import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
+import { buildOcpSnapshot } from './ocp-snapshot.ts';
 
-const HZ = { ocp: 'hz', id: 1 };
-const NAMESAKE = { ...PAYMENTS_CLUSTER, id: 2, addresses: ['10.99.0.1'] };
-const REPORTS: Record<string, OcpState> = {
-  running: managing({ hosts: [OFFLINE_HOST, PAYMENTS_HOST] }),
-  offline: managing({ hosts: [OFFLINE_HOST] }),
-  'no ID': managing({ obClusterId: 0 }),
-  'no addresses': managing({ addresses: [] }),
-  'no hosts': managing({ hosts: [] }),
-  namesake: managing(NAMESAKE),
-  'namesake without addresses': managing({
-    addresses: [],
-    hosts: [{ ...PAYMENTS_HOST, address: '10.99.0.1' }],
-  }),
-  'after a namesake': { clusters: [NAMESAKE, PAYMENTS_CLUSTER] },
-  'no ID after a namesake': { clusters: [NAMESAKE, { ...PAYMENTS_CLUSTER, obClusterId: 0 }] },
-  'host of a namesake': {
-    hosts: [{ ...PAYMENTS_HOST, services: [{ type: 'OB_CLUSTER', name: 'payments:10011' }] }],
-  },
-  'other without ID': managing({ name: 'other', obClusterId: 0 }),
-  takeover: managing({ status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }),
-  'move-out': managing({ status: 'MOVINGOUT' }),
-  'task failed': { tasks: [buildTask(9, 'failed'), buildTask(8, 'aborted')] },
-  'task aborted': { tasks: [buildTask(9, 'aborted'), buildTask(8, 'failed')] },
-  'older task runs': { tasks: [buildTask(9, 'aborted'), buildTask(8, 'running')] },
-  'no clusters': EMPTY_OCP,
-  'its host': { hosts: [IDLE_HOST, PAYMENTS_HOST] },
-  'its offline host': { hosts: [OFFLINE_HOST] },
-  'idle host': { hosts: [IDLE_HOST] },
-  'empty host list': { overrides: { hosts: [] } },
-  'details fail': { failing: ['cluster'] },
-  down: UNREACHABLE_OCP,
-};
-const EXPECTATIONS: Record<string, Expectation> = {
-  here: { location: 'here', mayBeHidden: true },
-  released: { location: 'released' },
-  elsewhere: { location: 'elsewhere' },
-  operating: { location: 'elsewhere', isOperating: true, id: 1 },
-};
+const EXPECTED_HERE: Expectation = { location: 'here', mayBeHidden: true };
+const EXPECTED_ELSEWHERE: Expectation = { location: 'elsewhere' };
+/** The cluster has moved out of this OCP. */
+const AFTER_MOVE_OUT: Expectation = { location: 'released' };
+/** Moveout has asked this OCP for a takeover, which has returned entry 1. */
+const DURING_OWN_TAKEOVER: Expectation = { location: 'elsewhere', isOperating: true, id: 1 };
 
-function buildSnapshot(hz: OcpState) {
-  const queries = [
-    ...(['clusters', 'hosts', 'proxies', 'move-out-options'] as const).map((kind) => ({ kind, ocp: 'hz' })),
-    ...(['cluster', 'tasks', 'backups'] as const).map((kind) => ({ kind, ...HZ })),
-  ];
-  return {
-    scope: {},
-    startedAt: 0,
-    reads: new Map(queries.map((query) => [getQueryKey(query), answerQuery({ hz }, query)])),
-  };
+function classifyPayments(hz: OcpState, expectation: Expectation): Presence {
+  return classifyPresence(buildOcpSnapshot({ hz }), { ocp: 'hz' }, buildClusterSpec(), expectation);
 }
 
-const source = { ocp: 'hz' };
-const classify = (hz: OcpState, expectation: string) =>
-  classifyPresence(buildSnapshot(hz), source, buildClusterSpec(), combine(EXPECTATIONS, expectation));
+describe("recognizing the cluster in an OCP's list", () => {
+  /** Another cluster with the same name and OceanBase ID. */
+  const namesake = { ...PAYMENTS_CLUSTER, id: 2, addresses: ['10.99.0.1'] };
 
-testRule(
-  'classifies what an OCP reports, given where the cluster should be',
-  (reports, expectation) => {
-    const presence = classify(combine(REPORTS, reports), expectation);
-    const holding = [isManaging, mayHaveCluster, hasEmptyList, isUnresponsive].filter((holds) =>
-      holds(presence),
+  it('does not mistake a namesake on other servers for the cluster', () => {
+    const presence = classifyPayments({ clusters: [namesake] }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: false });
+  });
+
+  it('finds the cluster even if a namesake comes first', () => {
+    const presence = classifyPayments({ clusters: [namesake, PAYMENTS_CLUSTER] }, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'managed', entry: { id: 1 } });
+  });
+
+  it('recognizes an entry without server addresses by the address of its host', () => {
+    const presence = classifyPayments(managing({ addresses: [], hosts: [PAYMENTS_HOST] }), EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'managed' });
+  });
+
+  it('rules out an entry without server addresses whose host is at another address', () => {
+    const hz = managing({ addresses: [], hosts: [{ ...PAYMENTS_HOST, address: '10.99.0.1' }] });
+
+    expect(classifyPayments(hz, EXPECTED_ELSEWHERE)).toEqual({ kind: 'absent', isListEmpty: false });
+  });
+
+  it("can neither confirm nor rule out an entry that has the cluster's name but no OceanBase ID", () => {
+    const presence = classifyPayments(managing({ obClusterId: UNREPORTED_CLUSTER_ID }), AFTER_MOVE_OUT);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed', entry: { id: 1 } });
+  });
+
+  it('stays in doubt about an entry without an OceanBase ID after it has ruled out a namesake', () => {
+    const withoutId = { ...PAYMENTS_CLUSTER, id: 1, obClusterId: UNREPORTED_CLUSTER_ID };
+
+    const presence = classifyPayments({ clusters: [namesake, withoutId] }, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed', entry: { id: 1 } });
+  });
+
+  it("accepts an entry without an OceanBase ID if it is the one that Moveout's takeover has returned", () => {
+    const presence = classifyPayments(
+      managing({ id: 1, obClusterId: UNREPORTED_CLUSTER_ID }),
+      DURING_OWN_TAKEOVER,
     );
-    return [presence.kind === 'unknown' ? presence.reason : presence.kind, holding.map(({ name }) => name)];
-  },
-  [
-    'running | elsewhere | managed, isManaging, mayHaveCluster',
-    'no addresses | here | managed, isManaging, mayHaveCluster',
-    'no hosts | elsewhere | unconfirmed, mayHaveCluster',
-    'namesake without addresses | elsewhere | absent',
-    'after a namesake | here | managed, isManaging, mayHaveCluster',
-    'no ID after a namesake | here | unconfirmed, mayHaveCluster',
-    'host of a namesake | here | absent',
-    'namesake | elsewhere | absent',
-    'takeover, task failed | elsewhere | arriving, mayHaveCluster',
-    'takeover, older task runs | elsewhere | arriving, mayHaveCluster',
-    'takeover, task aborted | elsewhere | stale-record',
-    'move-out, task failed | here | leaving, isManaging, mayHaveCluster',
-    'move-out, task aborted | here | managed, isManaging, mayHaveCluster',
-    'move-out | here | unconfirmed, mayHaveCluster',
-    'no ID | released | unconfirmed, mayHaveCluster',
-    'no ID | operating | managed, isManaging, mayHaveCluster',
-    'other without ID | released | absent',
-    'offline | elsewhere | hosts-offline',
-    'offline | released | hosts-offline',
-    'offline | here | managed, isManaging, mayHaveCluster',
-    'offline | operating | managed, isManaging, mayHaveCluster',
-    'no clusters | here | empty-list, hasEmptyList',
-    'no clusters | elsewhere | absent, hasEmptyList',
-    'no clusters, idle host | here | absent, hasEmptyList',
-    'empty host list | here | absent',
-    'its host | here | hidden, mayHaveCluster',
-    'its host | elsewhere | absent',
-    'no clusters, its host | elsewhere | hidden, mayHaveCluster',
-    'no clusters, its host | released | absent, hasEmptyList',
-    'no clusters, its offline host | here | hidden, mayHaveCluster',
-    'no clusters, its offline host | elsewhere | absent, hasEmptyList',
-    'down | here | no-response, isUnresponsive',
-    'running, details fail | elsewhere | no-response, mayHaveCluster, isUnresponsive',
-    'no addresses, details fail | elsewhere | no-response, mayHaveCluster, isUnresponsive',
-  ],
-);
 
-testRule(
-  'knows the documented statuses',
-  (statuses) => [
-    ...new Set(
-      splitList(statuses).map(
-        (status) => classify({ ...movingOut('running'), ...managing({ status }) }, 'released').kind,
-      ),
-    ),
-  ],
-  [
-    'STOPPED, UNAVAILABLE, CREATING, DELETING, RESTARTING, STARTING, STARTING_IN_READ_ONLY | managed',
-    'STOPPING, SWITCHOVER, FAILOVER, UPGRADING, OPERATING, ABANDONED, DISCONNECTING | managed',
-    'MOVED_OUT | absent',
-    'DREAMING | unknown',
-  ],
-);
+    expect(presence).toMatchObject({ kind: 'managed' });
+  });
 
-testRule(
-  'distrusts an empty host list next to a managed cluster',
-  (reports) =>
-    readListingsWithHosts(buildSnapshot(combine(REPORTS, reports)), [source]).filter(
-      (listing) => 'unreadable' in listing,
-    ),
-  ['takeover, empty host list | hz empty-host-list hz', 'no clusters, takeover, empty host list |'],
-);
+  it('ignores an entry without an OceanBase ID that has another name', () => {
+    const hz = managing({ name: 'other', obClusterId: UNREPORTED_CLUSTER_ID });
 
-it("collects a cluster's facts without the settings of its strategies, which may hold keys", () => {
-  const traits = { scope: 'pay', summary: 'daily', isKeyMissing: true, hasSeparateLogStorage: true } as const;
-  const tenants = { standbyTenants: ['crm'], tenantNames: ['pay'] };
-  const backups = { ...tenants, strategies: [{ ...traits, settings: {} }] };
-  const facts = readClusterFacts(buildSnapshot({ ...movingOut('failed'), backups }), [], HZ);
-  expect(facts).toMatchObject({ ...tenants, task: { id: 8 } });
-  expect(facts?.backupStrategies).toEqual([traits]);
+    expect(classifyPayments(hz, AFTER_MOVE_OUT)).toEqual({ kind: 'absent', isListEmpty: false });
+  });
 });
 
-it('asks for the missing reads of all OCPs at once', () => {
-  const queries = ['hz', 'sh'].map((ocp) => ({ kind: 'clusters', ocp }) as const);
-  const empty = { scope: {}, startedAt: 0, reads: new Map() };
-  expect(() => readEach(queries, (query) => read(empty, query))).toThrow(
-    expect.objectContaining({ queries }),
-  );
+describe('the status of a listed cluster', () => {
+  const tasks = [buildTask(8, 'running')];
+
+  it.each([
+    'STOPPED',
+    'UNAVAILABLE',
+    'CREATING',
+    'DELETING',
+    'RESTARTING',
+    'STARTING',
+    'STARTING_IN_READ_ONLY',
+    'STOPPING',
+    'SWITCHOVER',
+    'FAILOVER',
+    'UPGRADING',
+    'OPERATING',
+    'ABANDONED',
+    'DISCONNECTING',
+  ])('means managed if it is %s, which OCP documents for a cluster that it manages', (status) => {
+    expect(classifyPayments({ ...managing({ status }), tasks }, AFTER_MOVE_OUT)).toMatchObject({
+      kind: 'managed',
+    });
+  });
+
+  it('means absent if it is MOVED_OUT, because that entry is only a record', () => {
+    const presence = classifyPayments({ ...managing({ status: 'MOVED_OUT' }), tasks }, AFTER_MOVE_OUT);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: false });
+  });
+
+  it('confirms nothing if it is undocumented, even while a task is running', () => {
+    const presence = classifyPayments({ ...managing({ status: 'DREAMING' }), tasks }, AFTER_MOVE_OUT);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed' });
+  });
 });
 
-it('keeps no other read together with the prechecks', () => {
-  expect(getPrechecks(buildSnapshot({})).size).toBe(0);
+// OCP lists a cluster's tasks newest first.
+describe('a cluster that is listed as TAKINGOVER', () => {
+  // An OCP that does not manage the cluster yet need not reach its hosts.
+  const listed = managing({ status: 'TAKINGOVER', hosts: [OFFLINE_HOST] });
+
+  it('is still arriving if its newest task has failed, because that task can be retried', () => {
+    const tasks = [buildTask(9, 'failed'), buildTask(8, 'aborted')];
+
+    const presence = classifyPayments({ ...listed, tasks }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toMatchObject({ kind: 'arriving', task: { id: 9 } });
+  });
+
+  it('is arriving while any task runs, even if a newer one was aborted', () => {
+    const tasks = [buildTask(9, 'aborted'), buildTask(8, 'running')];
+
+    const presence = classifyPayments({ ...listed, tasks }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toMatchObject({ kind: 'arriving', task: { id: 8 } });
+  });
+
+  it('is only a stale record if its newest task was aborted, which is final', () => {
+    const tasks = [buildTask(9, 'aborted'), buildTask(8, 'failed')];
+
+    expect(classifyPayments({ ...listed, tasks }, EXPECTED_ELSEWHERE)).toMatchObject({
+      kind: 'stale-record',
+    });
+  });
+});
+
+describe('a cluster that is listed as MOVINGOUT', () => {
+  const listed = managing({ status: 'MOVINGOUT' });
+
+  it('is still leaving if its newest task has failed, because that task can be retried', () => {
+    const tasks = [buildTask(9, 'failed'), buildTask(8, 'aborted')];
+
+    expect(classifyPayments({ ...listed, tasks }, EXPECTED_HERE)).toMatchObject({
+      kind: 'leaving',
+      task: { id: 9 },
+    });
+  });
+
+  it('stays managed if its newest task was aborted, because it will then never leave', () => {
+    const tasks = [buildTask(9, 'aborted'), buildTask(8, 'failed')];
+
+    expect(classifyPayments({ ...listed, tasks }, EXPECTED_HERE)).toMatchObject({ kind: 'managed' });
+  });
+
+  it('is unconfirmed if OCP shows no task that explains the status', () => {
+    const presence = classifyPayments({ ...listed, tasks: [] }, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed', entry: { id: 1 } });
+  });
+});
+
+// An OCP that was restored from a backup lists clusters that it has long lost, but reaches none of their hosts.
+describe('a listed cluster, which needs an online host unless Moveout expects it there', () => {
+  it('is managed where it is not expected if one of its hosts is online', () => {
+    const presence = classifyPayments(managing({ hosts: [OFFLINE_HOST, PAYMENTS_HOST] }), EXPECTED_ELSEWHERE);
+
+    expect(presence).toMatchObject({ kind: 'managed' });
+  });
+
+  it('is unconfirmed where it is not expected if OCP reports no hosts for it', () => {
+    const presence = classifyPayments(managing({ hosts: [] }), EXPECTED_ELSEWHERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed', entry: { id: 1 } });
+  });
+
+  it.each<[string, Expectation]>([
+    ['where it is not expected', EXPECTED_ELSEWHERE],
+    ['in an OCP that it has moved out of', AFTER_MOVE_OUT],
+  ])('is unknown %s if all of its hosts are offline', (_, expectation) => {
+    const presence = classifyPayments(managing({ hosts: [OFFLINE_HOST] }), expectation);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'hosts-offline' });
+  });
+
+  it.each<[string, Expectation]>([
+    ['where it is expected', EXPECTED_HERE],
+    ['where Moveout is taking it over', DURING_OWN_TAKEOVER],
+  ])('is managed %s even if all of its hosts are offline', (_, expectation) => {
+    expect(classifyPayments(managing({ hosts: [OFFLINE_HOST] }), expectation)).toMatchObject({
+      kind: 'managed',
+    });
+  });
+});
+
+describe('an OCP that lists only other clusters', () => {
+  it("is hiding an expected cluster from Moveout's user if one of its hosts still runs it", () => {
+    const presence = classifyPayments({ hosts: [IDLE_HOST, PAYMENTS_HOST] }, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'hidden' });
+  });
+
+  it('does not have a cluster that is not expected there, whatever its hosts run', () => {
+    const presence = classifyPayments({ hosts: [IDLE_HOST, PAYMENTS_HOST] }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: false });
+  });
+
+  it('is not hiding the cluster if a host runs one whose key only begins the same way', () => {
+    const host = { ...PAYMENTS_HOST, services: [{ type: 'OB_CLUSTER', name: 'payments:10011' }] };
+
+    expect(classifyPayments({ hosts: [host] }, EXPECTED_HERE)).toEqual({
+      kind: 'absent',
+      isListEmpty: false,
+    });
+  });
+
+  it('does not have the cluster even if its host list is empty, because its cluster list shows that it works', () => {
+    const presence = classifyPayments({ overrides: { hosts: [] } }, EXPECTED_HERE);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: false });
+  });
+});
+
+describe('an OCP that lists no clusters at all', () => {
+  it('proves nothing about an expected cluster if it lists no hosts either, because it may be restarting', () => {
+    expect(classifyPayments(EMPTY_OCP, EXPECTED_HERE)).toMatchObject({
+      kind: 'unknown',
+      reason: 'empty-list',
+    });
+  });
+
+  it('does not have a cluster that is not expected there', () => {
+    expect(classifyPayments(EMPTY_OCP, EXPECTED_ELSEWHERE)).toEqual({ kind: 'absent', isListEmpty: true });
+  });
+
+  it('does not have an expected cluster if it lists an idle host, which shows that it works', () => {
+    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [IDLE_HOST] }, EXPECTED_HERE);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: true });
+  });
+
+  it('may be hiding even an unexpected cluster if an online host runs it', () => {
+    const presence = classifyPayments(
+      { ...EMPTY_OCP, hosts: [IDLE_HOST, PAYMENTS_HOST] },
+      EXPECTED_ELSEWHERE,
+    );
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'hidden' });
+  });
+
+  it('does not have a cluster that has moved out, because the hosts may go on naming it', () => {
+    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [IDLE_HOST, PAYMENTS_HOST] }, AFTER_MOVE_OUT);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: true });
+  });
+
+  it('may be hiding an expected cluster even if only an offline host names it', () => {
+    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [OFFLINE_HOST] }, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'hidden' });
+  });
+
+  it('does not have an unexpected cluster that only an offline host names', () => {
+    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [OFFLINE_HOST] }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toEqual({ kind: 'absent', isListEmpty: true });
+  });
+});
+
+describe('an OCP with a read that fails', () => {
+  it('leaves the presence unknown, without an entry, if its cluster list is unreadable', () => {
+    const presence = classifyPayments(UNREACHABLE_OCP, EXPECTED_HERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'no-response', entry: undefined });
+  });
+
+  it("leaves it unknown, but keeps the entry, if it cannot report whether an unexpected cluster's hosts are online", () => {
+    const presence = classifyPayments({ ...managing(), failing: ['cluster'] }, EXPECTED_ELSEWHERE);
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'no-response', entry: { id: 1 } });
+  });
+
+  it('leaves it unknown, but keeps the entry, if it cannot report the hosts of an entry without addresses', () => {
+    const presence = classifyPayments(
+      { ...managing({ addresses: [] }), failing: ['cluster'] },
+      EXPECTED_ELSEWHERE,
+    );
+
+    expect(presence).toMatchObject({ kind: 'unknown', reason: 'no-response', entry: { id: 1 } });
+  });
+});
+
+describe('what a presence says about its OCP', () => {
+  const entry = PAYMENTS_CLUSTER;
+  const task = buildTask(8, 'running');
+  const unknown = { kind: 'unknown', failure: {} } as const;
+
+  interface MeaningCase {
+    title: string;
+    presence: Presence;
+    /** `undefined` if that is unknown. */
+    isManaging: boolean | undefined;
+    mayHaveCluster: boolean;
+    /** These two are false by default. */
+    hasEmptyList?: true;
+    isUnresponsive?: true;
+  }
+
+  it.each<MeaningCase>([
+    {
+      title: 'an OCP that manages the cluster has it',
+      presence: { kind: 'managed', entry },
+      isManaging: true,
+      mayHaveCluster: true,
+    },
+    {
+      title: 'an OCP manages the cluster until its move-out has finished',
+      presence: { kind: 'leaving', entry, task },
+      isManaging: true,
+      mayHaveCluster: true,
+    },
+    {
+      title: 'an OCP that is taking the cluster over may have it, but does not manage it yet',
+      presence: { kind: 'arriving', entry, task },
+      isManaging: false,
+      mayHaveCluster: true,
+    },
+    {
+      title: 'an OCP with only a stale record does not have the cluster',
+      presence: { kind: 'stale-record', entry },
+      isManaging: false,
+      mayHaveCluster: false,
+    },
+    {
+      title: 'an OCP that lists only other clusters does not have the cluster',
+      presence: { kind: 'absent', isListEmpty: false },
+      isManaging: false,
+      mayHaveCluster: false,
+    },
+    {
+      title: 'an OCP whose empty list is believed does not have the cluster',
+      presence: { kind: 'absent', isListEmpty: true },
+      isManaging: false,
+      mayHaveCluster: false,
+      hasEmptyList: true,
+    },
+    {
+      title: 'an OCP whose empty list is doubted shows no sign of the cluster, but may be managing it',
+      presence: { ...unknown, reason: 'empty-list' },
+      isManaging: undefined,
+      mayHaveCluster: false,
+      hasEmptyList: true,
+    },
+    {
+      title: 'an OCP with an unconfirmed entry may have the cluster',
+      presence: { ...unknown, reason: 'unconfirmed', entry },
+      isManaging: undefined,
+      mayHaveCluster: true,
+    },
+    {
+      title: 'an OCP whose hosts run the cluster may have it, although it lists no entry',
+      presence: { ...unknown, reason: 'hidden' },
+      isManaging: undefined,
+      mayHaveCluster: true,
+    },
+    {
+      title: "an OCP's entry is no sign of the cluster if it reaches none of its hosts",
+      presence: { ...unknown, reason: 'hosts-offline', entry },
+      isManaging: undefined,
+      mayHaveCluster: false,
+    },
+    {
+      title: 'an OCP that does not respond at all shows no sign of the cluster, but may be managing it',
+      presence: { ...unknown, reason: 'no-response' },
+      isManaging: undefined,
+      mayHaveCluster: false,
+      isUnresponsive: true,
+    },
+    {
+      title: 'an OCP that listed the cluster before it stopped responding may have it',
+      presence: { ...unknown, reason: 'no-response', entry },
+      isManaging: undefined,
+      mayHaveCluster: true,
+      isUnresponsive: true,
+    },
+  ])('$title', ({ presence, ...expected }) => {
+    expect(isManaging(presence)).toBe(expected.isManaging);
+    expect(mayHaveCluster(presence)).toBe(expected.mayHaveCluster);
+    expect(hasEmptyList(presence)).toBe(expected.hasEmptyList ?? false);
+    expect(isUnresponsive(presence)).toBe(expected.isUnresponsive ?? false);
+  });
 });

@@ -1,4 +1,13 @@
-import { expect, it } from 'vitest';
+/**
+ * The check of where the OBProxy `odp` is. It has two servers, and serves the cluster `payments`. The source is OCP hz, and
+ * the target is OCP sh. The check can find:
+ *
+ * - `PROXY_IN_SOURCE`: hz has the OBProxy with both servers, and the cluster.
+ * - `PROXY_BACK_IN_SOURCE`: the same, after hz was seen without the OBProxy.
+ * - `PROXY_IN_NO_OCP`: the OBProxy has left hz, and no OCP lists its servers. The cluster is still in hz.
+ * - `PROXY_IN_TARGET`: the OBProxy has left hz, and sh lists its servers and the cluster.
+ */
+import { describe, expect, it } from 'vitest';
 import type { ListedProxy, ProxyCheck } from '../../../../src/domain/cluster/proxy.ts';
 import { checkProxy } from '../../../../src/domain/observation/proxy-check.ts';
 import {
@@ -22,95 +31,24 @@ const LIST_KINDS = ['proxies', 'clusters', 'hosts'] as const;
 /** What an OCP lists. A list is empty by default. */
 type Lists = { readonly [Kind in (typeof LIST_KINDS)[number]]?: QueryResult<Kind> | 'unreadable' };
 
-interface ProxyCheckCase {
-  readonly title: string;
+const LISTED_PROXY: ListedProxy = { name: PROXY.name, servers: listServersIn('hz'), serves: PROXY.serves };
+const LISTS_NOTHING: Lists = {};
+const LISTS_ONLY_CLUSTER: Lists = { clusters: [PAYMENTS_CLUSTER], hosts: [PAYMENTS_HOST] };
+const LISTS_PROXY_AND_CLUSTER: Lists = { ...LISTS_ONLY_CLUSTER, proxies: [LISTED_PROXY] };
+const LISTS_RENAMED_PROXY_AND_CLUSTER: Lists = {
+  ...LISTS_ONLY_CLUSTER,
+  proxies: [{ ...LISTED_PROXY, name: 'renamed' }],
+};
+const UNREADABLE: Lists = { proxies: 'unreadable', clusters: 'unreadable', hosts: 'unreadable' };
+
+interface ProxySituation {
   readonly hz: Lists;
+  /** By default, the target lists nothing. */
   readonly sh?: Lists;
   readonly lastCheck?: ProxyCheck;
-  readonly expected: ProxyCheck | undefined;
 }
 
-const LISTED: ListedProxy = { name: PROXY.name, servers: listServersIn('hz'), serves: PROXY.serves };
-const WITH_CLUSTER: Lists = { clusters: [PAYMENTS_CLUSTER], hosts: [PAYMENTS_HOST] };
-const WITH_BOTH: Lists = { ...WITH_CLUSTER, proxies: [LISTED] };
-const RENAMED: Lists = { ...WITH_CLUSTER, proxies: [{ ...LISTED, name: 'renamed' }] };
-const DOWN: Lists = { proxies: 'unreadable', clusters: 'unreadable', hosts: 'unreadable' };
-
-it.each<ProxyCheckCase>([
-  { title: 'finds it in the source', hz: WITH_BOTH, expected: PROXY_IN_SOURCE },
-  { title: 'finds it in the source under a new name', hz: RENAMED, expected: PROXY_IN_SOURCE },
-  {
-    title: 'finds it among the services of a host',
-    hz: {
-      ...WITH_CLUSTER,
-      hosts: [{ ...PAYMENTS_HOST, services: [{ type: 'OB_PROXY', name: PROXY.name }] }],
-    },
-    expected: { ...PROXY_IN_SOURCE, servers: [] },
-  },
-  { title: 'sees that it has left', hz: WITH_CLUSTER, expected: PROXY_IN_NO_OCP },
-  {
-    title: 'notes an OCP that cannot be read',
-    hz: WITH_CLUSTER,
-    sh: DOWN,
-    expected: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] },
-  },
-  {
-    title: 'notes an OCP that reports no servers',
-    hz: WITH_CLUSTER,
-    sh: { proxies: [{ ...LISTED, servers: undefined }] },
-    expected: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] },
-  },
-  {
-    title: 'remembers that it had left',
-    hz: WITH_BOTH,
-    lastCheck: PROXY_IN_NO_OCP,
-    expected: PROXY_BACK_IN_SOURCE,
-  },
-  { title: 'finds it in the target by its addresses', hz: {}, sh: RENAMED, expected: PROXY_IN_TARGET },
-  {
-    title: 'ignores a namesake on another port',
-    hz: WITH_CLUSTER,
-    sh: { proxies: [{ ...LISTED, servers: [{ ip: '10.0.9.1', sqlPort: 3883, status: 'RUNNING' }] }] },
-    expected: PROXY_IN_NO_OCP,
-  },
-  {
-    title: 'ignores a Moved Out record',
-    hz: { clusters: [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }] },
-    sh: WITH_BOTH,
-    expected: PROXY_IN_TARGET,
-  },
-  {
-    title: 'has no result without the OBProxy list',
-    hz: { ...WITH_CLUSTER, proxies: 'unreadable' },
-    expected: undefined,
-  },
-  {
-    title: 'has no result without the host list',
-    hz: { ...WITH_CLUSTER, hosts: 'unreadable' },
-    expected: undefined,
-  },
-  { title: 'does not believe an empty host list', hz: { ...WITH_CLUSTER, hosts: [] }, expected: undefined },
-  {
-    title: 'keeps the last result of the source',
-    hz: DOWN,
-    lastCheck: PROXY_IN_SOURCE,
-    expected: PROXY_IN_SOURCE,
-  },
-  {
-    title: 'keeps the last result of the target',
-    hz: {},
-    sh: DOWN,
-    lastCheck: PROXY_IN_TARGET,
-    expected: PROXY_IN_TARGET,
-  },
-  {
-    title: 'needs no source that it has left',
-    hz: DOWN,
-    sh: WITH_BOTH,
-    lastCheck: { ...PROXY_IN_TARGET, servers: [] },
-    expected: PROXY_IN_TARGET,
-  },
-])('the check of an OBProxy $title', ({ hz, sh = {}, lastCheck, expected }) => {
+function runProxyCheck({ hz, sh = LISTS_NOTHING, lastCheck }: ProxySituation): ProxyCheck | undefined {
   const reads = new Map<string, ReadResult<unknown>>();
   for (const [ocp, lists] of Object.entries({ hz, sh })) {
     for (const kind of LIST_KINDS) {
@@ -123,5 +61,116 @@ it.each<ProxyCheckCase>([
   }
 
   const snapshot = { scope: {}, startedAt: 0, reads };
-  expect(checkProxy(snapshot, ['hz', 'sh'], { proxy: PROXY, source: 'hz', lastCheck })).toEqual(expected);
+  return checkProxy(snapshot, ['hz', 'sh'], { proxy: PROXY, source: 'hz', lastCheck });
+}
+
+describe('an OBProxy in the source', () => {
+  it('is found in the OBProxy list', () => {
+    expect(runProxyCheck({ hz: LISTS_PROXY_AND_CLUSTER })).toEqual(PROXY_IN_SOURCE);
+  });
+
+  it('is recognized by its servers under a new name', () => {
+    expect(runProxyCheck({ hz: LISTS_RENAMED_PROXY_AND_CLUSTER })).toEqual(PROXY_IN_SOURCE);
+  });
+
+  it("is found, without its servers, among a host's services if the OBProxy list hides it from Moveout's user", () => {
+    const hosts = [{ ...PAYMENTS_HOST, services: [{ type: 'OB_PROXY', name: PROXY.name }] }];
+
+    expect(runProxyCheck({ hz: { ...LISTS_ONLY_CLUSTER, hosts } })).toEqual({
+      ...PROXY_IN_SOURCE,
+      servers: [],
+    });
+  });
+
+  it('is remembered to have left if an earlier check found it in no OCP', () => {
+    expect(runProxyCheck({ hz: LISTS_PROXY_AND_CLUSTER, lastCheck: PROXY_IN_NO_OCP })).toEqual(
+      PROXY_BACK_IN_SOURCE,
+    );
+  });
+});
+
+describe('an OBProxy that the source no longer lists', () => {
+  it('is in no OCP if the target does not list it either', () => {
+    expect(runProxyCheck({ hz: LISTS_ONLY_CLUSTER, sh: LISTS_NOTHING })).toEqual(PROXY_IN_NO_OCP);
+  });
+
+  it('is in no OCP even if a different OBProxy of its cluster is still in the source', () => {
+    const other = {
+      ...LISTED_PROXY,
+      name: 'other',
+      servers: [{ ip: '10.0.9.7', sqlPort: 2883, status: 'RUNNING' }],
+    };
+    const hosts = [{ ...PAYMENTS_HOST, services: [{ type: 'OB_PROXY', name: 'other' }] }];
+
+    expect(runProxyCheck({ hz: { ...LISTS_ONLY_CLUSTER, proxies: [other], hosts } })).toEqual(
+      PROXY_IN_NO_OCP,
+    );
+  });
+
+  it('is noted as possibly being in an OCP that cannot be read', () => {
+    expect(runProxyCheck({ hz: LISTS_ONLY_CLUSTER, sh: UNREADABLE })).toEqual({
+      ...PROXY_IN_NO_OCP,
+      unreadOcps: ['sh'],
+    });
+  });
+
+  it('is noted as possibly being in an OCP that lists an OBProxy without its servers', () => {
+    const sh = { proxies: [{ ...LISTED_PROXY, servers: undefined }] };
+
+    expect(runProxyCheck({ hz: LISTS_ONLY_CLUSTER, sh })).toEqual({ ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] });
+  });
+
+  it('is recognized in the target by its servers, because a takeover can rename it', () => {
+    expect(runProxyCheck({ hz: LISTS_NOTHING, sh: LISTS_RENAMED_PROXY_AND_CLUSTER })).toEqual(
+      PROXY_IN_TARGET,
+    );
+  });
+
+  it('is not confused with a namesake in the target that has the same addresses but other ports', () => {
+    const servers = listServersIn('sh').map((server) => ({ ...server, sqlPort: server.sqlPort + 1 }));
+
+    const check = runProxyCheck({ hz: LISTS_ONLY_CLUSTER, sh: { proxies: [{ ...LISTED_PROXY, servers }] } });
+
+    expect(check).toEqual(PROXY_IN_NO_OCP);
+  });
+
+  it('has its cluster only in the target if the source keeps just a Moved Out record of that', () => {
+    const hz = { clusters: [{ ...PAYMENTS_CLUSTER, status: 'MOVED_OUT' }] };
+
+    expect(runProxyCheck({ hz, sh: LISTS_PROXY_AND_CLUSTER })).toEqual(PROXY_IN_TARGET);
+  });
+});
+
+describe('the first check of an OBProxy, for which unreadable does not mean gone', () => {
+  it("has no result while the source's OBProxy list is unreadable", () => {
+    expect(runProxyCheck({ hz: { ...LISTS_ONLY_CLUSTER, proxies: 'unreadable' } })).toBeUndefined();
+  });
+
+  it("has no result while the source's hosts, which may still run it, are unreadable", () => {
+    expect(runProxyCheck({ hz: { ...LISTS_ONLY_CLUSTER, hosts: 'unreadable' } })).toBeUndefined();
+  });
+
+  it('has no result if the source lists no hosts, which cannot be true while it manages a cluster', () => {
+    expect(runProxyCheck({ hz: { ...LISTS_ONLY_CLUSTER, hosts: [] } })).toBeUndefined();
+  });
+});
+
+describe('a later check of an OBProxy', () => {
+  it('keeps the last result of the source while that is unreadable', () => {
+    expect(runProxyCheck({ hz: UNREADABLE, lastCheck: PROXY_IN_SOURCE })).toEqual(PROXY_IN_SOURCE);
+  });
+
+  it('keeps the last result of the target while that is unreadable', () => {
+    expect(runProxyCheck({ hz: LISTS_NOTHING, sh: UNREADABLE, lastCheck: PROXY_IN_TARGET })).toEqual(
+      PROXY_IN_TARGET,
+    );
+  });
+
+  it('finds it in the target without an answer from the source, which it was already seen to have left', () => {
+    const betweenOcps = { ...PROXY_IN_TARGET, servers: [] };
+
+    const check = runProxyCheck({ hz: UNREADABLE, sh: LISTS_PROXY_AND_CLUSTER, lastCheck: betweenOcps });
+
+    expect(check).toEqual(PROXY_IN_TARGET);
+  });
 });

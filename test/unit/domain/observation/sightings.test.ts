@@ -1,96 +1,221 @@
-/** An OCP that has listed an unmanaged cluster must be seen without it before the takeover. */
-import { expect, it } from 'vitest';
-import type { Task } from '../../../../src/domain/cluster/task.ts';
-import type { OcpRole } from '../../../../src/domain/events/events.ts';
-import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
+/**
+ * A sighting records that an OCP has listed a cluster that Moveout considers unmanaged. That OCP must be seen without the
+ * cluster before the takeover, or two OCPs might manage it.
+ *
+ * The cluster is `payments`, which moves from OCP hz to OCP sh. `bj` is a third OCP.
+ */
+import { describe, expect, it } from 'vitest';
+import type { Sighting } from '../../../../src/domain/events/events.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
 import type { Presence } from '../../../../src/domain/observation/presence.ts';
-import { isSightingUnresolved, updateSightings } from '../../../../src/domain/observation/sightings.ts';
-import { buildTask, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import {
-  buildPairMigration,
-  MANAGED_BY_TARGET,
-  MOVING_OUT,
-  STANDBY,
-  TAKING_OVER,
-  UNMANAGED,
-  WAITING,
-  withoutTarget,
-} from '../../../support/domain/migration-states.ts';
+  isSightingUnresolved,
+  type PresenceReport,
+  updateSightings,
+} from '../../../../src/domain/observation/sightings.ts';
+import { buildTask, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { PAYMENTS } from '../../../support/domain/requests.ts';
 
-const entry = ORDERS_CLUSTER;
+const FROM_SOURCE = { ocp: 'hz', role: 'source', key: PAYMENTS } as const;
+const FROM_TARGET = { ocp: 'sh', role: 'target', key: PAYMENTS } as const;
+const FROM_THIRD_OCP = { ocp: 'bj', key: PAYMENTS } as const;
+
+const entry = PAYMENTS_CLUSTER;
 const MANAGED: Presence = { kind: 'managed', entry };
-const ABSENT: Presence = { kind: 'absent', isListEmpty: false };
 const SILENT: Presence = { kind: 'unknown', reason: 'no-response', failure: {} };
-const HIDDEN: Presence = { ...SILENT, reason: 'hidden' };
-const arriving = (state: Task['state']): Presence => ({
-  kind: 'arriving',
-  entry,
-  task: buildTask(8, state),
+const TAKEOVER_RUNNING: Presence = { kind: 'arriving', entry, task: buildTask(8, 'running') };
+const TAKEOVER_FAILED: Presence = { kind: 'arriving', entry, task: buildTask(8, 'failed') };
+
+const AWAITING_TAKEOVER = buildRequest().approve().moveOut().migration;
+/** An operator has chosen to continue without the source. */
+const SOURCE_WAIVED: Migration = { ...AWAITING_TAKEOVER, waivedOcps: ['hz'] };
+/** The ID of the entry that Moveout's move-out has removed from the source. */
+const REMOVED_ID = 1;
+const ENTRY_REMOVED: Migration = {
+  ...AWAITING_TAKEOVER,
+  history: { ...AWAITING_TAKEOVER.history, removedIds: { [PAYMENTS]: REMOVED_ID } },
+};
+
+interface SightingCase {
+  title: string;
+  migration: Migration;
+  report: PresenceReport;
+}
+
+/**
+ * Builds the sightings without and with the one that a report is about. Both include a sighting by another OCP and one of
+ * another cluster, which the report must not affect.
+ */
+function buildSightings({ ocp }: PresenceReport): Record<'unsighted' | 'sighted', Sighting[]> {
+  const unsighted = [
+    { ocp: 'gz', cluster: PAYMENTS },
+    { ocp, cluster: 'loyalty:1002' },
+  ];
+  return { unsighted, sighted: [...unsighted, { ocp, cluster: PAYMENTS }] };
+}
+
+describe('a sighting begins', () => {
+  it.each<SightingCase>([
+    {
+      title: 'when the source lists the cluster again after its move-out',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: MANAGED },
+    },
+    {
+      title: "when the source's hosts run the cluster, so that it may be hiding it",
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: { kind: 'unknown', reason: 'hidden', failure: {} } },
+    },
+    {
+      title: 'when the source lists a cluster that was last seen in a third OCP',
+      migration: { ...AWAITING_TAKEOVER, knownLocations: { [PAYMENTS]: 'other', 'replica:1001': 'none' } },
+      report: { ...FROM_SOURCE, presence: MANAGED },
+    },
+    {
+      title:
+        'when a third OCP lists the cluster even during the move-out, which is about to lead to a takeover',
+      migration: buildRequest().approve().start().startTask('move-out').migration,
+      report: { ...FROM_THIRD_OCP, presence: MANAGED },
+    },
+    {
+      title: 'when the source lists the cluster under another ID than that of the removed entry',
+      migration: ENTRY_REMOVED,
+      report: { ...FROM_SOURCE, presence: { kind: 'managed', entry: { ...entry, id: REMOVED_ID + 1 } } },
+    },
+    {
+      title:
+        "when a third OCP lists the cluster under the ID of the source's removed entry, which is a coincidence",
+      migration: ENTRY_REMOVED,
+      report: { ...FROM_THIRD_OCP, presence: { kind: 'managed', entry: { ...entry, id: REMOVED_ID } } },
+    },
+    {
+      title: 'when a waived OCP manages the cluster, because a waiver covers only doubts',
+      migration: SOURCE_WAIVED,
+      report: { ...FROM_SOURCE, presence: MANAGED },
+    },
+    {
+      title: 'when a waived OCP is taking the cluster over, because a waiver covers only doubts',
+      migration: SOURCE_WAIVED,
+      report: { ...FROM_SOURCE, presence: TAKEOVER_RUNNING },
+    },
+  ])('$title', ({ migration, report }) => {
+    const { unsighted, sighted } = buildSightings(report);
+
+    expect(updateSightings(migration, unsighted, report)).toEqual(sighted);
+    // The same report does not add it twice.
+    expect(updateSightings(migration, sighted, report)).toEqual(sighted);
+  });
 });
-const WAIVED = { ...UNMANAGED, waivedOcps: ['hz'] };
-const REMOVED = { ...UNMANAGED, history: { ...EMPTY_HISTORY, removedIds: { [PAYMENTS]: entry.id } } };
-const UNRELATED = [
-  { ocp: 'bj', cluster: PAYMENTS },
-  { ocp: 'hz', cluster: STANDBY },
-];
-const SIGHTED = [...UNRELATED, { ocp: 'hz', cluster: PAYMENTS }];
 
-type SightingRow<Result> = [
-  title: string,
-  migration: Migration,
-  role: OcpRole | 'third',
-  presence: Presence,
-  expected: Result,
-];
+describe('a sighting neither begins nor ends', () => {
+  it.each<SightingCase>([
+    {
+      title: 'when a waived OCP has only a failed takeover, which is a doubt that the waiver covers',
+      migration: SOURCE_WAIVED,
+      report: { ...FROM_SOURCE, presence: TAKEOVER_FAILED },
+    },
+    {
+      title: 'when the source lists the very entry that was removed, because that list is out of date',
+      migration: ENTRY_REMOVED,
+      report: { ...FROM_SOURCE, presence: { kind: 'managed', entry: { ...entry, id: REMOVED_ID } } },
+    },
+    {
+      title: 'when the target lists the cluster, because that is where it should go',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_TARGET, presence: MANAGED },
+    },
+    {
+      title: 'when the source lists the cluster during the takeover, which it is too late to delay',
+      migration: buildRequest().approve().moveOut().startTask('takeover').migration,
+      report: { ...FROM_SOURCE, presence: MANAGED },
+    },
+    {
+      title: 'when a third OCP lists a cluster without a target, for which no takeover is planned',
+      migration: buildRequest({ target: undefined }).approve().moveOut().migration,
+      report: { ...FROM_THIRD_OCP, presence: MANAGED },
+    },
+    {
+      title: 'when the OCP does not respond',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: SILENT },
+    },
+    {
+      title: 'when the OCP lists no clusters at all, as it does while it restarts',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: { kind: 'absent', isListEmpty: true } },
+    },
+  ])('$title', ({ migration, report }) => {
+    const { unsighted, sighted } = buildSightings(report);
 
-const buildReport = (role: OcpRole | 'third', presence: Presence) => ({
-  ocp: 'hz',
-  key: PAYMENTS,
-  presence,
-  ...(role !== 'third' && { role }),
+    expect(updateSightings(migration, unsighted, report)).toEqual(unsighted);
+    expect(updateSightings(migration, sighted, report)).toEqual(sighted);
+  });
 });
 
-it.each<SightingRow<'begins' | 'ends' | 'is unchanged'>>([
-  ['the source lists the cluster again', UNMANAGED, 'source', MANAGED, 'begins'],
-  ['the source may be hiding the cluster', UNMANAGED, 'source', HIDDEN, 'begins'],
-  [
-    'the source lists a cluster that a third OCP had',
-    buildPairMigration('other', 'none'),
-    'source',
-    MANAGED,
-    'begins',
-  ],
-  ['a third OCP lists the cluster during an operation', MOVING_OUT, 'third', MANAGED, 'begins'],
-  ['a third OCP uses the ID of the removed record', REMOVED, 'third', MANAGED, 'begins'],
-  ['a waived OCP manages the cluster', WAIVED, 'source', MANAGED, 'begins'],
-  ['a waived OCP is taking the cluster over', WAIVED, 'source', arriving('running'), 'begins'],
-  ['a waived OCP has a failed takeover', WAIVED, 'source', arriving('failed'), 'is unchanged'],
-  ['the source still lists the removed record', REMOVED, 'source', MANAGED, 'is unchanged'],
-  ['the destination lists the cluster', UNMANAGED, 'target', MANAGED, 'is unchanged'],
-  ['the takeover has begun', TAKING_OVER, 'source', MANAGED, 'is unchanged'],
-  ['there is no target', withoutTarget(UNMANAGED), 'third', MANAGED, 'is unchanged'],
-  ['the OCP does not respond', UNMANAGED, 'source', SILENT, 'is unchanged'],
-  ['the OCP lists no clusters', UNMANAGED, 'source', { ...ABSENT, isListEmpty: true }, 'is unchanged'],
-  ['the OCP is seen without the cluster', UNMANAGED, 'source', ABSENT, 'ends'],
-  ['only a stale record is left', UNMANAGED, 'source', { kind: 'stale-record', entry }, 'ends'],
-  ['the source lists a new record', REMOVED, 'source', { ...MANAGED, entry: { ...entry, id: 2 } }, 'begins'],
-  ['the OCP has become the recorded location', WAITING, 'source', MANAGED, 'ends'],
-])('when %s, a sighting $4', (_, migration, role, presence, expected) => {
-  const report = buildReport(role, presence);
-  expect(updateSightings(migration, UNRELATED, report)).toEqual(expected === 'begins' ? SIGHTED : UNRELATED);
-  expect(updateSightings(migration, SIGHTED, report)).toEqual(expected === 'ends' ? UNRELATED : SIGHTED);
+describe('a sighting ends', () => {
+  it.each<SightingCase>([
+    {
+      title: 'when its OCP lists only other clusters',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: { kind: 'absent', isListEmpty: false } },
+    },
+    {
+      title: 'when its OCP has only a stale record left',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: { kind: 'stale-record', entry } },
+    },
+    {
+      title: "when its OCP has become the cluster's recorded location, which must respond anyway",
+      migration: { ...AWAITING_TAKEOVER, knownLocations: { [PAYMENTS]: 'source' } },
+      report: { ...FROM_SOURCE, presence: MANAGED },
+    },
+  ])('$title', ({ migration, report }) => {
+    const { unsighted, sighted } = buildSightings(report);
+
+    expect(updateSightings(migration, sighted, report)).toEqual(unsighted);
+    // If there was none, the same report begins none.
+    expect(updateSightings(migration, unsighted, report)).toEqual(unsighted);
+  });
 });
 
-it.each<SightingRow<boolean>>([
-  ['is unresolved while its OCP is silent', UNMANAGED, 'source', SILENT, true],
-  ['is unresolved during a takeover by a third OCP', UNMANAGED, 'third', arriving('running'), true],
-  ['is explained by a takeover by the source', UNMANAGED, 'source', arriving('running'), false],
-  ['is explained if its OCP manages the cluster', UNMANAGED, 'third', MANAGED, false],
-  ['does not matter after the takeover', MANAGED_BY_TARGET, 'source', SILENT, false],
-])('a sighting %s', (_, migration, role, presence, expected) => {
-  const report = buildReport(role, presence);
-  expect(isSightingUnresolved(migration, SIGHTED, report)).toBe(expected);
-  expect(isSightingUnresolved(migration, UNRELATED, report)).toBe(false);
+describe('a sighting, which delays the takeover while its OCP may have the cluster without showing it', () => {
+  it.each<SightingCase & { isUnresolved: boolean }>([
+    {
+      title: 'is unresolved while its OCP is silent',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: SILENT },
+      isUnresolved: true,
+    },
+    {
+      title: 'is unresolved during a takeover by a third OCP, whose tasks the migration does not follow',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_THIRD_OCP, presence: TAKEOVER_RUNNING },
+      isUnresolved: true,
+    },
+    {
+      title: 'is explained by a takeover by the source, whose task the migration follows',
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_SOURCE, presence: TAKEOVER_RUNNING },
+      isUnresolved: false,
+    },
+    {
+      title: "is explained if its OCP manages the cluster, which then shows as the cluster's location",
+      migration: AWAITING_TAKEOVER,
+      report: { ...FROM_THIRD_OCP, presence: MANAGED },
+      isUnresolved: false,
+    },
+    {
+      title: 'no longer matters after the takeover',
+      migration: buildRequest().approve().moveOut().takeOver().migration,
+      report: { ...FROM_SOURCE, presence: SILENT },
+      isUnresolved: false,
+    },
+  ])('$title', ({ migration, report, isUnresolved }) => {
+    const { unsighted, sighted } = buildSightings(report);
+
+    expect(isSightingUnresolved(migration, sighted, report)).toBe(isUnresolved);
+    // The sightings by other OCPs and of other clusters never count.
+    expect(isSightingUnresolved(migration, unsighted, report)).toBe(false);
+  });
 });
