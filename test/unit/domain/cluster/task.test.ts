@@ -1,17 +1,52 @@
-import { expect, it } from 'vitest';
+/**
+ * Since when a running task has been at a step that takes too long. A step may take 30 minutes, unless OCP reports both a
+ * start time and a time limit for it.
+ *
+ * In every test, the migration's last event was at minute 10, and it is now minute 40.
+ */
+import { describe, expect, it } from 'vitest';
 import { findSlowSince, type Subtask } from '../../../../src/domain/cluster/task.ts';
 import { buildTask } from '../../../support/domain/clusters.ts';
-import { atMinute } from '../../../support/domain/requests.ts';
+import { atMinute, isoAtMinute } from '../../../support/domain/requests.ts';
 
-const at = (minute: number) => atMinute(minute).toISOString();
+const LAST_EVENT_AT = isoAtMinute(10);
+const NOW = atMinute(40);
 
-it.each<[string, Partial<Subtask>[], string?]>([
-  ['no subtask', [], at(10)],
-  ['an overdue subtask', [{ startTime: at(39), timeoutSeconds: 60 }], at(39)],
-  ['a recent subtask', [{ startTime: at(11) }]],
-  ['a retried subtask', [{ startTime: at(0), timeoutSeconds: 1_801 }]],
-  ['a subtask that has not begun', [{ status: 'SUCCESSFUL', finishTime: at(11) }, { timeoutSeconds: 60 }]],
-])('times a task with %s, 30 minutes after the last event', (_, steps, expected = undefined) => {
-  const subtasks = steps.map((step, id) => ({ id, name: '', status: '', ...step }));
-  expect(findSlowSince(buildTask(1, 'running', { subtasks }), at(10), atMinute(40))).toBe(expected);
+function buildRunningTask(...steps: Partial<Subtask>[]) {
+  const subtasks = steps.map((step, id) => ({ id, name: `step ${id}`, status: 'RUNNING', ...step }));
+  return buildTask(1, 'running', { subtasks });
+}
+
+describe('a running task', () => {
+  it('is slow 30 minutes after the last event if it has no subtasks', () => {
+    expect(findSlowSince(buildRunningTask(), LAST_EVENT_AT, NOW)).toBe(LAST_EVENT_AT);
+  });
+
+  it('is slow since the start of a subtask that has used up its own time limit', () => {
+    const task = buildRunningTask({ startTime: isoAtMinute(39), timeoutSeconds: 60 });
+
+    expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBe(isoAtMinute(39));
+  });
+
+  it('is not slow after 29 minutes at a subtask without a time limit', () => {
+    const task = buildRunningTask({ startTime: isoAtMinute(11) });
+
+    expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBeUndefined();
+  });
+
+  it('is not slow for the time before the last event, because a retried subtask may keep its first start time', () => {
+    // The limit is a second longer than the 30 minutes since the last event.
+    const task = buildRunningTask({ startTime: isoAtMinute(0), timeoutSeconds: 30 * 60 + 1 });
+
+    expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBeUndefined();
+  });
+
+  it('is not slow 29 minutes after a subtask has finished, because the limit of the next applies only once it starts', () => {
+    const task = buildRunningTask(
+      { status: 'SUCCESSFUL', finishTime: isoAtMinute(11) },
+      { status: 'PENDING', timeoutSeconds: 60 },
+    );
+
+    expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBeUndefined();
+  });
 });
