@@ -1,101 +1,96 @@
-/** Named variations of the example cluster `orders` in `hz`, of what is known about it, and of its plan. */
-import { type Cluster, UNREPORTED_SERVICES } from '../../../src/domain/cluster/cluster.ts';
+/**
+ * Describes a cluster by how it differs from `orders:1002` in OCP hz, which is a healthy primary on the hosts `orders-1`
+ * to `orders-3`, and has no backup strategy and no target.
+ *
+ * ```ts
+ * listFindings('operating', 'with a running task');
+ * listFindings('with the target sh', { standbyTenants: ['crm'] });
+ * ```
+ *
+ * A key names a circumstance whose details do not matter. Whatever appears in a test's expected value, such as a host's
+ * name or a task's ID, belongs in that test as an object.
+ */
+import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
+import type { Cluster } from '../../../src/domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import { createClusterSpec } from '../../../src/domain/preflight/cluster-plan.ts';
-import type { ClusterFacts, MigrationPlan } from '../../../src/domain/preflight/preflight.ts';
-import { buildClusterFacts, buildExampleHost, buildTask, ORDERS_CLUSTER } from './clusters.ts';
-import { combine } from './rule-table.ts';
+import {
+  type ClusterFacts,
+  type Finding,
+  type MigrationPlan,
+  runPreflight,
+} from '../../../src/domain/preflight/preflight.ts';
+import { buildClusterFacts, buildTask } from './clusters.ts';
 
-const STANDBY = { name: 'orders', obClusterId: 1003, type: 'STANDBY' };
-const PROXY = [{ type: 'OB_PROXY', name: 'odp' }];
-const HOST = buildExampleHost(1);
-const OFFLINE = buildExampleHost(2, [], 'OFFLINE');
-const inSh = (change: Partial<Cluster>) => ({
-  listings: [{ ocp: change.ocp ?? 'sh', clusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', ...change }] }],
-});
-const withStrategy = (traits?: object) => ({
-  backupStrategies: [{ scope: 'pay', isKeyMissing: false, ...traits }],
-});
-const toVersion = (hasTenantStrategyApi: boolean, needsFirstBackups: boolean) => ({
-  target: 'sh',
-  backupSupport: { hasTenantStrategyApi, needsFirstBackups },
-});
+/** Fields of the cluster, of what is known about it, and of its plan. */
+interface ClusterDetails extends Partial<Cluster & ClusterFacts & MigrationPlan> {
+  /** The hosts that the requester has checked for deletion. Only a spec depends on them. */
+  readonly checkedHostIds?: readonly number[];
+}
 
-const TRAITS: Record<string, Partial<Cluster & ClusterFacts & MigrationPlan>> = {
-  'to sh': { target: 'sh' },
-  'to bj': { target: 'bj' },
-  'to V4.2.2': toVersion(false, false),
-  'to V4.3.3': toVersion(true, false),
-  'to V4.3.5': toVersion(true, true),
-  'old source': { hasMoveOutOptions: false },
-  'no SSH credential': { hasSourceSshCredential: false },
-  'same migration': { together: ['orders:1003', 'coupons:7'] },
-  'same request': { others: ['orders:1003', 'coupons:7'] },
+const TRAITS = {
+  'without a target': { target: undefined },
+  'with the target sh': { target: 'sh' },
+  'with the target bj': { target: 'bj' },
+  'with a target that cannot create tenant strategies': {
+    target: 'sh',
+    backupSupport: { hasTenantStrategyApi: false, needsFirstBackups: false },
+  },
+  'with a target that can create tenant strategies': {
+    target: 'sh',
+    backupSupport: { hasTenantStrategyApi: true, needsFirstBackups: false },
+  },
+  'with a target that needs first backups': {
+    target: 'sh',
+    backupSupport: { hasTenantStrategyApi: true, needsFirstBackups: true },
+  },
 
+  'in a source that cannot skip offline hosts': { hasMoveOutOptions: false },
+  'in a source without an SSH credential': { hasSourceSshCredential: false },
+
+  running: { status: 'RUNNING' },
   stopped: { status: 'STOPPED' },
   unavailable: { status: 'UNAVAILABLE' },
   operating: { status: 'OPERATING' },
   'moving out': { status: 'MOVINGOUT' },
-  'running task': { task: buildTask(8, 'running') },
-  'failed task': { task: buildTask(8, 'failed') },
-  'aborted task': { task: buildTask(8, 'aborted') },
-  arbitration: { hasArbitration: true },
-  'shared storage': { usesSharedStorage: true },
-  'monitor tenant': { tenantNames: ['ocp_metadata', 'OCP_MONITOR'] },
-  'listed meta tenant': { listedTenants: ['ocp_meta'] },
-  'unread tenants': { tenantNames: undefined, listedTenants: ['sys'] },
-  'standby tenant': { standbyTenants: ['crm'] },
+  'with a running task': { task: buildTask(8, 'running') },
+  'with an aborted task': { task: buildTask(8, 'aborted') },
 
-  'is standby': { type: 'STANDBY' },
-  'has standbys': { standbys: [{ name: 'replica', obClusterId: 4 }, STANDBY] },
-  'standby in sh': inSh(STANDBY),
-  'standby in hz': inSh({ ...STANDBY, ocp: 'hz' }),
-  'standby promoted': inSh({ ...STANDBY, type: 'PRIMARY' }),
-  'standby without ID': inSh({ ...STANDBY, obClusterId: 0, type: '' }),
-  'standby moved out': inSh({ ...STANDBY, status: 'MOVED_OUT' }),
-  'unrelated standby': inSh({ ...STANDBY, obClusterId: 9 }),
-  'namesake in sh': inSh({ addresses: ['10.9.9.9'] }),
-  'namesake moved out': inSh({ status: 'MOVED_OUT' }),
-  'also in sh': inSh({ addresses: ['10.9.9.9', '10.0.0.2'] }),
-  'no addresses in sh': inSh({ name: 'other', addresses: [''] }),
-  'sh is down': {
-    listings: [
-      { ocp: 'hz', clusters: [] },
-      { ocp: 'sh', unreadable: { message: 'timeout', kind: 'login-rejected' } },
-    ],
-  },
+  'itself a standby': { type: 'STANDBY' },
+  'with an arbitration service': { hasArbitration: true },
+  'on shared storage': { usesSharedStorage: true },
+  'with an unreadable tenant list': { tenantNames: undefined, listedTenants: ['sys'] },
 
-  'no hosts': { hosts: [] },
-  'all offline': { hosts: [OFFLINE] },
-  // Host 10 also runs another service.
-  'two offline': { hosts: [buildExampleHost(10, [{ type: 'OMS', name: '' }], 'OFFLINE'), OFFLINE, HOST] },
-  'two zones': { zones: ['zone2', 'zone1'], hosts: [HOST, { ...buildExampleHost(3), zone: 'zone2' }] },
-  OBProxy: { hosts: [HOST, buildExampleHost(2, PROXY), buildExampleHost(3, PROXY)] },
-  'offline OBProxy': { hosts: [HOST, buildExampleHost(2, PROXY, 'OFFLINE')] },
-  neighbor: { hosts: [HOST, buildExampleHost(2, [{ type: 'OB_CLUSTER', name: 'coupons:7' }])] },
-  'unreported services': { hosts: [HOST, buildExampleHost(2, [UNREPORTED_SERVICES])] },
+  'with a cluster strategy': { backupStrategies: [{ scope: CLUSTER_SCOPE, isKeyMissing: false }] },
+  'with a tenant strategy': { backupStrategies: [{ scope: 'pay', isKeyMissing: false }] },
+  'with a paused strategy': { backupStrategies: [{ scope: 'pay', isKeyMissing: false, isPaused: true }] },
+  'with a strategy whose storage key is masked': { backupStrategies: [{ scope: 'pay', isKeyMissing: true }] },
+  'with unreadable strategies': { unreadBackups: [CLUSTER_SCOPE, 'crm'] },
+} satisfies Record<string, ClusterDetails>;
 
-  'tenant strategy': withStrategy(),
-  'cluster strategy': withStrategy({ scope: 'the cluster' }),
-  'one masked key': {
-    backupStrategies: [
-      { scope: 'crm', isKeyMissing: false },
-      { scope: 'pay', isKeyMissing: true },
-    ],
-  },
-  'paused strategy': withStrategy({ isPaused: true }),
-  'masked key': withStrategy({ isKeyMissing: true }),
-  'log storage': withStrategy({ isKeyMissing: true, hasSeparateLogStorage: true }),
-  'unread strategies': { unreadBackups: ['the cluster', 'crm'] },
-  'unread tenant strategies': { unreadBackups: ['every tenant'] },
-};
+/** If two traits set the same field, the later one wins. */
+export type ClusterTrait = keyof typeof TRAITS | ClusterDetails;
 
-/** Builds the facts and the plan of a cluster with the listed traits. */
-export function buildFactsAndPlan(names: string): [ClusterFacts, MigrationPlan] {
-  const traits = combine(TRAITS, names);
-  return [buildClusterFacts(traits, traits), { together: [], ...traits }];
+/** Runs the preflight checks on a cluster with these traits. */
+export function listFindings(...traits: readonly ClusterTrait[]): Finding[] {
+  const { facts, plan } = applyTraits(traits);
+  return runPreflight(facts, plan);
 }
 
-export function buildSpecWithTraits(names: string, checkedHostIds: number[] = []) {
-  const [facts, plan] = buildFactsAndPlan(names);
+/** Builds the spec that the approvers would see of a cluster with these traits. */
+export function buildSpecWithTraits(...traits: readonly ClusterTrait[]): ClusterSpec {
+  const { facts, plan, checkedHostIds } = applyTraits(traits);
   return createClusterSpec(facts, checkedHostIds, plan);
+}
+
+function applyTraits(traits: readonly ClusterTrait[]) {
+  const details: ClusterDetails = {};
+  for (const trait of traits) {
+    Object.assign(details, typeof trait === 'string' ? TRAITS[trait] : trait);
+  }
+
+  // The cluster, its facts and its plan have no field in common, so each can be given all of them.
+  const facts = buildClusterFacts(details, details);
+  const plan: MigrationPlan = { together: [], ...details };
+  return { facts, plan, checkedHostIds: details.checkedHostIds ?? [] };
 }

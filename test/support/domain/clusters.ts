@@ -6,7 +6,7 @@ import { buildClusterSpec, PAYMENTS } from './requests.ts';
 
 const ORDERS_SERVICE: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
 
-/** Builds the host `orders-<id>`, which runs the example cluster and any additional services. */
+/** Builds the host `orders-<id>` at 10.0.0.<id>, which runs `orders` and any additional services. */
 export function buildExampleHost(id: number, services: readonly Service[] = [], status = 'ONLINE'): Host {
   const name = `orders-${id}`;
   return {
@@ -21,6 +21,7 @@ export function buildExampleHost(id: number, services: readonly Service[] = [], 
   };
 }
 
+/** The running primary `orders:1002`, which has the ID 1 in OCP hz. Its list entry names no server addresses. */
 export const ORDERS_CLUSTER: Cluster = {
   ocp: 'hz',
   id: 1,

@@ -1,42 +1,43 @@
-import {
-  findSimilarClusters,
-  matchesClusterName,
-  parseClusterKey,
-} from '../../../../src/domain/cluster/cluster.ts';
-import { isSameCluster } from '../../../../src/domain/cluster/identity.ts';
-import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
-import { parseClusters } from '../../../support/domain/inventory.ts';
-import { splitList, testRule } from '../../../support/domain/rule-table.ts';
+/** How a name that a user has typed is matched with clusters. A cluster's key is `name:obClusterId`. */
+import { describe, expect, it } from 'vitest';
+import { findSimilarClusters, matchesClusterName } from '../../../../src/domain/cluster/cluster.ts';
+import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 
-testRule(
-  'matches input to the cluster Shop:1001',
-  (input) => matchesClusterName(input, parseClusterKey('Shop:1001')),
-  ['SHOP | true', 'shop:1001 | true', 'shop:1 | false', 'shop:10011 | false', 'sho | false'],
-);
+describe('the cluster Shop:1001', () => {
+  const shop = { name: 'Shop', obClusterId: 1001 };
 
-testRule(
-  'suggests managed clusters with a similar name',
-  (input) =>
-    findSimilarClusters([{ ocp: 'hz', clusters: parseClusters('Payments, pay MOVED_OUT') }], input).map(
-      ({ name }) => name,
-    ),
-  ['pay | Payments', 'PAYMENTS-old | Payments', 'paymnets | Payments', 'paymxxxs |'],
-);
+  it.each(['SHOP', 'shop:1001'])('matches %j, which is its name or its key in another case', (input) => {
+    expect(matchesClusterName(input, shop)).toBe(true);
+  });
 
-testRule(
-  'recognizes a cluster by its key and one server',
-  (key, addresses) =>
-    isSameCluster(buildSpecWithTraits('', [1]), {
-      ...parseClusterKey(key),
-      addresses: splitList(addresses),
-    }) ?? 'unknown',
-  [
-    'orders:1002 | 10.0.0.9, 10.0.0.3 | true',
-    'orders:1002 | orders-1 | true',
-    'orders:1002 | 10.0.0.9 | false',
-    'orders:1002 | | unknown',
-    'orders:0 | 10.0.0.3 | unknown',
-    'orders:1003 | 10.0.0.3 | false',
-    'orders2:1002 | 10.0.0.3 | false',
-  ],
-);
+  it.each(['sho', 'shop:1', 'shop:10011'])('does not match %j, which only begins the same way', (input) => {
+    expect(matchesClusterName(input, shop)).toBe(false);
+  });
+});
+
+describe('the suggestions for a name that matches no cluster', () => {
+  const payments = { ...ORDERS_CLUSTER, name: 'Payments' };
+  const listings = [{ ocp: 'hz', clusters: [payments] }];
+
+  it('include a cluster whose name contains the input', () => {
+    expect(findSimilarClusters(listings, 'pay')).toEqual([payments]);
+  });
+
+  it('include a cluster whose name is part of the input, ignoring case', () => {
+    expect(findSimilarClusters(listings, 'PAYMENTS-old')).toEqual([payments]);
+  });
+
+  it('include a cluster whose name differs in two letters, which is likely a typo', () => {
+    expect(findSimilarClusters(listings, 'paymnets')).toEqual([payments]);
+  });
+
+  it('omit a cluster whose name differs in three letters', () => {
+    expect(findSimilarClusters(listings, 'paymxxxs')).toEqual([]);
+  });
+
+  it('omit a cluster that has moved out', () => {
+    const movedOut = { ...ORDERS_CLUSTER, name: 'payroll', status: 'MOVED_OUT' };
+
+    expect(findSimilarClusters([{ ocp: 'hz', clusters: [payments, movedOut] }], 'pay')).toEqual([payments]);
+  });
+});

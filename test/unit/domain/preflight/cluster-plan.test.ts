@@ -1,5 +1,16 @@
-import { expect, it } from 'vitest';
-import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
+/**
+ * The spec of a cluster, which says what the approvers have agreed to, and the questions that are later asked of it.
+ *
+ * `buildSpecWithTraits` takes the ways in which the cluster differs from `orders` in OCP hz, which has no target and the
+ * hosts 1 to 3. `buildExampleHost(2, services)` is `orders-2` at 10.0.0.2, and runs those services besides the cluster.
+ */
+import { describe, expect, it } from 'vitest';
+import {
+  ALL_TENANTS_SCOPE,
+  CLUSTER_SCOPE,
+  getSecondCopyScope,
+} from '../../../../src/domain/backup/backup-scope.ts';
+import { UNREPORTED_SERVICES } from '../../../../src/domain/cluster/cluster.ts';
 import {
   findClusterByName,
   isUnreadBackupApproved,
@@ -7,100 +18,276 @@ import {
   listLinkedProxies,
   shouldKeepClusterInfo,
 } from '../../../../src/domain/preflight/cluster-plan.ts';
-import { buildSpecWithTraits } from '../../../support/domain/cluster-traits.ts';
-import { buildExampleHost, ORDERS_CLUSTER, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
+import { buildSpecWithTraits, type ClusterTrait } from '../../../support/domain/cluster-traits.ts';
+import { buildExampleHost, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { buildClusterSpec, EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
-import { combine, splitList, testRule } from '../../../support/domain/rule-table.ts';
 
-testRule(
-  'deletes only checked hosts that nothing else uses',
-  (traits, checked) => {
-    const { hostsToDelete, retainedHosts, warnings } = buildSpecWithTraits(
-      traits,
-      splitList(checked).map(Number),
-    );
-    return [
-      hostsToDelete.map(({ id }) => `delete ${id}`),
-      retainedHosts.map(({ id, isOffline, deleteIfOnline, isUseUnknown }) => ({
-        kind: `keep ${id}`,
-        isOffline,
-        deleteIfOnline,
-        isUseUnknown,
-      })),
-      warnings.find(({ code }) => code === 'rollback-needs-credential'),
-    ];
-  },
-  [
-    'two zones, operating | 1, 3, 99 | delete 3, delete 1',
-    'neighbor, no SSH credential | 1, 2 | delete 1, keep 2, rollback-needs-credential hz',
-    'unreported services | 1, 2 | delete 1, keep 2 isUseUnknown',
-    'two offline | 2, 10 | delete 2, keep 1, keep 10 isOffline',
-    'two offline, no SSH credential | | keep 1, keep 2 isOffline, keep 10 isOffline',
-    'two offline, no SSH credential, to sh | | keep 1, keep 2 deleteIfOnline isOffline, keep 10 isOffline, rollback-needs-credential hz',
-  ],
-);
+const OFFLINE_HOST_2 = buildExampleHost(2, [], 'OFFLINE');
+const OFFLINE_HOST_10_WITH_SERVICE = buildExampleHost(10, [{ type: 'OMS', name: '' }], 'OFFLINE');
 
-it('recognizes an added host by its address, which also tells it from a namesake', () => {
-  const hosts = [
-    ...ORDERS_CLUSTER.hosts,
-    buildExampleHost(4),
-    { ...buildExampleHost(1), address: '10.9.9.9' },
-  ];
-  expect(listAddedHosts(buildSpecWithTraits('', [1]), { ...ORDERS_CLUSTER, hosts })).toEqual([
-    'orders-4',
-    'orders-1 10.9.9.9',
-  ]);
+/** Returns the IDs of the hosts that the spec deletes, and the ID and the flags of each one that it retains. */
+function planHosts(...traits: ClusterTrait[]) {
+  const { hostsToDelete, retainedHosts } = buildSpecWithTraits(...traits);
+  return {
+    deletedIds: hostsToDelete.map(({ id }) => id),
+    retained: retainedHosts.map(({ id, isOffline, deleteIfOnline, isUseUnknown }) => ({
+      id,
+      isOffline,
+      deleteIfOnline,
+      isUseUnknown,
+    })),
+  };
+}
+
+describe("the hosts in a cluster's spec", () => {
+  it("deletes the checked hosts in the order of their zones, and ignores an ID that is not the cluster's", () => {
+    const plan = planHosts({
+      zones: ['zone2', 'zone1'],
+      hosts: [
+        { ...buildExampleHost(1), zone: 'zone1' },
+        { ...buildExampleHost(3), zone: 'zone2' },
+      ],
+      checkedHostIds: [1, 3, 99],
+    });
+
+    expect(plan).toEqual({ deletedIds: [3, 1], retained: [] });
+  });
+
+  it('retains a checked host that runs another cluster', () => {
+    const hosts = [buildExampleHost(1), buildExampleHost(2, [{ type: 'OB_CLUSTER', name: 'coupons:7' }])];
+
+    expect(planHosts({ hosts, checkedHostIds: [1, 2] })).toEqual({ deletedIds: [1], retained: [{ id: 2 }] });
+  });
+
+  it('retains a checked host whose services are unreported, and notes that its use is unknown', () => {
+    const hosts = [buildExampleHost(1), buildExampleHost(2, [UNREPORTED_SERVICES])];
+
+    expect(planHosts({ hosts, checkedHostIds: [1, 2] })).toEqual({
+      deletedIds: [1],
+      retained: [{ id: 2, isUseUnknown: true }],
+    });
+  });
+
+  describe('if one is online and two are offline', () => {
+    const hosts = [OFFLINE_HOST_10_WITH_SERVICE, OFFLINE_HOST_2, buildExampleHost(1)];
+
+    it('deletes a checked offline host unless it runs another service, and retains an unchecked host', () => {
+      expect(planHosts({ hosts, checkedHostIds: [2, 10] })).toEqual({
+        deletedIds: [2],
+        retained: [{ id: 1 }, { id: 10, isOffline: true }],
+      });
+    });
+
+    it('retains all unchecked hosts for good without a target', () => {
+      expect(planHosts('without a target', { hosts, checkedHostIds: [] })).toEqual({
+        deletedIds: [],
+        retained: [{ id: 1 }, { id: 2, isOffline: true }, { id: 10, isOffline: true }],
+      });
+    });
+
+    it('plans with a target to delete an unchecked offline host if it comes back, unless it runs another service', () => {
+      expect(planHosts('with the target sh', { hosts, checkedHostIds: [] })).toEqual({
+        deletedIds: [],
+        retained: [{ id: 1 }, { id: 2, isOffline: true, deleteIfOnline: true }, { id: 10, isOffline: true }],
+      });
+    });
+  });
 });
 
-testRule(
-  'accepts only the unreadable strategies that approvers were warned about',
-  (traits, unread) => isUnreadBackupApproved(buildSpecWithTraits(traits), splitList(unread)),
-  [
-    'log storage | pay | false',
-    'unread strategies | crm, the second copy of the cluster | true',
-    'unread strategies | crm, pay | false',
-    'unread strategies | every tenant | false',
-    'unread tenant strategies | crm, the second copy of pay | true',
-    'unread tenant strategies | the cluster | false',
-    'unread tenant strategies | the second copy of the cluster | false',
-  ],
-);
+describe("the warnings in a cluster's spec", () => {
+  // A rollback adds the deleted hosts to the source again, for which the source needs an SSH credential.
+  const rollbackWarning = { code: 'rollback-needs-credential', ocp: 'hz' };
+  const oneIsOffline = [buildExampleHost(1), OFFLINE_HOST_2];
 
-const LINKS: Record<string, Pick<Cluster, 'type' | 'proxyClusters'>> = {
-  linked: { type: 'PRIMARY', proxyClusters: ['odp'] },
-  unlinked: { type: 'PRIMARY', proxyClusters: [] },
-  unreported: { type: 'PRIMARY' },
-  'linked standby': { type: 'STANDBY', proxyClusters: ['other'] },
-  standby: { type: 'STANDBY' },
-};
+  it('include the warnings of the preflight checks, but no blocker such as an unsupported status', () => {
+    const { warnings } = buildSpecWithTraits('operating', 'with an arbitration service');
 
-testRule(
-  'lists the OBProxies of primaries',
-  (cell) => listLinkedProxies(splitList(cell).map((name) => combine(LINKS, name))) ?? 'unknown',
-  ['standby, linked standby, unlinked, linked | odp', 'linked, unreported | unknown'],
-);
+    expect(warnings).toEqual([{ code: 'arbitration-service' }]);
+  });
 
-testRule(
-  'keeps the address according to the approved links and the current role',
-  (box, approved, current) =>
-    shouldKeepClusterInfo(
-      { ...EXAMPLE_SPEC, keepClusterInfo: box === 'checked' || undefined },
-      buildClusterSpec(combine(LINKS, approved)),
-      { ...ORDERS_CLUSTER, ...combine(LINKS, current) },
-    ),
-  [
-    'checked | unreported | unlinked | true',
-    'checked | unlinked | linked | false',
-    'checked | linked | standby | false',
-    'unchecked | linked | linked | false',
-  ],
-);
+  it('say that a rollback needs an SSH credential if a host is deleted', () => {
+    const { warnings } = buildSpecWithTraits('in a source without an SSH credential', {
+      checkedHostIds: [1],
+    });
 
-it('finds a later standby of a request by its name', () => {
-  expect(
-    findClusterByName(
-      { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec()], [REPLICA_SPEC, buildClusterSpec()]] },
-      'Replica',
-    )?.id,
-  ).toBe(2);
+    expect(warnings).toEqual([rollbackWarning]);
+  });
+
+  it('say that a rollback needs an SSH credential if an offline host is deleted once it comes back', () => {
+    const { warnings } = buildSpecWithTraits('in a source without an SSH credential', 'with the target sh', {
+      hosts: oneIsOffline,
+      checkedHostIds: [],
+    });
+
+    expect(warnings).toContainEqual(rollbackWarning);
+  });
+
+  it('do not ask for an SSH credential if every host stays in the source', () => {
+    const { warnings } = buildSpecWithTraits('in a source without an SSH credential', 'without a target', {
+      hosts: oneIsOffline,
+      checkedHostIds: [],
+    });
+
+    expect(warnings).not.toContainEqual(rollbackWarning);
+  });
+
+  it('do not ask for an SSH credential if it is unknown whether the source has one', () => {
+    const { warnings } = buildSpecWithTraits({ hasSourceSshCredential: undefined, checkedHostIds: [1] });
+
+    expect(warnings).toEqual([]);
+  });
+});
+
+describe('hosts that were added since the request', () => {
+  const approvedHosts = [buildExampleHost(1), buildExampleHost(2), buildExampleHost(3)];
+  const buildApprovedSpec = () => buildSpecWithTraits({ hosts: approvedHosts, checkedHostIds: [1] });
+
+  it('are those that the spec neither deletes nor retains', () => {
+    const hosts = [...approvedHosts, buildExampleHost(4)];
+
+    expect(listAddedHosts(buildApprovedSpec(), { ...ORDERS_CLUSTER, hosts })).toEqual(['orders-4']);
+  });
+
+  it('include one with a known name at a new address, which is added to tell the two apart', () => {
+    const hosts = [...approvedHosts, { ...buildExampleHost(1), address: '10.9.9.9' }];
+
+    expect(listAddedHosts(buildApprovedSpec(), { ...ORDERS_CLUSTER, hosts })).toEqual(['orders-1 10.9.9.9']);
+  });
+});
+
+describe('going on without the backup strategies that are unreadable at the move-out', () => {
+  interface UnreadCase {
+    title: string;
+    /** The strategies that were unreadable when the request was made, so that the approvers were warned. */
+    warnedAbout: string[];
+    unreadNow: string[];
+    isApproved: boolean;
+  }
+
+  it.each<UnreadCase>([
+    {
+      title: 'is approved for the strategies in the warning, and for their second copies',
+      warnedAbout: [CLUSTER_SCOPE, 'crm'],
+      unreadNow: ['crm', getSecondCopyScope(CLUSTER_SCOPE)],
+      isApproved: true,
+    },
+    {
+      title: 'is not approved if one of them was not in the warning',
+      warnedAbout: [CLUSTER_SCOPE, 'crm'],
+      unreadNow: ['crm', 'pay'],
+      isApproved: false,
+    },
+    {
+      title: 'is not approved for all tenants by a warning that names only one',
+      warnedAbout: [CLUSTER_SCOPE, 'crm'],
+      unreadNow: [ALL_TENANTS_SCOPE],
+      isApproved: false,
+    },
+    {
+      title: "is approved for any tenant's strategy or second copy by a warning about all tenants",
+      warnedAbout: [ALL_TENANTS_SCOPE],
+      unreadNow: ['crm', getSecondCopyScope('pay')],
+      isApproved: true,
+    },
+    {
+      title: "is not approved for the cluster's own strategy by a warning about all tenants",
+      warnedAbout: [ALL_TENANTS_SCOPE],
+      unreadNow: [CLUSTER_SCOPE],
+      isApproved: false,
+    },
+    {
+      title: "is not approved for the cluster's second copy by a warning about all tenants",
+      warnedAbout: [ALL_TENANTS_SCOPE],
+      unreadNow: [getSecondCopyScope(CLUSTER_SCOPE)],
+      isApproved: false,
+    },
+  ])('$title', ({ warnedAbout, unreadNow, isApproved }) => {
+    const spec = buildSpecWithTraits({ unreadBackups: warnedAbout });
+
+    expect(isUnreadBackupApproved(spec, unreadNow)).toBe(isApproved);
+  });
+
+  it('is not approved by a warning that the strategy cannot be recreated, which is a different risk', () => {
+    const spec = buildClusterSpec({
+      warnings: [
+        { code: 'backups-not-reproducible', ocp: 'hz', obstacle: 'separate-log-storage', scopes: ['pay'] },
+      ],
+    });
+
+    expect(isUnreadBackupApproved(spec, ['pay'])).toBe(false);
+  });
+});
+
+describe('the OBProxies that are linked to some clusters', () => {
+  it('are those of the primaries, whatever OCP reports or omits for a standby', () => {
+    const proxies = listLinkedProxies([
+      { type: 'STANDBY', proxyClusters: undefined },
+      { type: 'STANDBY', proxyClusters: ['other'] },
+      { type: 'PRIMARY', proxyClusters: [] },
+      { type: 'PRIMARY', proxyClusters: ['odp'] },
+    ]);
+
+    expect(proxies).toEqual(['odp']);
+  });
+
+  it('are unknown if OCP did not report those of one primary', () => {
+    const proxies = listLinkedProxies([
+      { type: 'PRIMARY', proxyClusters: ['odp'] },
+      { type: 'PRIMARY', proxyClusters: undefined },
+    ]);
+
+    expect(proxies).toBeUndefined();
+  });
+});
+
+describe("the cluster's address, which the source can keep for OBProxies that still ask for it", () => {
+  const keepingRequest = { ...EXAMPLE_SPEC, keepClusterInfo: true } as const;
+
+  it('is kept if the links were unreported at the approval, even if the source reports none now', () => {
+    const approved = buildClusterSpec({ proxyClusters: undefined });
+    const current = { ...ORDERS_CLUSTER, proxyClusters: [] };
+
+    expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(true);
+  });
+
+  it('is not kept if the cluster had no OBProxy at the approval, even if it has one now', () => {
+    const approved = buildClusterSpec({ proxyClusters: [] });
+    const current = { ...ORDERS_CLUSTER, proxyClusters: ['odp'] };
+
+    expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(false);
+  });
+
+  it('is kept for a primary that had an OBProxy at the approval', () => {
+    const approved = buildClusterSpec({ proxyClusters: ['odp'] });
+    const current = { ...ORDERS_CLUSTER, type: 'PRIMARY' };
+
+    expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(true);
+  });
+
+  it('is not kept for a cluster that has become a standby since the approval', () => {
+    const approved = buildClusterSpec({ type: 'PRIMARY', proxyClusters: ['odp'] });
+    const current = { ...ORDERS_CLUSTER, type: 'STANDBY' };
+
+    expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(false);
+  });
+
+  it('is not kept unless the request asks for that', () => {
+    const request = { ...EXAMPLE_SPEC, keepClusterInfo: undefined };
+    const approved = buildClusterSpec({ proxyClusters: ['odp'] });
+    const current = { ...ORDERS_CLUSTER, proxyClusters: ['odp'] };
+
+    expect(shouldKeepClusterInfo(request, approved, current)).toBe(false);
+  });
+});
+
+describe('finding a cluster of a request by its name', () => {
+  it('also finds a standby in a later migration, ignoring case', () => {
+    const replica = buildClusterSpec({ name: 'replica', type: 'STANDBY' });
+    const migrations = [
+      [buildClusterSpec({ name: 'loyalty' })],
+      [replica, buildClusterSpec({ name: 'payments' })],
+    ];
+
+    expect(findClusterByName({ ...EXAMPLE_SPEC, migrations }, 'Replica')).toBe(replica);
+  });
 });

@@ -1,95 +1,353 @@
 /**
- * Each row has the form `traits | findings`, and describes the cluster `orders:1002` in OCP hz.
+ * The preflight checks of the cluster `orders:1002` in OCP hz. Those of its hosts are in `preflight-hosts.test.ts`.
  *
- * - The traits are keys of `TRAITS` in test/support/domain/cluster-traits.ts. Without any, the cluster is healthy and has
- *   no target.
- * - A finding is written as `level code (field=value)`. An empty cell means that all checks pass.
- *
- * For a new check, add a trait that triggers it and a row such as `arbitration | warning arbitration-service ()`.
+ * `listFindings` takes the ways in which the cluster differs from a healthy primary without a target. Its hosts are
+ * `orders-1` to `orders-3`, at 10.0.0.1 to 10.0.0.3. A blocker keeps the migration from starting, and a warning is only
+ * shown to the requester and the approvers.
  */
-import { type Finding, runPreflight } from '../../../../src/domain/preflight/preflight.ts';
-import { buildFactsAndPlan } from '../../../support/domain/cluster-traits.ts';
-import { labelFields, testRule } from '../../../support/domain/rule-table.ts';
+import { describe, expect, it } from 'vitest';
+import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
+import {
+  type Cluster,
+  type OcpListing,
+  UNREPORTED_CLUSTER_ID,
+} from '../../../../src/domain/cluster/cluster.ts';
+import { listFindings } from '../../../support/domain/cluster-traits.ts';
+import { buildTask, ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 
-function formatFinding(finding: Finding): string {
-  if (finding.level === 'warning') {
-    const { code, ...fields } = finding.warning;
-    return `warning ${code} (${labelFields(fields)})`;
-  }
-  const { cause, ocp: failedOcp, ...failure } = finding.failure;
-  const { code = 'without a cause', ...fields } = cause ?? {};
-  const { standby, isUnread } = finding;
-  return `blocker ${code} (${labelFields({ ...fields, ...failure, failedOcp, standbyOcp: standby?.ocp, isUnread })})`;
+const ORDERS_IN_HZ = { cluster: 'orders:1002', ocp: 'hz' };
+
+/** Builds the cluster list of an OCP that has only this cluster. */
+function buildListing(cluster: Cluster): OcpListing {
+  return { ocp: cluster.ocp, clusters: [cluster] };
 }
 
-const listFindings = (traits: string) => runPreflight(...buildFactsAndPlan(traits)).map(formatFinding);
+describe("the cluster's status", () => {
+  it.each(['running', 'stopped', 'unavailable'] as const)(
+    'passes a cluster that is %s, because OCP allows a move-out in that status',
+    (status) => {
+      expect(listFindings(status)).toEqual([]);
+    },
+  );
 
-testRule('requires a stable status', listFindings, [
-  'stopped |',
-  'operating | blocker unsupported-status (cluster=orders:1002 ocp=hz status=OPERATING)',
-  'operating, running task | blocker other-task-running (cluster=orders:1002 ocp=hz)',
-  'operating, failed task | blocker other-task-failed (cluster=orders:1002 ocp=hz taskId=8)',
-  'operating, aborted task | blocker unsupported-status (cluster=orders:1002 ocp=hz status=OPERATING)',
-  'moving out, running task | blocker unsupported-status (cluster=orders:1002 ocp=hz status=MOVINGOUT)',
-  'moving out, failed task | blocker other-task-failed (cluster=orders:1002 ocp=hz taskId=8)',
-  'moving out, aborted task | blocker move-out-aborted (cluster=orders:1002 ocp=hz)',
-]);
+  it('blocks an operating cluster, because OCP allows no move-out in that status', () => {
+    const findings = listFindings('operating');
 
-testRule('blocks a primary while an OCP may manage its standby', listFindings, [
-  'has standbys, standby in sh | blocker standby-first (cluster=orders:1002 ocp=sh standby=orders:1003 standbyOcp=sh)',
-  'has standbys, standby in sh, same request | blocker standby-first (cluster=orders:1002 ocp=sh standby=orders:1003 standbyOcp=sh)',
-  'has standbys, standby in sh, same migration |',
-  'has standbys, standby in sh, is standby |',
-  'has standbys, standby without ID | blocker standby-first (cluster=orders:1002 ocp=sh standby=orders:0 standbyOcp=sh)',
-  'has standbys, standby in hz | blocker standby-first (cluster=orders:1002 ocp=hz standby=orders:1003 standbyOcp=hz)',
-  'has standbys, standby promoted |',
-  'has standbys, standby moved out |',
-  'has standbys, unrelated standby |',
-  'has standbys, sh is down | blocker standbys-unknown (failedOcp=sh isUnread=true message=timeout ocp=sh standbys=orders:1003, replica:4), warning unknown-hosts-retained (hosts=orders-1, orders-2, orders-3 ocp=hz unreadableOcps=sh)',
-]);
+    const cause = { code: 'unsupported-status', status: 'OPERATING', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
 
-testRule('blocks a cluster whose key another one has in the target', listFindings, [
-  'to sh, namesake in sh | blocker name-conflict (cluster=orders:1002 ocp=sh)',
-  'to bj, namesake in sh |',
-  'namesake in sh |',
-  'to sh, namesake moved out |',
-  'to sh, unrelated standby |',
-  'to sh, also in sh |',
-]);
+  it('blames the running task that keeps a cluster operating', () => {
+    const findings = listFindings('operating', 'with a running task');
 
-testRule('checks the hosts', listFindings, [
-  'OBProxy, to sh | blocker proxy-on-hosts (cluster=orders:1002 ocp=hz proxy=odp)',
-  'offline OBProxy, to sh | blocker proxy-on-hosts (cluster=orders:1002 ocp=hz proxy=odp), warning hosts-offline (canSkip=true hosts=orders-2 ocp=hz)',
-  'OBProxy |',
-  'neighbor | warning shared-host (neighbor=coupons:7)',
-  'neighbor, to sh | warning shared-host (neighbor=coupons:7)',
-  'neighbor, same migration |',
-  'neighbor, same request |',
-  'no hosts | blocker hosts-unreported (cluster=orders:1002 isUnread=true ocp=hz)',
-  'unreported services | warning unknown-hosts-retained (hosts=orders-2 ocp=hz unreadableOcps=hz)',
-  'unreported services, to sh | blocker services-unreported (cluster=orders:1002 isUnread=true ocp=hz)',
-  'no addresses in sh, to bj | blocker services-unreported (cluster=orders:1002 isUnread=true ocp=sh)',
-  'unreported services, sh is down, to sh | blocker without a cause (failedOcp=sh isUnread=true message=timeout), blocker services-unreported (cluster=orders:1002 isUnread=true ocp=hz)',
-  'sh is down | warning unknown-hosts-retained (hosts=orders-1, orders-2, orders-3 ocp=hz unreadableOcps=sh)',
-  'sh is down, to sh | blocker without a cause (failedOcp=sh isUnread=true message=timeout)',
-  'sh is down, to bj | blocker host-use-unknown (cluster=orders:1002 failedOcp=sh isUnread=true message=timeout ocp=sh)',
-  'all offline | blocker all-hosts-offline (cluster=orders:1002 isUnread=true ocp=hz)',
-  'all offline, unavailable | warning hosts-offline (canSkip=true hosts=orders-2 ocp=hz)',
-  'all offline, stopped, old source | warning hosts-offline (canSkip=false hosts=orders-2 ocp=hz)',
-  'two offline, to sh | warning hosts-offline (canSkip=true hosts=orders-2, orders-10 ocp=hz), warning deleted-if-online (hosts=orders-2 ocp=hz)',
-]);
+    const cause = { code: 'other-task-running', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
 
-testRule('warns of what may not survive the migration', listFindings, [
-  'monitor tenant | warning suspected-metadata (ocp=hz tenant=OCP_MONITOR)',
-  'listed meta tenant | warning suspected-metadata (ocp=hz tenant=ocp_meta)',
-  'unread tenants | warning tenants-unread (ocp=hz)',
-  'shared storage, arbitration, standby tenant | warning shared-storage (ocp=hz), warning arbitration-service (), warning standby-tenant (tenant=crm)',
-  'standby tenant, is standby |',
-  'one masked key, to sh | warning backups-not-reproducible (obstacle=storage-key-missing ocp=hz scopes=pay)',
-  'masked key |',
-  'log storage | warning backups-not-reproducible (obstacle=separate-log-storage ocp=hz scopes=pay)',
-  'tenant strategy, to sh |',
-  'tenant strategy, to V4.2.2 | warning backups-not-reproducible (obstacle=ocp-too-old ocp=hz scopes=pay)',
-  'cluster strategy, to V4.2.2 |',
-  'unread strategies | warning backups-unread (ocp=hz scopes=the cluster, crm)',
-]);
+  it.each(['operating', 'moving out'] as const)(
+    'names the failed task that leaves a cluster %s',
+    (status) => {
+      const findings = listFindings(status, { task: buildTask(8, 'failed') });
+
+      const cause = { code: 'other-task-failed', taskId: 8, ...ORDERS_IN_HZ };
+      expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+    },
+  );
+
+  it('blames the status of an operating cluster whose task was aborted, because that task is over', () => {
+    const findings = listFindings('operating', 'with an aborted task');
+
+    const cause = { code: 'unsupported-status', status: 'OPERATING', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
+
+  it('blames the status of a cluster that is already moving out, because waiting for that task would not help', () => {
+    const findings = listFindings('moving out', 'with a running task');
+
+    const cause = { code: 'unsupported-status', status: 'MOVINGOUT', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
+
+  it('blocks a cluster whose move-out was aborted, because OCP rejects every further one', () => {
+    const findings = listFindings('moving out', 'with an aborted task');
+
+    const cause = { code: 'move-out-aborted', ...ORDERS_IN_HZ };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
+});
+
+describe('a primary, whose standbys must move out first', () => {
+  const standbys = [
+    { name: 'replica', obClusterId: 4 },
+    { name: 'orders', obClusterId: 1003 },
+  ];
+  const standbyInSh: Cluster = { ...ORDERS_CLUSTER, ocp: 'sh', obClusterId: 1003, type: 'STANDBY' };
+
+  it.each([
+    { ocp: 'hz', role: 'the source' },
+    { ocp: 'sh', role: 'another OCP' },
+  ])('is blocked while $role manages one of its standbys', ({ ocp }) => {
+    const standby = { ...standbyInSh, ocp };
+
+    const findings = listFindings({ standbys, listings: [buildListing(standby)] });
+
+    const cause = { code: 'standby-first', cluster: 'orders:1002', standby: 'orders:1003', ocp };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause }, standby }]);
+  });
+
+  it('is blocked by a standby that belongs to another migration of the same request', () => {
+    const findings = listFindings({
+      standbys,
+      listings: [buildListing(standbyInSh)],
+      others: ['orders:1003'],
+    });
+
+    const cause = { code: 'standby-first', cluster: 'orders:1002', standby: 'orders:1003', ocp: 'sh' };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause }, standby: standbyInSh }]);
+  });
+
+  it('is not blocked by a standby in its own migration, which moves that standby out first', () => {
+    const findings = listFindings({
+      standbys,
+      listings: [buildListing(standbyInSh)],
+      together: ['orders:1003'],
+    });
+
+    expect(findings).toEqual([]);
+  });
+
+  it('is blocked only by the standby that is not in its own migration', () => {
+    const replica = { ...standbyInSh, ocp: 'bj', name: 'replica', obClusterId: 4 };
+    const listings = [buildListing(standbyInSh), buildListing(replica)];
+
+    const findings = listFindings({ standbys, listings, together: ['orders:1003'] });
+
+    const cause = { code: 'standby-first', cluster: 'orders:1002', standby: 'replica:4', ocp: 'bj' };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause }, standby: replica }]);
+  });
+
+  it("is blocked by an entry that has a standby's name but no ID and no type, because it may be that standby", () => {
+    const standby = { ...standbyInSh, obClusterId: UNREPORTED_CLUSTER_ID, type: '' };
+
+    const findings = listFindings({ standbys, listings: [buildListing(standby)] });
+
+    const cause = {
+      code: 'standby-first',
+      cluster: 'orders:1002',
+      standby: `orders:${UNREPORTED_CLUSTER_ID}`,
+      ocp: 'sh',
+    };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause }, standby }]);
+  });
+
+  it('is not blocked once it has become a standby itself', () => {
+    const findings = listFindings('itself a standby', { standbys, listings: [buildListing(standbyInSh)] });
+
+    expect(findings).toEqual([]);
+  });
+
+  it('is not blocked by a former standby that a failover has made a primary', () => {
+    const promoted = { ...standbyInSh, type: 'PRIMARY' };
+
+    expect(listFindings({ standbys, listings: [buildListing(promoted)] })).toEqual([]);
+  });
+
+  it('is not blocked by the record of a standby that has moved out', () => {
+    const record = { ...standbyInSh, status: 'MOVED_OUT' };
+
+    expect(listFindings({ standbys, listings: [buildListing(record)] })).toEqual([]);
+  });
+
+  it("is not blocked by someone else's standby that has the same name but another ID", () => {
+    const unrelated = { ...standbyInSh, obClusterId: 9 };
+
+    expect(listFindings({ standbys, listings: [buildListing(unrelated)] })).toEqual([]);
+  });
+
+  it('is blocked while an OCP is unreadable, because that OCP may manage any of its standbys', () => {
+    const listings: OcpListing[] = [
+      { ocp: 'hz', clusters: [] },
+      { ocp: 'sh', unreadable: { message: 'Wrong login.', kind: 'login-rejected' } },
+    ];
+
+    const findings = listFindings({ standbys, listings });
+
+    // The blocker quotes the failed read, but does not take on its kind.
+    const cause = { code: 'standbys-unknown', ocp: 'sh', standbys: ['orders:1003', 'replica:4'] };
+    // That OCP may also use the cluster's hosts, which is a finding of its own.
+    const hosts = ['orders-1', 'orders-2', 'orders-3'];
+    expect(findings).toEqual([
+      { level: 'blocker', failure: { cause, ocp: 'sh', message: 'Wrong login.' }, isUnread: true },
+      {
+        level: 'warning',
+        warning: { code: 'unknown-hosts-retained', ocp: 'hz', hosts, unreadableOcps: ['sh'] },
+      },
+    ]);
+  });
+});
+
+describe('a namesake in OCP sh, which has the same name and ID on other servers', () => {
+  const namesake: Cluster = { ...ORDERS_CLUSTER, ocp: 'sh', addresses: ['10.9.9.9'] };
+
+  it('blocks a migration to sh, because an OCP accepts only one of the two', () => {
+    const findings = listFindings('with the target sh', { listings: [buildListing(namesake)] });
+
+    const cause = { code: 'name-conflict', cluster: 'orders:1002', ocp: 'sh' };
+    expect(findings).toEqual([{ level: 'blocker', failure: { cause } }]);
+  });
+
+  it.each(['with the target bj', 'without a target'] as const)(
+    'does not block a migration %s, which never brings the two together',
+    (target) => {
+      expect(listFindings(target, { listings: [buildListing(namesake)] })).toEqual([]);
+    },
+  );
+
+  it('is no conflict once it has moved out of sh', () => {
+    const record = { ...namesake, status: 'MOVED_OUT' };
+
+    expect(listFindings('with the target sh', { listings: [buildListing(record)] })).toEqual([]);
+  });
+
+  it('is no conflict if only the name is the same', () => {
+    const withOtherId = { ...namesake, obClusterId: 9 };
+
+    expect(listFindings('with the target sh', { listings: [buildListing(withOtherId)] })).toEqual([]);
+  });
+
+  it("is no conflict if it has one of the cluster's servers, because it is then the cluster itself", () => {
+    const itself = { ...namesake, addresses: ['10.9.9.9', '10.0.0.2'] };
+
+    expect(listFindings('with the target sh', { listings: [buildListing(itself)] })).toEqual([]);
+  });
+});
+
+describe("a cluster that may store its OCP's own data", () => {
+  it('is suspected for a tenant named exactly ocp_meta or ocp_monitor, in any case', () => {
+    const findings = listFindings({ tenantNames: ['ocp_metadata', 'OCP_MONITOR'] });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { code: 'suspected-metadata', ocp: 'hz', tenant: 'OCP_MONITOR' } },
+    ]);
+  });
+
+  it("is suspected for an ocp_meta tenant that only OCP's cluster list shows", () => {
+    const findings = listFindings({ tenantNames: [], listedTenants: ['ocp_meta'] });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { code: 'suspected-metadata', ocp: 'hz', tenant: 'ocp_meta' } },
+    ]);
+  });
+
+  it('gets a warning if its tenants are unreadable, because nothing then rules that out', () => {
+    const findings = listFindings('with an unreadable tenant list');
+
+    expect(findings).toEqual([{ level: 'warning', warning: { code: 'tenants-unread', ocp: 'hz' } }]);
+  });
+});
+
+describe('features that may not survive the migration', () => {
+  it('warns about shared storage, because an OCP may be unable to take such a cluster over', () => {
+    const findings = listFindings('on shared storage');
+
+    expect(findings).toEqual([{ level: 'warning', warning: { code: 'shared-storage', ocp: 'hz' } }]);
+  });
+
+  it('warns about an arbitration service', () => {
+    const findings = listFindings('with an arbitration service');
+
+    expect(findings).toEqual([{ level: 'warning', warning: { code: 'arbitration-service' } }]);
+  });
+
+  it('warns about each standby tenant of a primary', () => {
+    const findings = listFindings({ standbyTenants: ['crm', 'pay'] });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { code: 'standby-tenant', tenant: 'crm' } },
+      { level: 'warning', warning: { code: 'standby-tenant', tenant: 'pay' } },
+    ]);
+  });
+
+  it('does not warn about the standby tenants of a standby cluster, in which every tenant is one', () => {
+    expect(listFindings('itself a standby', { standbyTenants: ['crm'] })).toEqual([]);
+  });
+
+  it('warns about each feature of a cluster that has several', () => {
+    const findings = listFindings('on shared storage', 'with an arbitration service', {
+      standbyTenants: ['crm'],
+    });
+
+    expect(findings).toMatchObject([
+      { warning: { code: 'shared-storage' } },
+      { warning: { code: 'arbitration-service' } },
+      { warning: { code: 'standby-tenant' } },
+    ]);
+  });
+});
+
+describe('backup strategies, which Moveout recreates in the target', () => {
+  const notReproducible = { code: 'backups-not-reproducible', ocp: 'hz' };
+
+  it('warns only about the strategy whose storage key OCP has masked', () => {
+    const backupStrategies = [
+      { scope: 'crm', isKeyMissing: false },
+      { scope: 'pay', isKeyMissing: true },
+    ];
+
+    const findings = listFindings('with the target sh', { backupStrategies });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { ...notReproducible, obstacle: 'storage-key-missing', scopes: ['pay'] } },
+    ]);
+  });
+
+  it('does not warn about a masked key without a target, because no strategy is recreated then', () => {
+    expect(listFindings('without a target', 'with a strategy whose storage key is masked')).toEqual([]);
+  });
+
+  it('warns about separate log storage even without a target, because the final list of strategies may omit it', () => {
+    const backupStrategies = [{ scope: 'pay', isKeyMissing: true, hasSeparateLogStorage: true }];
+
+    const findings = listFindings('without a target', { backupStrategies });
+
+    expect(findings).toEqual([
+      {
+        level: 'warning',
+        warning: { ...notReproducible, obstacle: 'separate-log-storage', scopes: ['pay'] },
+      },
+    ]);
+  });
+
+  it("assumes that a target whose version was not read can create a tenant's strategy", () => {
+    expect(
+      listFindings('with the target sh', 'with a tenant strategy', { backupSupport: undefined }),
+    ).toEqual([]);
+  });
+
+  it("warns about a tenant's strategy if the target is too old to create it", () => {
+    const backupStrategies = [{ scope: 'pay', isKeyMissing: false }];
+
+    const findings = listFindings('with a target that cannot create tenant strategies', { backupStrategies });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { ...notReproducible, obstacle: 'ocp-too-old', scopes: ['pay'] } },
+    ]);
+  });
+
+  it("does not warn about the cluster's own strategy, which even an old target can create", () => {
+    const findings = listFindings(
+      'with a target that cannot create tenant strategies',
+      'with a cluster strategy',
+    );
+
+    expect(findings).toEqual([]);
+  });
+
+  it('warns about the strategies that the source did not report', () => {
+    const findings = listFindings({ unreadBackups: [CLUSTER_SCOPE, 'crm'] });
+
+    expect(findings).toEqual([
+      { level: 'warning', warning: { code: 'backups-unread', ocp: 'hz', scopes: [CLUSTER_SCOPE, 'crm'] } },
+    ]);
+  });
+});

@@ -1,3 +1,10 @@
+/**
+ * Which OBProxies a request records, and whether each leaves the source before or after its clusters.
+ *
+ * The clusters can leave first only if the source retains their addresses for the OBProxy, and if no host would then be
+ * managed by two OCPs. `buildClusterFacts(cluster, facts)` describes `orders:1002` in OCP hz, which can retain addresses.
+ * `planProxies` takes the facts of the requested clusters, and the target. `PROXY` is a recorded OBProxy named `odp`.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ListedProxy, ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
 import {
@@ -11,17 +18,19 @@ import { listServersIn, PROXY } from '../../../support/domain/proxies.ts';
 import { PAYMENTS } from '../../../support/domain/requests.ts';
 
 const ORDERS = 'orders:1002';
-const LISTED: ListedProxy = {
+/** The OBProxy `odp` as the source lists it. */
+const LISTED_PROXY: ListedProxy = {
   name: 'odp',
   workMode: 'RS_LIST',
   servers: listServersIn('hz'),
   serves: [ORDERS, PAYMENTS],
 };
-const SHARED_HOST = buildExampleHost(1, [{ type: 'OB_PROXY', name: 'odp' }]);
+/** Host 1 of `orders`, which also runs `odp`. */
+const HOST_WITH_PROXY = buildExampleHost(1, [{ type: 'OB_PROXY', name: 'odp' }]);
 
-describe('planProxies', () => {
+describe('the OBProxies that a request records', () => {
   it('records a linked OBProxy with all of its clusters, and no unrelated one', () => {
-    const facts = buildClusterFacts({}, { proxies: [LISTED, { name: 'other', serves: [PAYMENTS] }] });
+    const facts = buildClusterFacts({}, { proxies: [LISTED_PROXY, { name: 'other', serves: [PAYMENTS] }] });
 
     expect(planProxies([facts], 'sh')).toEqual([
       {
@@ -37,10 +46,10 @@ describe('planProxies', () => {
     ]);
   });
 
-  it('records an OBProxy that only runs on a host of the cluster', () => {
+  it('records an OBProxy that serves another cluster, but runs on a host of the requested one', () => {
     const facts = buildClusterFacts(
-      { hosts: [SHARED_HOST] },
-      { proxies: [{ ...LISTED, serves: [PAYMENTS] }] },
+      { hosts: [HOST_WITH_PROXY] },
+      { proxies: [{ ...LISTED_PROXY, serves: [PAYMENTS] }] },
     );
 
     expect(planProxies([facts], 'sh')).toMatchObject([
@@ -48,85 +57,116 @@ describe('planProxies', () => {
     ]);
   });
 
-  it('records an OBProxy without servers if only the cluster names it', () => {
-    const facts = buildClusterFacts({ proxyClusters: ['odp'] });
+  it('records an OBProxy without servers if the cluster names it, but the OBProxy list is unreadable', () => {
+    const facts = buildClusterFacts({ proxyClusters: ['odp'] }, { proxies: undefined });
 
     expect(planProxies([facts], 'sh')).toMatchObject([{ name: 'odp', servers: [], serves: [ORDERS] }]);
   });
 
   it('moves an OBProxy before all of its clusters if it shares a host with one', () => {
-    const payments = buildClusterFacts({ name: 'payments', obClusterId: 1001 }, { proxies: [LISTED] });
-    const orders = buildClusterFacts({ hosts: [SHARED_HOST] }, { proxies: [LISTED] });
+    const payments = buildClusterFacts({ name: 'payments', obClusterId: 1001 }, { proxies: [LISTED_PROXY] });
+    const orders = buildClusterFacts({ hosts: [HOST_WITH_PROXY] }, { proxies: [LISTED_PROXY] });
 
     expect(planProxies([payments, orders], 'sh')).toMatchObject([
       { requestedClusters: [PAYMENTS, ORDERS], order: 'proxy-first' },
     ]);
   });
 
-  it('ignores a shared host without a target', () => {
-    const facts = buildClusterFacts({ hosts: [SHARED_HOST] }, { proxies: [LISTED] });
+  it('decides the order for each OBProxy, so that one without a shared host still moves after its cluster', () => {
+    const remoteProxy = { name: 'remote', serves: [ORDERS] };
+    const facts = buildClusterFacts({ hosts: [HOST_WITH_PROXY] }, { proxies: [LISTED_PROXY, remoteProxy] });
+
+    expect(planProxies([facts], 'sh')).toMatchObject([
+      { name: 'odp', sharedHostIds: [1], order: 'proxy-first' },
+      { name: 'remote', sharedHostIds: [], order: 'clusters-first' },
+    ]);
+  });
+
+  it('moves the cluster first despite a shared host if there is no target, because that host stays in the source', () => {
+    const facts = buildClusterFacts({ hosts: [HOST_WITH_PROXY] }, { proxies: [LISTED_PROXY] });
 
     expect(planProxies([facts], undefined)).toMatchObject([{ order: 'clusters-first' }]);
   });
 
-  it.each([{ target: 'sh' }, { target: undefined }])(
-    'moves an OBProxy first if the source cannot retain addresses, with the target $target',
-    ({ target }) => {
-      const facts = buildClusterFacts({}, { proxies: [LISTED], hasMoveOutOptions: false });
+  it.each([
+    ['with a target', 'sh'],
+    ['without a target', undefined],
+  ])(
+    'moves an OBProxy first %s if the source has no move-out options, and so cannot retain addresses',
+    (_, target) => {
+      const facts = buildClusterFacts({}, { proxies: [LISTED_PROXY], hasMoveOutOptions: false });
 
       expect(planProxies([facts], target)).toMatchObject([{ order: 'proxy-first' }]);
     },
   );
 
-  it('records a suspected metadata cluster outside the request', () => {
+  it('notes that an OBProxy also serves ocp_meta, whose name suggests a metadata cluster', () => {
     const clusters = [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }];
-    const proxies = [{ ...LISTED, serves: [ORDERS, 'ocp_meta:1'] }];
+    const proxies = [{ ...LISTED_PROXY, serves: [ORDERS, 'ocp_meta:1'] }];
     const facts = buildClusterFacts({}, { proxies, listings: [{ ocp: 'hz', clusters }] });
 
     expect(planProxies([facts], 'sh')).toMatchObject([{ metadataClusters: ['ocp_meta:1'] }]);
   });
 });
 
-it('objects to the OBProxy of a metadata cluster only if it would move first', () => {
+describe('an OBProxy that serves a metadata cluster', () => {
   const proxy = { ...PROXY, metadataClusters: ['ocp_meta:1'] };
 
-  expect(findMetadataBlocker([proxy], 'hz')?.cause).toEqual({
-    code: 'proxy-serves-metadata',
-    ocp: 'hz',
-    proxy: 'odp',
-    cluster: 'ocp_meta:1',
+  it('is a blocker if it would move first, because the source may reach its own data through it', () => {
+    const blocker = findMetadataBlocker([{ ...proxy, order: 'proxy-first' }], 'hz');
+
+    expect(blocker).toEqual({
+      cause: { code: 'proxy-serves-metadata', ocp: 'hz', proxy: 'odp', cluster: 'ocp_meta:1' },
+    });
   });
-  expect(findMetadataBlocker([PROXY, { ...proxy, order: 'clusters-first' }], 'hz')).toBeUndefined();
+
+  it('is no blocker if it moves after its clusters, even if another OBProxy moves first', () => {
+    const other: ProxySpec = { ...PROXY, name: 'other', metadataClusters: [], order: 'proxy-first' };
+
+    expect(findMetadataBlocker([other, { ...proxy, order: 'clusters-first' }], 'hz')).toBeUndefined();
+  });
 });
 
-it('assumes that only a recorded OBProxy that moves first leaves its hosts', () => {
-  const facts = buildClusterFacts({ hosts: [SHARED_HOST] });
+describe('the facts that the checks in advance assume for a host with an OBProxy', () => {
+  const facts = buildClusterFacts({ hosts: [HOST_WITH_PROXY] });
 
-  expect(assumeProxiesGone(facts, [PROXY]).cluster.hosts).toEqual([buildExampleHost(1)]);
-  expect(assumeProxiesGone(facts, [{ ...PROXY, order: 'clusters-first' }])).toEqual(facts);
-  expect(assumeProxiesGone(facts, [{ ...PROXY, name: 'other' }])).toEqual(facts);
+  it('omit the OBProxy if it moves first, because it will be gone by the move-out', () => {
+    const assumed = assumeProxiesGone(facts, [{ ...PROXY, order: 'proxy-first' }]);
+
+    expect(assumed.cluster.hosts).toEqual([buildExampleHost(1)]);
+  });
+
+  it('keep the OBProxy if it moves after its clusters', () => {
+    expect(assumeProxiesGone(facts, [{ ...PROXY, order: 'clusters-first' }])).toEqual(facts);
+  });
+
+  it('keep the OBProxy if only a different one moves first', () => {
+    expect(assumeProxiesGone(facts, [{ ...PROXY, name: 'other', order: 'proxy-first' }])).toEqual(facts);
+  });
 });
 
-describe('findProxyGroup', () => {
+describe('the group of a migration, which is what runs while the OBProxies that move first are out', () => {
+  // The clusters of the migrations 0 to 3. Migration 2 has one cluster behind each OBProxy.
   const migrations = [['shop:1'], ['search:2'], ['orders:4', 'orders:3'], ['billing:5']];
-  const front: ProxySpec = { ...PROXY, name: 'front', requestedClusters: ['shop:1', 'orders:3'] };
-  const back: ProxySpec = { ...PROXY, name: 'back', requestedClusters: ['orders:4', 'billing:5'] };
+  const movingFirst: ProxySpec = { ...PROXY, order: 'proxy-first' };
+  const front = { ...movingFirst, name: 'front', requestedClusters: ['shop:1', 'orders:3'] };
+  const back = { ...movingFirst, name: 'back', requestedClusters: ['orders:4', 'billing:5'] };
 
-  it('joins two OBProxies that share a migration', () => {
-    expect(findProxyGroup(migrations, [front, back], 3)).toEqual({
-      proxies: [back, front],
-      migrations: [0, 2, 3],
-    });
+  it('includes the migrations of a second OBProxy that shares a migration with its own', () => {
+    const billingGroup = findProxyGroup(migrations, [front, back], 3);
+
+    expect(billingGroup).toEqual({ proxies: [back, front], migrations: [0, 2, 3] });
   });
 
-  it('leaves a migration without an OBProxy alone', () => {
-    expect(findProxyGroup(migrations, [front, back], 1)).toEqual({ proxies: [], migrations: [1] });
+  it('is only the migration itself if it has no OBProxy', () => {
+    const searchGroup = findProxyGroup(migrations, [front, back], 1);
+
+    expect(searchGroup).toEqual({ proxies: [], migrations: [1] });
   });
 
-  it('ignores an OBProxy that moves after its clusters', () => {
-    expect(findProxyGroup(migrations, [front, { ...back, order: 'clusters-first' }], 0)).toEqual({
-      proxies: [front],
-      migrations: [0, 2],
-    });
+  it('does not extend through an OBProxy that moves after its clusters', () => {
+    const shopGroup = findProxyGroup(migrations, [front, { ...back, order: 'clusters-first' }], 0);
+
+    expect(shopGroup).toEqual({ proxies: [front], migrations: [0, 2] });
   });
 });
