@@ -1,9 +1,7 @@
 /** Builders for what an OCP lists: its clusters, hosts and OBProxies. */
-import { type ClusterSummary, getClusterKey, parseClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { type ClusterSummary, getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ListedProxy } from '../../../src/domain/cluster/proxy.ts';
 import type { OcpResources } from '../../../src/domain/inventory/ocp-resources.ts';
-import { ORDERS_CLUSTER } from './clusters.ts';
-import { splitList } from './rule-table.ts';
 
 /** Builds a RUNNING primary in OCP hz, with the key `<name>:1` and one server at the address `<name>.example`. */
 export function buildListedCluster(name: string, overrides: Partial<ClusterSummary> = {}): ClusterSummary {
@@ -45,21 +43,4 @@ export function buildProxyServing(...clusters: readonly ClusterSummary[]): Liste
 /** Builds what an OCP manages besides its clusters. By default, that is nothing. */
 export function buildOcpResources(resources: Partial<OcpResources> = {}): OcpResources {
   return { hosts: [], proxies: [], arbitration: [], ...resources };
-}
-
-/** Parses `a, b STOPPED, s+c`, where `s` is the standby of `c` and gets any status. A name is also an address. */
-export function parseClusters(cell: string): ClusterSummary[] {
-  return splitList(cell).flatMap((entry) => {
-    const [names = '', status = 'RUNNING'] = entry.split(' ');
-    const [first = ORDERS_CLUSTER, primary] = names.split('+').map((name) => ({
-      ...ORDERS_CLUSTER,
-      ...parseClusterKey(name.includes(':') ? name : `${name}:1`),
-      addresses: [name],
-    }));
-    if (!primary) return { ...first, status };
-    return [
-      { ...first, status, type: 'STANDBY', standbys: [primary] },
-      { ...primary, standbys: [first] },
-    ];
-  });
 }

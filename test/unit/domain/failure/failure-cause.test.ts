@@ -7,9 +7,9 @@ import { clusterWarningSchema } from '../../../../src/domain/cluster/warning.ts'
 import { failureCauseSchema } from '../../../../src/domain/failure/failure-cause.ts';
 
 describe.each([
-  { subject: 'warning', schema: clusterWarningSchema, knownCode: 'shared-storage' },
-  { subject: 'failure cause', schema: failureCauseSchema, knownCode: 'empty-lists' },
-])('a stored $subject', ({ schema, knownCode }) => {
+  ['warning', { schema: clusterWarningSchema, knownCode: 'shared-storage' }],
+  ['failure cause', { schema: failureCauseSchema, knownCode: 'empty-lists' }],
+])('a stored %s', (_, { schema, knownCode }) => {
   it('is read as a generic one if its code is unknown, and can be stored again', () => {
     const generic = schema.parse({ code: 'added-later', hosts: ['a1'] });
 
@@ -21,13 +21,13 @@ describe.each([
     expect(schema.parse({ code: knownCode, ocp: 'hz' })).toEqual({ code: knownCode, ocp: 'hz' });
   });
 
-  it.each<{ defect: string; value: unknown }>([
-    { defect: 'a known code lacks its parameter', value: { code: knownCode } },
-    { defect: 'a known code has a parameter of the wrong type', value: { code: knownCode, ocp: 1 } },
-    { defect: 'its code is not a string', value: { code: 1 } },
-    { defect: 'it has no code', value: {} },
-    { defect: 'it is not an object', value: 'A sentence.' },
-  ])('is rejected as damaged if $defect', ({ value }) => {
+  it.each<[defect: string, value: unknown]>([
+    ['a known code lacks its parameter', { code: knownCode }],
+    ['a known code has a parameter of the wrong type', { code: knownCode, ocp: 1 }],
+    ['its code is not a string', { code: 1 }],
+    ['it has no code', {}],
+    ['it is not an object', 'A sentence.'],
+  ])('is rejected as damaged if %s', (_, value) => {
     expect(schema.safeParse(value).success).toBe(false);
   });
 });

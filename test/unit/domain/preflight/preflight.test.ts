@@ -84,9 +84,9 @@ describe('a primary, whose standbys must move out first', () => {
   const standbyInSh: Cluster = { ...ORDERS_CLUSTER, ocp: 'sh', obClusterId: 1003, type: 'STANDBY' };
 
   it.each([
-    { ocp: 'hz', role: 'the source' },
-    { ocp: 'sh', role: 'another OCP' },
-  ])('is blocked while $role manages one of its standbys', ({ ocp }) => {
+    ['the source', 'hz'],
+    ['another OCP', 'sh'],
+  ])('is blocked while %s manages one of its standbys', (_, ocp) => {
     const standby = { ...standbyInSh, ocp };
 
     const findings = listFindings({ standbys, listings: [buildListing(standby)] });
