@@ -59,6 +59,7 @@ const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: n
   large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
 };
 
+/** Adds the events and observations that bring a new request into an example's state. */
 type ExampleSteps = (builder: ExampleBuilder) => ExampleBuilder;
 
 interface ExampleScenario {
@@ -72,9 +73,11 @@ interface ExampleScenario {
   readonly needsFirstBackup?: true;
 }
 
-const NO_TARGET = { target: undefined };
-const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
-const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
+const WITHOUT_TARGET = { target: undefined };
+const buildOtherTaskFailure = (cluster = ''): Failure => ({
+  cause: { code: 'other-task-running', ocp: 'hz', cluster },
+});
+const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: buildOtherTaskFailure('search:1090') };
 const STRATEGY = { scope: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
 const STILL_IN_SOURCE = { ocps: ['hz'], hasLeft: false };
 const BACKUPS_OFF = { backups: { points: { kind: 'unsent' } } } as const;
@@ -90,10 +93,10 @@ const RUNNING_TASK = {
 } as const;
 const SUBTASK = { id: 7, name: 'Install agent' };
 
-const migrated = (builder: ExampleBuilder) => builder.begin().migrateRest();
-const movingOut = (builder: ExampleBuilder) => builder.begin().start().startTask('move-out');
-const takingOver = (builder: ExampleBuilder) => builder.begin().moveOut().startTask('takeover');
-const blocked = (builder: ExampleBuilder) =>
+const migrateAll = (builder: ExampleBuilder) => builder.begin().migrateRest();
+const startMoveOut = (builder: ExampleBuilder) => builder.begin().start().startTask('move-out');
+const startTakeover = (builder: ExampleBuilder) => builder.begin().moveOut().startTask('takeover');
+const blockOnOtherTask = (builder: ExampleBuilder) =>
   builder.begin().stall({ reason: 'blocked', failure: { message: 'Another OCP task is running.' } });
 const failTask = (
   builder: ExampleBuilder,
@@ -105,27 +108,27 @@ const failTask = (
     failure,
     task: { prohibitRollback: false, subtasks: [{ ...SUBTASK, host: builder.hostNames[2], ...subtask }] },
   });
-const failedTakeover = (builder: ExampleBuilder) =>
-  failTask(takingOver(builder), { detail: 'No space left on device.' });
-const failedMoveOut = (builder: ExampleBuilder) =>
+const failTakeover = (builder: ExampleBuilder) =>
+  failTask(startTakeover(builder), { detail: 'No space left on device.' });
+const failMoveOut = (builder: ExampleBuilder) =>
   failTask(
-    movingOut(builder),
+    startMoveOut(builder),
     { detail: 'Connection refused.' },
     { name: 'Uninstall agent', isOffline: true },
   );
 const rejectTakeover = (builder: ExampleBuilder, failure: Failure) =>
   builder.begin().moveOut().send('takeover').rejectOperation(failure);
-const returning = (builder: ExampleBuilder) =>
-  failedTakeover(builder)
+const beginRollback = (builder: ExampleBuilder) =>
+  failTakeover(builder)
     .chooseRecovery('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' });
-const rolledBack = (builder: ExampleBuilder) =>
-  returning(builder)
+const rollBackTakeover = (builder: ExampleBuilder) =>
+  beginRollback(builder)
     .takeOver('source')
     .check({ ocps: ['hz'] })
     .end('rolled-back');
 const abortMoveOut = (builder: ExampleBuilder) =>
-  failedMoveOut(builder)
+  failMoveOut(builder)
     .record({ type: 'operation-rolled-back', location: 'source' })
     .check(STILL_IN_SOURCE)
     .record({
@@ -159,7 +162,7 @@ function rejectStorage(tenant: string): StrategyState {
 const withFinding =
   (finding: Partial<ClusterCheck>): ExampleSteps =>
   (builder) =>
-    migrated(builder.willFind(finding));
+    migrateAll(builder.willFind(finding));
 
 /** One scenario per phase. */
 export const PHASE_SCENARIOS = {
@@ -168,23 +171,27 @@ export const PHASE_SCENARIOS = {
     spec: { start: { kind: 'at', at: '2026-11-05T01:00:00.000Z' } },
     steps: (builder) => builder.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
   },
-  running: takingOver,
-  'needs-attention': failedMoveOut,
+  running: startTakeover,
+  'needs-attention': failMoveOut,
   paused: {
     needsQueue: true,
-    steps: (builder) => movingOut(builder).pause().completeTask().takeOver().check().end('migrated'),
+    steps: (builder) => startMoveOut(builder).pause().completeTask().takeOver().check().end('migrated'),
   },
-  completed: (builder) => migrated(builder).closeFollowUps(),
+  completed: (builder) => migrateAll(builder).closeFollowUps(),
   incomplete: {
     needsQueue: true,
     steps: (builder) =>
-      blocked(builder)
+      blockOnOtherTask(builder)
         .waitMinutes(120)
-        .record({ type: 'ended', outcome: 'not-migrated', reason: otherTask(builder.clusterKeys[0]) })
+        .record({
+          type: 'ended',
+          outcome: 'not-migrated',
+          reason: buildOtherTaskFailure(builder.clusterKeys[0]),
+        })
         .nextMigration()
         .migrateRest(),
   },
-  'rolled-back': (builder) => cancel(failedTakeoverFirst(builder)),
+  'rolled-back': (builder) => cancel(rollBackFirstMigration(builder)),
   rejected: (builder) =>
     builder.recordLifecycle({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }, GRACE),
   canceled: cancel,
@@ -192,7 +199,7 @@ export const PHASE_SCENARIOS = {
 } as const satisfies Record<RequestPhase, ExampleScenario | ExampleSteps>;
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
-function failedTakeoverFirst(builder: ExampleBuilder): ExampleBuilder {
+function rollBackFirstMigration(builder: ExampleBuilder): ExampleBuilder {
   return failTask(builder.approve().moveOut().startTask('takeover'), { detail: 'No space left on device.' })
     .chooseRecovery('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' })
@@ -209,7 +216,7 @@ export const PAUSE_SCENARIOS = {
     spec: { pauseAfterFirst: true },
     steps: (builder) => builder.willFind(BACKUPS_ON).approve().migrate(),
   },
-  'pause-after-failure': { needsQueue: true, steps: rolledBack },
+  'pause-after-failure': { needsQueue: true, steps: rollBackTakeover },
   'pause-unapproved-result': {
     needsQueue: true,
     steps: (builder) => builder.approve().migrate().recheck(BACKUPS_OFF),
@@ -226,33 +233,33 @@ export const PAUSE_SCENARIOS = {
 
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
-  'problem-preflight-failed': blocked,
+  'problem-preflight-failed': blockOnOtherTask,
   'problem-rejected': (builder) =>
     rejectTakeover(builder, { detail: 'The OceanBase version is not supported.' }),
   'problem-credentials-rejected': (builder) =>
     rejectTakeover(builder, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
   'problem-record-exists': (builder) =>
     rejectTakeover(builder, { detail: 'The cluster already exists.', kind: 'record-exists' }),
-  'problem-task-failed': failedTakeover,
+  'problem-task-failed': failTakeover,
   'problem-clock-skew': (builder) =>
     failTask(
-      takingOver(builder),
+      startTakeover(builder),
       { detail: 'clockdiff failed.', kind: 'clock-skew' },
       { name: 'Pre check for create host' },
     ),
   'problem-host-check-failed': (builder) =>
     failTask(
-      takingOver(builder),
+      startTakeover(builder),
       { detail: 'Check failed.', kind: 'host-check-failed' },
       { name: 'Pre check for create host' },
     ),
-  'problem-host-offline': failedMoveOut,
+  'problem-host-offline': failMoveOut,
   'problem-task-rolled-back': (builder) =>
-    takingOver(builder).record({ type: 'operation-rolled-back', location: 'none' }),
+    startTakeover(builder).record({ type: 'operation-rolled-back', location: 'none' }),
   'problem-outcome-unknown': (builder) =>
     builder.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
   'problem-listing-mismatch': (builder) =>
-    takingOver(builder)
+    startTakeover(builder)
       .record({ type: 'operation-succeeded' })
       .stall({ reason: 'listing-mismatch' })
       .observe({ locations: builder.locateAll('none') }),
@@ -267,7 +274,7 @@ export const PROBLEM_SCENARIOS = {
   'problem-hosts-unreadable': (builder) => stallOnHosts(builder, { isInventoryUnreadable: true }),
   'problem-backups-failed': (builder) => stallOnBackups(builder, { pay: rejectStorage('pay') }),
   'problem-managed-twice': (builder) =>
-    takingOver(builder).stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
+    startTakeover(builder).stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
   // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
   'problem-managed-by-other-ocp': (builder) => {
     const primary = builder.begin().moveOut().clusterKeys.at(-1) ?? '';
@@ -282,7 +289,7 @@ export const PROBLEM_SCENARIOS = {
       .start()
       .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   'problem-ocp-inconclusive': (builder) =>
-    takingOver(builder).stall({
+    startTakeover(builder).stall({
       reason: 'unreachable',
       failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
     }),
@@ -295,12 +302,13 @@ export const PROBLEM_SCENARIOS = {
       .observe({ consoleTask: { ...RUNNING_TASK, id: 4_100, subtasks: [], ocp: 'sh' } }),
   'problem-slow-subtask': (builder) => {
     const id =
-      takingOver(builder).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
+      startTakeover(builder).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ??
+      0;
     const subtasks = [{ ...SUBTASK, status: 'RUNNING', host: builder.hostNames[0] }];
     return builder.waitMinutes(35).observe({ task: { ...RUNNING_TASK, id, subtasks } });
   },
   'problem-no-progress': (builder) => {
-    const watchedSince = movingOut(builder).now;
+    const watchedSince = startMoveOut(builder).now;
     return builder.waitMinutes(3).observe({
       watchedSince,
       delay: {
@@ -313,11 +321,11 @@ export const PROBLEM_SCENARIOS = {
   },
   'problem-storage-failed': (builder) => {
     const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
-    return movingOut(builder).observe({
+    return startMoveOut(builder).observe({
       delay: { failure, since: builder.now, isStorage: true, isLasting: true },
     });
   },
-  'problem-internal-error': (builder) => movingOut(builder).observeRequest({ hasInternalError: true }),
+  'problem-internal-error': (builder) => startMoveOut(builder).observeRequest({ hasInternalError: true }),
 } as const satisfies Record<`problem-${ProblemCode}`, ExampleScenario | ExampleSteps>;
 
 const PROXY_FIRST = { order: 'proxy-first' } as const;
@@ -327,42 +335,42 @@ const THREE_PROXIES: Partial<ProxySpec>[] = [
   { ...CLUSTERS_FIRST, name: 'obproxy_web', serves: ['search:1090'] },
   { ...CLUSTERS_FIRST, name: 'obproxy_ocp', serves: ['ocp_meta:1'], metadataClusters: ['ocp_meta:1'] },
 ];
-const proxyAwaited = (builder: ExampleBuilder) => askForMoveOut(builder.approve());
-const proxyOut = (builder: ExampleBuilder) => seeProxiesGone(proxyAwaited(builder));
+const awaitProxyMoveOut = (builder: ExampleBuilder) => askForMoveOut(builder.approve());
+const moveProxyOut = (builder: ExampleBuilder) => seeProxiesGone(awaitProxyMoveOut(builder));
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
-  'follow-up-unmanaged': { steps: migrated, spec: NO_TARGET },
-  'follow-up-managed-twice': (builder) => migrated(builder).recheck({ ocps: ['hz', 'sh'] }),
-  'follow-up-obproxy-takeover': { steps: migrated, spec: { hasUnwatchedProxy: true } },
+  'follow-up-unmanaged': { steps: migrateAll, spec: WITHOUT_TARGET },
+  'follow-up-managed-twice': (builder) => migrateAll(builder).recheck({ ocps: ['hz', 'sh'] }),
+  'follow-up-obproxy-takeover': { steps: migrateAll, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
-    spec: NO_TARGET,
-    steps: (builder) => migrated(builder).closeFollowUps({ kind: 'unmanaged' }),
+    spec: WITHOUT_TARGET,
+    steps: (builder) => migrateAll(builder).closeFollowUps({ kind: 'unmanaged' }),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
-  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], steps: proxyAwaited },
+  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], steps: awaitProxyMoveOut },
   'follow-up-obproxy-out': {
     proxies: [PROXY_FIRST],
-    steps: (builder) => proxyOut(builder).moveOut().startTask('takeover'),
+    steps: (builder) => moveProxyOut(builder).moveOut().startTask('takeover'),
   },
   'follow-up-obproxy-unmanaged': {
     proxies: [PROXY_FIRST],
-    steps: (builder) => proxyOut(builder).migrateRest(),
+    steps: (builder) => moveProxyOut(builder).migrateRest(),
   },
   'follow-up-obproxy-mismatch': {
     proxies: [PROXY_FIRST],
-    steps: (builder) => seeProxyTakeover(proxyOut(builder).migrateRest(), 1),
+    steps: (builder) => seeProxyTakeover(moveProxyOut(builder).migrateRest(), { serverCount: 1 }),
   },
-  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, steps: migrated },
+  'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, steps: migrateAll },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
-  'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: NO_TARGET },
-  'follow-up-hand-off': (builder) => cancel(handOff(failedMoveOut(builder), STILL_IN_SOURCE)),
-  'follow-up-credential-import': migrated,
+  'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: WITHOUT_TARGET },
+  'follow-up-hand-off': (builder) => cancel(handOff(failMoveOut(builder), STILL_IN_SOURCE)),
+  'follow-up-credential-import': migrateAll,
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, ExampleScenario | ExampleSteps>;
 
-const sourceEmptied = (builder: ExampleBuilder) =>
+const stallOnEmptySource = (builder: ExampleBuilder) =>
   builder
     .begin()
     .start()
@@ -397,28 +405,28 @@ const OTHER_SCENARIOS = {
     steps: (builder) => builder,
   },
   'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
-  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], steps: rolledBack },
+  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], steps: rollBackTakeover },
   'obproxy-wait-paused': {
     proxies: [PROXY_FIRST],
-    steps: (builder) => proxyAwaited(builder).pause(),
+    steps: (builder) => awaitProxyMoveOut(builder).pause(),
   },
-  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(proxyAwaited(builder)) },
-  'obproxy-out-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(proxyOut(builder)) },
+  'obproxy-wait-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(awaitProxyMoveOut(builder)) },
+  'obproxy-out-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancel(moveProxyOut(builder)) },
   'obproxy-out-stalled': {
     proxies: [PROXY_FIRST],
-    steps: (builder) => failTask(proxyOut(builder).start().startTask('move-out'), {}),
+    steps: (builder) => failTask(moveProxyOut(builder).start().startTask('move-out'), {}),
   },
   'obproxy-out-overnight': {
     proxies: [{ serves: ['search:1090'] }],
     steps: (builder) =>
-      proxyOut(builder)
+      moveProxyOut(builder)
         .migrateRest()
         .waitMinutes(12 * 60),
   },
   'obproxy-out-unwatched': {
     proxies: [PROXY_FIRST],
-    spec: NO_TARGET,
-    steps: (builder) => proxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
+    spec: WITHOUT_TARGET,
+    steps: (builder) => moveProxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
   },
   'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
   'backups-task-failed': (builder) =>
@@ -454,12 +462,12 @@ const OTHER_SCENARIOS = {
   },
   'canary-without-target': {
     needsQueue: true,
-    spec: { ...NO_TARGET, pauseAfterFirst: true },
+    spec: { ...WITHOUT_TARGET, pauseAfterFirst: true },
     steps: (builder) => builder.approve().migrate(),
   },
   'routine-follow-ups-in-both-ocps': {
     needsQueue: true,
-    steps: (builder) => rolledBack(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
+    steps: (builder) => rollBackTakeover(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
   },
   unusual: { spec: UNUSUAL_SPEC, steps: (builder) => builder },
   'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, steps: (builder) => builder },
@@ -482,12 +490,13 @@ const OTHER_SCENARIOS = {
   },
   'two-blocked': {
     needsQueue: true,
-    steps: (builder) => blocked(builder).nextMigration().stall({ reason: 'unreachable', failure: TIMEOUT }),
+    steps: (builder) =>
+      blockOnOtherTask(builder).nextMigration().stall({ reason: 'unreachable', failure: TIMEOUT }),
   },
   'hosts-retained': {
-    spec: NO_TARGET,
+    spec: WITHOUT_TARGET,
     steps: (builder) =>
-      movingOut(builder)
+      startMoveOut(builder)
         .completeTask()
         .record({ type: 'hosts-retained', hosts: builder.hostNames.slice(1), reason: { code: 'in-use' } })
         .record({
@@ -497,7 +506,7 @@ const OTHER_SCENARIOS = {
         }),
   },
   'step-skipped': (builder) =>
-    failedMoveOut(builder).record({
+    failMoveOut(builder).record({
       type: 'recovery-chosen',
       action: 'skip',
       skip: [7],
@@ -505,11 +514,11 @@ const OTHER_SCENARIOS = {
       clusters: builder.clusterKeys,
     }),
   'last-move-out-rejected': (builder) =>
-    (builder.clusterKeys.length > 1 ? movingOut(builder).completeTask() : builder.begin().start())
+    (builder.clusterKeys.length > 1 ? startMoveOut(builder).completeTask() : builder.begin().start())
       .send('move-out', { cluster: `${builder.clusterKeys.at(-1)}` })
       .record({ type: 'operation-rejected', failure: {} }),
   'source-down-during-rollback': (builder) =>
-    returning(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
+    beginRollback(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
   'managed-twice-while-running': {
     needsQueue: true,
     steps: (builder) =>
@@ -527,16 +536,16 @@ const OTHER_SCENARIOS = {
     spec: { pauseAfterFirst: true },
     steps: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
   },
-  'stalled-with-pause-requested': (builder) => failedTakeover(builder).pause(),
+  'stalled-with-pause-requested': (builder) => failTakeover(builder).pause(),
   'canceled-after-approval': (builder) => cancel(builder.approve()),
   'expired-after-approval': (builder) =>
     builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
-  'source-emptied': sourceEmptied,
-  'source-emptied-without-target': { spec: NO_TARGET, steps: sourceEmptied },
+  'source-emptied': stallOnEmptySource,
+  'source-emptied-without-target': { spec: WITHOUT_TARGET, steps: stallOnEmptySource },
   'busy-after-takeover': (builder) =>
-    takingOver(builder)
+    startTakeover(builder)
       .record({ type: 'operation-succeeded' })
       .stall({
         reason: 'listing-mismatch',
@@ -550,19 +559,19 @@ const OTHER_SCENARIOS = {
     spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
     steps: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
   },
-  'awaiting-approval-without-target': { spec: NO_TARGET, steps: (builder) => builder },
-  'rolling-back': (builder) => returning(builder).startTask('takeover', { ocp: 'source' }),
+  'awaiting-approval-without-target': { spec: WITHOUT_TARGET, steps: (builder) => builder },
+  'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
-    steps: (builder) => takingOver(builder).pause(),
+    steps: (builder) => startTakeover(builder).pause(),
   },
-  'running-after-cancel': { needsQueue: true, steps: (builder) => cancel(takingOver(builder)) },
+  'running-after-cancel': { needsQueue: true, steps: (builder) => cancel(startTakeover(builder)) },
   'running-with-blocked': {
     needsQueue: true,
-    steps: (builder) => blocked(builder).nextMigration().start().startTask('move-out'),
+    steps: (builder) => blockOnOtherTask(builder).nextMigration().start().startTask('move-out'),
   },
   'brief-outage': (builder) =>
-    takingOver(builder).observe({
+    startTakeover(builder).observe({
       delay: { failure: TIMEOUT, since: builder.now, isStorage: false, isLasting: true },
     }),
   'brief-outage-before-start': (builder) =>
@@ -573,10 +582,10 @@ const OTHER_SCENARIOS = {
       failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
     }),
   'source-down-during-move-out': (builder) =>
-    movingOut(builder).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
+    startMoveOut(builder).stall({ reason: 'unreachable', failure: { ...TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
-    steps: (builder) => handOff(failedTakeover(builder)),
+    steps: (builder) => handOff(failTakeover(builder)),
   },
   'all-failed-with-long-errors': (builder) => {
     builder.approve();
@@ -587,23 +596,23 @@ const OTHER_SCENARIOS = {
     return builder;
   },
   'target-down-after-failed-takeover': (builder) =>
-    failedTakeover(builder).observe({ inconclusiveOcps: ['sh'] }),
+    failTakeover(builder).observe({ inconclusiveOcps: ['sh'] }),
   'target-down-with-old-record': (builder) =>
     rejectTakeover(builder, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
   'stalled-after-hand-off': {
     needsQueue: true,
     steps: (builder) =>
-      failTask(handOff(failedTakeover(builder)).resume().nextMigration().start().startTask('move-out'), {}),
+      failTask(handOff(failTakeover(builder)).resume().nextMigration().start().startTask('move-out'), {}),
   },
   'failed-again': (builder) =>
-    failTask(failedTakeover(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
+    failTask(failTakeover(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
       detail: 'No space left on device.',
     }),
   'rollback-failed-without-target': {
-    spec: NO_TARGET,
+    spec: WITHOUT_TARGET,
     steps: (builder) =>
       failTask(
-        failedMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
+        failMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
         { detail: 'Connection refused.' },
         { name: 'Uninstall agent', isOffline: true },
       ),
@@ -611,7 +620,7 @@ const OTHER_SCENARIOS = {
   'takeover-outcome-unknown': (builder) =>
     builder.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
   'managed-twice-during-rollback': (builder) =>
-    takingOver(builder)
+    startTakeover(builder)
       .stall({ reason: 'unreachable' })
       .chooseRecovery('roll-back')
       .stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
@@ -635,15 +644,15 @@ const OTHER_SCENARIOS = {
   'two-stalled': {
     needsQueue: true,
     steps: (builder) =>
-      failedMoveOut(builder)
+      failMoveOut(builder)
         .nextMigration()
         .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   },
   'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
   'move-out-aborted': abortMoveOut,
-  'handed-off': (builder) => cancel(handOff(failedTakeover(builder))),
+  'handed-off': (builder) => cancel(handOff(failTakeover(builder))),
   'handed-off-and-taken-over': (builder) =>
-    cancel(handOff(failedTakeover(builder)))
+    cancel(handOff(failTakeover(builder)))
       .waitMinutes(30)
       .recheck(BACKUPS_OFF),
   'completed-with-follow-ups': {
@@ -673,7 +682,7 @@ const OTHER_SCENARIOS = {
       .begin()
       .stall({ reason: 'moved-externally', locations: { [builder.clusterKeys[0] ?? '']: 'none' } })
       .chooseRecovery('retry')
-      .stall({ reason: 'blocked', failure: otherTask(builder.clusterKeys.at(-1)) }),
+      .stall({ reason: 'blocked', failure: buildOtherTaskFailure(builder.clusterKeys.at(-1)) }),
   'strategies-not-recreated': (builder) =>
     builder
       .begin()
@@ -688,12 +697,12 @@ const OTHER_SCENARIOS = {
         backups: { crm: { kind: 'unreadable' }, points: { kind: 'manual', obstacle: 'storage-key-missing' } },
       })
       .end('migrated'),
-  'unmanaged-later': (builder) => migrated(builder).waitMinutes(60).recheck({ ocps: [] }),
+  'unmanaged-later': (builder) => migrateAll(builder).waitMinutes(60).recheck({ ocps: [] }),
   'closed-with-backups-off': (builder) =>
-    migrated(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
+    migrateAll(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
   'closed-without-target': {
-    spec: NO_TARGET,
-    steps: (builder) => migrated(builder).waitMinutes(30).closeFollowUps(),
+    spec: WITHOUT_TARGET,
+    steps: (builder) => migrateAll(builder).waitMinutes(30).closeFollowUps(),
   },
 } as const satisfies Record<string, ExampleScenario | ExampleSteps>;
 

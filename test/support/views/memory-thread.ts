@@ -12,7 +12,7 @@ import type { Reply } from '../../../src/slack/views/thread/reply.ts';
 import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../domain/requests.ts';
 
 /** The administrator whom reminders mention. */
-export const ADMIN = 'U0ADMIN';
+export const THREAD_ADMIN = 'U0ADMIN';
 
 const USER_NAMES = new Map([
   ['U0ADA', 'Ada Lovelace'],
@@ -28,10 +28,10 @@ export interface RequestSnapshot {
 
 /** Returns a request's view at the time of a snapshot. */
 export function createSnapshotView(request: MigrationRequest, snapshot: Omit<RequestSnapshot, 'events'>) {
-  const now = new Date(snapshot.now);
-  const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
+  const time = new Date(snapshot.now);
+  const context = { now: time, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, snapshot.observations, context);
-  return { now, timezone: 'UTC', consoles: CONSOLES, spec: request.spec, status };
+  return { now: time, timezone: 'UTC', consoles: CONSOLES, spec: request.spec, status };
 }
 
 /** Holds only the replies and the cursor as it would be stored, so every sync is like one after a restart. */
@@ -75,7 +75,7 @@ export class MemoryThread implements Thread {
     const previousCount = this.replies.length;
     const entries = planThread({ request, events }, this.#cursor, {
       createView,
-      admins: [ADMIN],
+      admins: [THREAD_ADMIN],
     });
     await syncThread(this, entries);
     return this.posts.slice(previousCount).map(({ text }) => text);

@@ -26,6 +26,7 @@ export function buildProxy(
   };
 }
 
+/** Makes the request wait until someone has moved all of its OBProxies out. */
 export function askForMoveOut(builder: ExampleBuilder): ExampleBuilder {
   return builder.record({
     type: 'proxy-move-out-requested',
@@ -41,7 +42,10 @@ export function seeProxiesGone(builder: ExampleBuilder): ExampleBuilder {
 }
 
 /** Finds the clusters in the target, with this many servers of each OBProxy. */
-export function seeProxyTakeover(builder: ExampleBuilder, serverCount = SERVERS.length): ExampleBuilder {
+export function seeProxyTakeover(
+  builder: ExampleBuilder,
+  { serverCount }: { serverCount: number },
+): ExampleBuilder {
   const servers = SERVERS.slice(0, serverCount).map((server) => ({
     ...server,
     ocp: 'sh',

@@ -1,9 +1,13 @@
-import { beforeEach, expect, it } from 'vitest';
+/**
+ * The thread's messages about an OBProxy with two servers, which must move out before its cluster `payments`. Each test
+ * begins when Grace has approved Ada's request, and Moveout has just asked for the OBProxy's move-out.
+ */
+import { beforeEach, describe, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
 import { PROXY, PROXY_IN_NO_OCP } from '../../../support/domain/proxies.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 import { ExampleBuilder } from '../../../support/views/example-builder.ts';
-import { ADMIN, createSnapshotView, MemoryThread } from '../../../support/views/memory-thread.ts';
+import { createSnapshotView, MemoryThread, THREAD_ADMIN } from '../../../support/views/memory-thread.ts';
 import {
   askForMoveOut,
   buildProxy,
@@ -11,9 +15,10 @@ import {
   seeProxyTakeover,
 } from '../../../support/views/proxy-steps.ts';
 
+// The replies that mention someone.
 const MOVE_OUT = { topic: 'proxy-move-out', users: [ADA] };
 const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };
-const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, ADMIN] };
+const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, THREAD_ADMIN] };
 const ALL_CLEAR = { topic: 'all-clear', users: [ADA, GRACE] };
 
 let builder: ExampleBuilder;
@@ -39,98 +44,107 @@ async function publish(): Promise<{ topic: string | undefined; users: string[] }
     .filter(({ users }) => users.length > 0);
 }
 
+/** Counts the replies that still ask for a move-out. */
 function countMoveOutMessages(): number {
   return thread.replies.filter(({ topic }) => topic?.kind === 'proxy-move-out').length;
 }
 
-it('asks only the requester for a move-out, and reminds no one, even in the morning', async () => {
-  expect(await publish()).toEqual([MOVE_OUT]);
+describe('the request to move an OBProxy out', () => {
+  it('asks only the requester for a move-out, and reminds no one, even in the morning', async () => {
+    expect(await publish()).toEqual([MOVE_OUT]);
 
-  builder.waitMinutes(13 * 60);
-  expect(await publish()).toEqual([]);
+    // The request was made at 21:00, so this is past the daily reminder at 09:00.
+    builder.waitMinutes(13 * 60);
+    expect(await publish()).toEqual([]);
+  });
+
+  it('edits the request for a move-out without a mention once the OBProxy is gone', async () => {
+    await publish();
+    builder.record({ type: 'proxies-left' });
+
+    expect(await publish()).toEqual([]);
+    expect(countMoveOutMessages()).toBe(0);
+  });
+
+  it.each<{ cause: string; interrupt: () => ExampleBuilder }>([
+    { cause: 'a pause', interrupt: () => builder.pause() },
+    { cause: 'a cancellation', interrupt: () => builder.cancel() },
+    { cause: 'expiry', interrupt: () => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }) },
+    { cause: 'a failed check', interrupt: () => builder.stall({ reason: 'blocked' }) },
+    {
+      cause: 'the end of the window',
+      interrupt: () => builder.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
+    },
+  ])('withdraws the request for a move-out after $cause', async ({ interrupt }) => {
+    await publish();
+    interrupt();
+
+    expect(await publish()).toContainEqual(WITHDRAWAL);
+    expect(countMoveOutMessages()).toBe(0);
+  });
+
+  it('withdraws the old request and asks anew after a pause, even if the thread was not updated during it', async () => {
+    await publish();
+    askForMoveOut(builder.pause().resume());
+
+    expect(await publish()).toEqual([WITHDRAWAL, MOVE_OUT]);
+    expect(countMoveOutMessages()).toBe(1);
+  });
 });
 
-it('edits the request for a move-out without a mention once the OBProxy is gone', async () => {
-  await publish();
-  builder.record({ type: 'proxies-left' });
+describe('an OBProxy that is in no OCP', () => {
+  it('alerts everyone once when the request ends, and gives the all-clear only when both servers are taken over', async () => {
+    seeProxiesGone(builder).migrate();
+    expect(await publish()).toEqual([ALERT]);
 
-  expect(await publish()).toEqual([]);
-  expect(countMoveOutMessages()).toBe(0);
-});
+    seeProxyTakeover(builder, { serverCount: 1 });
+    expect(await publish()).toEqual([]);
 
-it.each<{ cause: string; interrupt: () => ExampleBuilder }>([
-  { cause: 'a pause', interrupt: () => builder.pause() },
-  { cause: 'a cancellation', interrupt: () => builder.cancel() },
-  { cause: 'expiry', interrupt: () => builder.recordLifecycle({ type: 'closed', outcome: 'expired' }) },
-  { cause: 'a failed check', interrupt: () => builder.stall({ reason: 'blocked' }) },
-  {
-    cause: 'the end of the window',
-    interrupt: () => builder.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
-  },
-])('withdraws the request for a move-out after $cause', async ({ interrupt }) => {
-  await publish();
-  interrupt();
+    seeProxyTakeover(builder, { serverCount: 2 });
+    expect(await publish()).toEqual([ALL_CLEAR]);
+  });
 
-  expect(await publish()).toContainEqual(WITHDRAWAL);
-  expect(countMoveOutMessages()).toBe(0);
-});
+  it('alerts when its request stalls, gives no all-clear when that merely continues, and alerts again at the end', async () => {
+    seeProxiesGone(builder).moveOut().stall({ reason: 'unreachable' });
+    expect(await publish()).toContainEqual(ALERT);
 
-it('asks anew after a pause, even if the thread has missed the pause', async () => {
-  await publish();
-  askForMoveOut(builder.pause().resume());
+    builder.chooseRecovery('retry');
+    expect(await publish()).toEqual([]);
+    builder.waitMinutes(2);
+    expect(await publish()).toEqual([]);
 
-  expect(await publish()).toEqual([WITHDRAWAL, MOVE_OUT]);
-  expect(countMoveOutMessages()).toBe(1);
-});
+    builder.takeOver().check().end('migrated');
+    expect(await publish()).toEqual([ALERT]);
+  });
 
-it('mentions everyone once at the end, and gives the all-clear only when all servers are taken over', async () => {
-  seeProxiesGone(builder).migrate();
-  expect(await publish()).toEqual([ALERT]);
+  it('closes the alert without an all-clear when a user closes the follow-up, because nothing was taken over', async () => {
+    seeProxiesGone(builder).migrate();
+    await publish();
+    builder.closeFollowUps({ reason: 'It is retired.' });
 
-  seeProxyTakeover(builder, 1);
-  expect(await publish()).toEqual([]);
+    expect(await publish()).toEqual([]);
+    expect(thread.getCursor().alerts).toEqual({});
+  });
 
-  seeProxyTakeover(builder);
-  expect(await publish()).toEqual([ALL_CLEAR]);
-});
+  it('makes a blocked migration critical, and leaves the blockage in the headline, because that holds the takeover up', () => {
+    seeProxiesGone(builder).stall({ reason: 'blocked' });
+    const { status } = createSnapshotView(builder.request, builder);
 
-it('gives no all-clear for an OBProxy when its stalled request continues, and alerts again at the end', async () => {
-  seeProxiesGone(builder).moveOut().stall({ reason: 'unreachable' });
-  expect(await publish()).toContainEqual(ALERT);
+    expect(status.severity).toBe('critical');
+    expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
+  });
 
-  builder.chooseRecovery('retry');
-  expect(await publish()).toEqual([]);
-  builder.waitMinutes(2);
-  expect(await publish()).toEqual([]);
+  it.each([
+    { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
+    { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
+  ])(
+    'alerts without claiming that no OCP has it if $cause, so that a takeover could have gone unseen',
+    async ({ proxy, check }) => {
+      builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
+      builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
 
-  builder.takeOver().check().end('migrated');
-  expect(await publish()).toEqual([ALERT]);
-});
-
-it("gives no all-clear when a user closes an OBProxy's follow-up", async () => {
-  seeProxiesGone(builder).migrate();
-  await publish();
-  builder.closeFollowUps({ reason: 'It is retired.' });
-
-  expect(await publish()).toEqual([]);
-  expect(thread.getCursor().alerts).toEqual({});
-});
-
-it('keeps the problem that holds an OBProxy up in the headline', () => {
-  seeProxiesGone(builder).stall({ reason: 'blocked' });
-  const { status } = createSnapshotView(builder.request, builder);
-
-  expect(status.severity).toBe('critical');
-  expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
-});
-
-it.each([
-  { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
-  { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
-])('alerts without claiming that no OCP has the OBProxy if $cause', async ({ proxy, check }) => {
-  builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
-  builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
-
-  expect(await publish()).toEqual([ALERT]);
-  expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');
+      expect(await publish()).toEqual([ALERT]);
+      expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');
+    },
+  );
 });

@@ -1,5 +1,23 @@
+/**
+ * The calls that the publisher makes to Slack, and how it copes when they fail. At 21:00, Ada has requested five
+ * migrations, and asked Grace to approve them. The administrators are the user ADMIN and the group ONCALL.
+ *
+ * Each line of a script is `step, step (condition) => result`. The steps happen, and then the publisher runs once.
+ * - `5 min` is a wait, and `0 min` only runs the publisher again. Other steps are what users decide, what happens to the
+ *   current migration, or what a check finds after one (`backups unknown`, `unmanaged`, `managed twice`, `fixed`).
+ * - A condition holds for its line only. `(edit|post: is_archived)` makes Slack reject every edit and every post with
+ *   that code. `(status throws)` and `(bug in a reply)` are internal errors in the whole request, or in one reply.
+ *
+ * A result lists the calls that Slack has accepted, and then the outcome, as far as they match the test's `shows`.
+ * - `post card`, `edit card`, `post progress`, `post alert ADA GRACE`: a message, followed by the users whom it mentions.
+ *   An `event` is the reply to a stored event: the request for approval (GRACE), her approval (GRACE), or the result
+ *   (ADA). A plain `reply` is the alert about an internal error.
+ * - `DM to U0ADA`: a direct message.
+ * - `urgent` or `routine`: whether the messages jump the queue.
+ * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
+ */
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
@@ -7,13 +25,17 @@ import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
 import { runStory, type StoryDriver } from '../../../support/stories/story.ts';
 import type { ExampleBuilder } from '../../../support/views/example-builder.ts';
-import { ADMIN, createSnapshotView } from '../../../support/views/memory-thread.ts';
+import { createSnapshotView, THREAD_ADMIN } from '../../../support/views/memory-thread.ts';
 import { buildThreadRequest, playThread } from '../../../support/views/thread-script.ts';
 
-/**
- * Returns a function that publishes the builder under a condition, and lists what Slack has accepted.
- * A condition such as `edit|post: is_archived` makes Slack reject those calls.
- */
+interface PublisherCase {
+  readonly title: string;
+  /** The calls and outcomes that the results list. All others are left out. */
+  readonly shows: RegExp;
+  readonly script: string;
+}
+
+/** Returns a function that publishes the request under a condition, and lists the accepted calls and the outcome. */
 function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
   let condition = '';
   let cursor: Cursor = { postedSeq: 0 };
@@ -26,9 +48,9 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
       throw new TypeError('A bug.');
     }
 
-    const [pattern = '', error] = condition.split(': ');
+    const [, pattern = '', error] = /(?:^|; )([^;]+): (\w+)$/.exec(condition) ?? [];
     if (error && call.match(pattern)) throw new WebAPIPlatformError({ ok: false, error });
-    isStalled = condition === 'stalls in the queue';
+    isStalled = condition === 'stalls while queued';
     const priority = isUrgent?.() ? 'urgent' : 'routine';
     isStalled = false;
     if (!calls.includes(priority)) calls.push(priority);
@@ -45,14 +67,14 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
       requestCount: condition === 'ten requests' ? 10 : 0,
     }),
     getStatus(request) {
-      if (condition.startsWith('broken')) throw new TypeError('A bug.');
+      if (condition.startsWith('status throws')) throw new TypeError('A bug.');
       return createSnapshotView(request, builder).status;
     },
   };
   const clock = { now: () => new Date(builder.now) };
   const postMessage = ({ channel = '', text = '' }) =>
     receive(
-      `tell ${channel}${/canceled.*^\*Follow-ups\*\n☐/ms.test(text) ? ' the result and the checklist' : ''}`,
+      `DM to ${channel}${/canceled.*^\*Follow-ups\*\n☐/ms.test(text) ? ' with the result and the checklist' : ''}`,
     );
   const client = new WebClient('xoxb-test');
   vi.spyOn(client.users, 'info').mockRejectedValue(new Error('Slack is slow.'));
@@ -68,9 +90,11 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
     schedulePolicy,
     consoles: {},
     engine,
-    clock: { now: () => new Date(Date.parse(builder.now) - (condition === 'clock set back' ? 300_000 : 0)) },
+    clock: {
+      now: () => new Date(Date.parse(builder.now) - (condition === 'clock set back 5 min' ? 300_000 : 0)),
+    },
     channel: 'C0ONCALL',
-    admins: [ADMIN, 'S0ONCALL'],
+    admins: [THREAD_ADMIN, 'S0ONCALL'],
     cursors: {
       loadCursor: async () => cursor,
       saveCursor: async (_: string, next: Cursor) => {
@@ -106,161 +130,199 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
   };
 }
 
+/** Returns a message's topic, followed by the users and groups that it mentions. */
 function describeMessage({ text, blocks }: MessageContent): string {
   const { kind = 'reply' } = JSON.parse(blocks[0]?.block_id ?? '{}');
   return kind === 'progress' ? kind : [kind, ...(text.match(/(?<=[@^].0)\w+/g) ?? [])].join(' ');
 }
 
-// Each row ends with the calls and outcomes that it is about.
-it.each([
-  [
-    'replaces a deleted card, and asks again only for an approval that is missing',
-    `0 min => post card, post event GRACE
-     5 min (edit card: message_not_found) => post card, post event GRACE
-     approve, migrate, backups unknown, start => post event GRACE, post progress, post checklist
-     5 min (edit card: message_not_found) => post card, post progress, post checklist`,
-    /post/,
-  ],
-  [
-    'replaces a locked card only for a new reply to an event',
-    `approve => post card
-     start, run (edit card: edit_window_closed) => nothing
-     task fails (edit card: cant_update_message) => post card
-     15 min (edit card: edit_window_closed) => nothing`,
-    /post card/,
-  ],
-  [
-    'repeats an identical edit only after five minutes or a failure',
-    `0 min => nothing
-     0 min => edit card
-     4 min => nothing
-     1 min (edit: internal_error) => failure
-     0 min => edit card
-     5 min (clock set back) => edit card`,
-    /edit|failure/,
-  ],
-  [
-    'posts only the missing replies after a transient failure',
-    `approve, busy (post alert: internal_error) => post card
-     0 min => post alert ADA GRACE, post event GRACE, post event GRACE
-     next, migrate (post progress: internal_error) => nothing
-     0 min => post progress
-     start (edit progress: message_not_found) => post progress
-     0 min (edit: invalid_auth) => nothing`,
-    /post|tell/,
-  ],
-  [
-    'sends direct messages once for each outage of the channel, and for each update',
-    `0 min (post: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
-     5 min (post: is_archived) => nothing
-     5 min => post card, post event GRACE
-     5 min (edit: is_archived) => tell U0ADA, tell U0ADMIN, tell U0GRACE
-     approve, migrate, backups unknown (edit|tell U0AD: is_archived) => tell U0GRACE
-     5 min (edit|tell U0AD: is_archived) => nothing
-     cancel (edit|tell U0AD: is_archived) => tell U0GRACE the result and the checklist`,
-    /tell|post/,
-  ],
-  [
-    'tells an approver who was not asked',
-    'Linus approves (post: is_archived) => tell U0GRACE, tell U0LINUS',
-    /GRACE|LINUS/,
-  ],
-  [
-    'keeps posting while a canceled request finishes its migration',
-    'approve, move out, cancel, sh down => post alert ADA GRACE',
-    /post alert/,
-  ],
-  [
-    'keeps a reply that no one can receive, and is silent about an ended request',
-    `approve => post card, post event GRACE, post event GRACE
-     cancel (edit|tell: restricted_action) => nothing
-     0 min => post event ADA
-     5 min (edit: is_archived) => nothing`,
-    /tell|post/,
-  ],
-  [
-    'alerts while it cannot render a request, and gives the all-clear after a minute',
-    `0 min => post card, post event GRACE
-     0 min (broken|post: internal_error) => nothing
-     0 min (broken) => post reply ADA ADMIN ONCALL
-     14 min (broken) => nothing
-     1 min (broken) => post reply ADA ADMIN ONCALL
-     0 min => nothing
-     1 min => post all-clear ADA`,
-    /post/,
-  ],
-  ['alerts in the channel if it cannot render the first card', '0 min (broken) => post card', /post/],
-  [
-    'posts one reminder each morning, until nothing is left',
-    `approve, migrate the rest, unmanaged => nothing
-     720 min (post daily: internal_error) => nothing
-     0 min => post daily-reminder ADA GRACE ADMIN ONCALL
-     60 min => nothing
-     1440 min => post daily-reminder ADA GRACE ADMIN ONCALL
-     close follow-ups, 1440 min => nothing`,
-    /daily/,
-  ],
-  [
-    "returns as often as the request can change and Slack's limit allows",
-    `0 min => again in 300 s
-     approve, busy, downtime => again in 60 s
-     resume, next, start, run => again in 3 s
-     0 min (ten requests) => again in 30 s
-     task fails => again in 15 s
-     0 min (ten requests) => again in 30 s
-     hand off, cancel => never again`,
-    /again/,
-  ],
-  [
-    'lets the messages of a request jump the queue while it needs someone',
-    `approve, downtime => urgent
-     resume, migrate, start, run => routine
-     slow subtask => urgent
-     restart, managed twice => urgent
-     fixed, task fails => urgent
-     hand off, resume => routine
-     5 min (stalls in the queue) => urgent
-     0 min (broken) => urgent`,
-    /urgent|routine/,
-  ],
-])('%s', (_, script, pattern) =>
-  runStory({}, (driver) => {
-    const builder = buildThreadRequest();
-    const publish = startPublisher(builder, driver);
-    return playThread(script, builder, async (condition) =>
-      (await publish(condition)).filter((call) => pattern.test(call)),
-    );
-  }),
-);
+function testPublisherScripts(cases: readonly PublisherCase[]): void {
+  it.each(cases)('$title', ({ shows, script }) =>
+    runStory({}, (driver) => {
+      const builder = buildThreadRequest();
+      const publish = startPublisher(builder, driver);
 
-it.each([
-  { state: 'an open request', step: 'approve' },
-  { state: 'an ended request', step: 'cancel' },
-])('keeps one alert open for as long as a reply to $state fails', ({ step }) =>
-  runStory({}, (driver) => {
-    const builder = buildThreadRequest();
-    const publish = startPublisher(builder, driver);
-    const script = `${step} (bug in a reply) => post reply
-      1 min (bug in a reply) => nothing
-      1 min (bug in a reply) => nothing`;
+      return playThread(script, builder, async (condition) =>
+        (await publish(condition)).filter((call) => shows.test(call)),
+      );
+    }),
+  );
+}
 
-    return playThread(script, builder, async (condition) => {
-      const calls = await publish(condition);
-      expect(calls.at(-1)).toBe('failure');
-      return calls.flatMap((call) => call.match(/^\w+ (?:reply|all-clear)/) ?? []);
-    });
-  }),
-);
+describe('the card', () => {
+  testPublisherScripts([
+    {
+      title:
+        'is posted again with its thread after it was deleted, and asks again only for an approval that is missing',
+      shows: /post/,
+      script: `0 min => post card, post event GRACE
+               5 min (edit card: message_not_found) => post card, post event GRACE
+               approve, migrate, backups unknown, start => post event GRACE, post progress, post checklist
+               5 min (edit card: message_not_found) => post card, post progress, post checklist`,
+    },
+    {
+      title:
+        'is replaced when Slack has locked it only for news such as an alert, not for progress or a reminder',
+      shows: /post card/,
+      script: `approve => post card
+               start, move-out runs (edit card: edit_window_closed) => nothing
+               task fails (edit card: cant_update_message) => post card
+               15 min (edit card: edit_window_closed) => nothing`,
+    },
+    {
+      // The first line posts the card, and the second is its first edit. An identical edit reveals a deleted card.
+      title:
+        'gets an identical edit again only after a failure, or after five minutes, even if the clock was set back',
+      shows: /edit|failure/,
+      script: `0 min => nothing
+               0 min => edit card
+               4 min => nothing
+               1 min (edit: internal_error) => failure
+               0 min => edit card
+               5 min (clock set back 5 min) => edit card`,
+    },
+  ]);
+});
 
-it('gives the all-clear for an ended request after the replies that had failed', () =>
-  runStory({}, (driver) => {
-    const builder = buildThreadRequest();
-    const publish = startPublisher(builder, driver);
-    const script = `0 min => post event GRACE
-      cancel (bug in a reply) => nothing
-      1 min => post event ADA, post all-clear ADA`;
+describe('the thread', () => {
+  testPublisherScripts([
+    {
+      // Neither an outage nor a rejected token is the channel's fault, so there are no direct messages.
+      title: 'gets only the missing replies after a transient failure, its alert first',
+      shows: /post|DM/,
+      script: `approve, blocked as busy (post alert: internal_error) => post card
+               0 min => post alert ADA GRACE, post event GRACE, post event GRACE
+               next migration, migrate (post progress: internal_error) => nothing
+               0 min => post progress
+               start (edit progress: message_not_found) => post progress
+               0 min (edit: invalid_auth) => nothing`,
+    },
+    {
+      title: 'still gets alerts while a canceled request finishes the migration that it had started',
+      shows: /post alert/,
+      script: `approve, move out, cancel, sh down => post alert ADA GRACE`,
+    },
+    {
+      // The second line ends shortly before 10:00.
+      title: 'gets one reminder each morning, even if its first attempt fails, until no follow-up is left',
+      shows: /daily-reminder/,
+      script: `approve, migrate the rest, unmanaged => nothing
+               12 h (post daily-reminder: internal_error) => nothing
+               0 min => post daily-reminder ADA GRACE ADMIN ONCALL
+               60 min => nothing
+               24 h => post daily-reminder ADA GRACE ADMIN ONCALL
+               close follow-ups, 24 h => nothing`,
+    },
+  ]);
+});
 
-    return playThread(script, builder, async (condition) =>
-      (await publish(condition)).filter((call) => /post (event|all-clear)/.test(call)),
-    );
-  }));
+describe('a channel that rejects messages for good', () => {
+  testPublisherScripts([
+    {
+      // In the last three lines, only Grace can be reached.
+      title: 'is replaced by direct messages: once when each outage begins, and then for each update',
+      shows: /DM|post/,
+      script: `0 min (post: is_archived) => DM to U0ADA, DM to U0ADMIN, DM to U0GRACE
+               5 min (post: is_archived) => nothing
+               5 min => post card, post event GRACE
+               5 min (edit: is_archived) => DM to U0ADA, DM to U0ADMIN, DM to U0GRACE
+               approve, migrate, backups unknown (edit|DM to U0ADA|DM to U0ADMIN: is_archived) => DM to U0GRACE
+               5 min (edit|DM to U0ADA|DM to U0ADMIN: is_archived) => nothing
+               cancel (edit|DM to U0ADA|DM to U0ADMIN: is_archived) => DM to U0GRACE with the result and the checklist`,
+    },
+    {
+      title: 'causes a direct message both to the approver who was asked and to another who has approved',
+      shows: /GRACE|LINUS/,
+      script: `Linus approves (post: is_archived) => DM to U0GRACE, DM to U0LINUS`,
+    },
+    {
+      title:
+        'later gets a reply that no one could receive, and causes no direct message once nothing is left to say',
+      shows: /DM|post/,
+      script: `approve => post card, post event GRACE, post event GRACE
+               cancel (edit|DM: restricted_action) => nothing
+               0 min => post event ADA
+               5 min (edit: is_archived) => nothing`,
+    },
+  ]);
+});
+
+describe('an internal error', () => {
+  testPublisherScripts([
+    {
+      title:
+        'gets an alert as soon as Slack accepts one, a reminder after 15 minutes, and an all-clear a minute after its end',
+      shows: /post/,
+      script: `0 min => post card, post event GRACE
+               0 min (status throws; post: internal_error) => nothing
+               0 min (status throws) => post reply ADA ADMIN ONCALL
+               14 min (status throws) => nothing
+               1 min (status throws) => post reply ADA ADMIN ONCALL
+               0 min => nothing
+               1 min => post all-clear ADA`,
+    },
+    {
+      // `post card` stands for any message outside a thread. Here, that is the alert.
+      title: 'gets its alert in the channel if not even the first card can be rendered',
+      shows: /post/,
+      script: `0 min (status throws) => post card`,
+    },
+    {
+      title: 'in the result of an ended request gets its all-clear only after that result has been posted',
+      shows: /post (event|all-clear)/,
+      script: `0 min => post event GRACE
+               cancel (bug in a reply) => nothing
+               1 min => post event ADA, post all-clear ADA`,
+    },
+  ]);
+
+  it.each([
+    { state: 'an open request', step: 'approve' },
+    { state: 'an ended request', step: 'cancel' },
+  ])('in a reply to $state gets one alert, which stays open for as long as that reply fails', ({ step }) =>
+    runStory({}, (driver) => {
+      const builder = buildThreadRequest();
+      const publish = startPublisher(builder, driver);
+      const script = `${step} (bug in a reply) => post reply
+                      1 min (bug in a reply) => nothing
+                      1 min (bug in a reply) => nothing`;
+
+      return playThread(script, builder, async (condition) => {
+        const calls = await publish(condition);
+        expect(calls.at(-1)).toBe('failure');
+        return calls.flatMap((call) => call.match(/^\w+ (?:reply|all-clear)/) ?? []);
+      });
+    }),
+  );
+});
+
+describe('the pace of the publisher', () => {
+  testPublisherScripts([
+    {
+      // It is five minutes for an idle request, one with an open alert, 3 seconds for a running migration, and 15 for a
+      // stalled one. All requests share Slack's limit, so each of ten gets at most one turn in 10 × 3 seconds.
+      title: "is as fast as the request can change and Slack's limit allows",
+      shows: /again/,
+      script: `0 min => again in 300 s
+               approve, blocked as busy, pause after downtime => again in 60 s
+               resume, next migration, start, move-out runs => again in 3 s
+               0 min (ten requests) => again in 30 s
+               task fails => again in 15 s
+               0 min (ten requests) => again in 30 s
+               hand off, cancel => never again`,
+    },
+    {
+      // `restart` forgets the slow subtask. In `(stalls while queued)`, the stall begins after the request was loaded.
+      title: "lets a request's messages jump the queue only while it needs someone's attention",
+      shows: /urgent|routine/,
+      script: `approve, pause after downtime => urgent
+               resume, migrate, start, move-out runs => routine
+               slow subtask => urgent
+               restart, managed twice => urgent
+               fixed, task fails => urgent
+               hand off, resume => routine
+               5 min (stalls while queued) => urgent
+               0 min (status throws) => urgent`,
+    },
+  ]);
+});
