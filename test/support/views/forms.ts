@@ -53,6 +53,7 @@ export function buildForm(
   };
 }
 
+/** Two SSH credentials or host types, with the IDs 1 and 2. */
 export const CHOICES = [1, 2].map((id) => ({ id, name: `choice ${id}` }));
 
 /** Builds a form whose target, OCP bj, offers these SSH credentials and host types. */
@@ -63,26 +64,39 @@ export function buildFormOffering(hostOptions: TakeoverPrompts['hostOptions']): 
   return { ...form, takeoverRequirements: takeoverRequirements && { ...takeoverRequirements, hostOptions } };
 }
 
+/** Builds hosts of `orders` with the addresses 10.0.0.1, 10.0.0.2 and so on. */
 export const buildHosts = (length: number) =>
   Array.from({ length }, (_, index) => buildExampleHost(index + 1));
 
-/** The action IDs of these inputs end with the name of the form's target. */
-const HOST_BLOCK_IDS = ['credential', 'host-type'];
+/** What a user has typed or selected in one input. */
+export interface InputValue {
+  /** Defaults to the block ID. */
+  readonly actionId?: string;
+  readonly text?: string;
+  /** The value of the selected option of a select or a radio group. */
+  readonly option?: string;
+  /** The values of the checked boxes, or of the selected options of a multi-select. */
+  readonly options?: readonly string[];
+  readonly users?: readonly string[];
+  readonly dateTime?: Date;
+}
 
-/** Builds a modal's state from texts by block ID. Each suits any type of input, with spaces between several options. */
-export function enter(inputs: Record<string, string>): ViewState {
+/** Builds the state that Slack sends with a submitted modal, from the values of its inputs by block ID. */
+export function buildViewState(inputs: Readonly<Record<string, InputValue>>): ViewState {
   const toOption = (value: string) => ({ text: { type: 'plain_text', text: value } as const, value });
+
   const state: ViewState = {};
-  for (const [id, value] of Object.entries(inputs)) {
-    const words = value.match(/\S+/g) ?? [];
-    state[id] = {
-      [HOST_BLOCK_IDS.includes(id) ? `${id} bj` : id]: {
+  for (const [blockId, { actionId = blockId, text, option, options, users, dateTime }] of Object.entries(
+    inputs,
+  )) {
+    state[blockId] = {
+      [actionId]: {
         type: 'any',
-        value,
-        selected_option: toOption(value),
-        selected_options: words.map(toOption),
-        selected_users: words,
-        selected_date_time: Date.parse(value) / 1_000,
+        value: text ?? null,
+        selected_option: option === undefined ? null : toOption(option),
+        selected_options: (options ?? []).map(toOption),
+        selected_users: [...(users ?? [])],
+        selected_date_time: dateTime === undefined ? null : dateTime.getTime() / 1_000,
       },
     };
   }

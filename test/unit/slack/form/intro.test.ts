@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+/** The text above the form's fields. The primary is `orders:1002`, and the name `ocp_meta` suggests a metadata cluster. */
+import { describe, expect, it } from 'vitest';
 import { formatFormIntro } from '../../../../src/slack/form/intro.ts';
 import { type FormModel, listFormClusters, toRequestPreview } from '../../../../src/slack/form/model.ts';
 import { buildClusterFacts } from '../../../support/domain/clusters.ts';
@@ -13,19 +14,27 @@ function formatIntro(migrations: FormModel['migrations']): string[] {
   return formatFormIntro(toRequestPreview(form), listFormClusters(form));
 }
 
-it.each([
-  { name: 'an ordinary cluster', migrations: [[primary]], isReady: true },
-  { name: 'a suspected metadata cluster', migrations: [[metadata]], isReady: false },
-  { name: 'a batch with a suspected metadata cluster', migrations: [[primary], [metadata]], isReady: false },
-])('decides whether to call $name ready', ({ migrations, isReady }) => {
-  const [verdict] = formatIntro(migrations);
+describe("the form's introduction", () => {
+  it('begins by calling an ordinary cluster ready', () => {
+    const [verdict] = formatIntro([[primary]]);
 
-  expect(verdict?.includes('ready')).toBe(isReady);
-});
+    expect(verdict).toContain('ready');
+  });
 
-it('lists a standby before its primary in the order of a batch', () => {
-  const lines = formatIntro([[standby, primary], [buildClusterFacts({ id: 4, name: 'crm' })]]);
-  const order = lines.find((line) => line.startsWith('In this order'));
+  it.each([
+    { subject: 'a suspected metadata cluster', migrations: [[metadata]] },
+    { subject: 'a batch with a suspected metadata cluster', migrations: [[primary], [metadata]] },
+  ])('does not call $subject ready, because that has a serious warning', ({ migrations }) => {
+    const [verdict] = formatIntro(migrations);
 
-  expect(order?.match(/orders:\d+|crm/g)).toEqual(['orders:1003', 'orders:1002', 'crm']);
+    expect(verdict).toContain('warning');
+    expect(verdict).not.toContain('ready');
+  });
+
+  it('lists a standby before its primary in the order of a batch', () => {
+    const lines = formatIntro([[standby, primary], [buildClusterFacts({ id: 4, name: 'crm' })]]);
+    const order = lines.find((line) => line.startsWith('In this order'));
+
+    expect(order?.match(/orders:\d+|crm/g)).toEqual(['orders:1003', 'orders:1002', 'crm']);
+  });
 });

@@ -1,4 +1,5 @@
-import { afterEach, assert, beforeEach, expect, it, vi } from 'vitest';
+/** A user with five wrong passwords in 15 minutes is blocked, so that the form cannot be used to guess passwords. */
+import { afterEach, assert, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createPasswordAttemptLimiter } from '../../../../src/slack/form/password-attempts.ts';
 import { checkCredentials } from '../../../../src/slack/form/password-check.ts';
 import { createIdleSlack } from '../../../support/app/idle-slack.ts';
@@ -10,41 +11,95 @@ const MINUTE_MS = 60_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('blocks only the user with five wrong passwords in 15 minutes, even with correct ones between them', () => {
-  const limiter = createPasswordAttemptLimiter();
-  const blocked = [0, MINUTE_MS, 0, 0, 14 * MINUTE_MS, MINUTE_MS - 1].map((pauseMs) => {
-    vi.advanceTimersByTime(pauseMs);
-    const forgetCorrect = limiter.startAttempt('U0ADA');
+describe('the limit on wrong passwords', () => {
+  /** Creates a limiter that has just counted this many wrong passwords of Ada's. An attempt is wrong until it is undone. */
+  function createLimiterAfter(wrongCount: number) {
+    const limiter = createPasswordAttemptLimiter();
+    for (let count = 0; count < wrongCount; count += 1) limiter.startAttempt('U0ADA');
+    return limiter;
+  }
+
+  it('blocks a user at the fifth, and no other user', () => {
+    const limiter = createLimiterAfter(4);
+    expect(limiter.isBlocked('U0ADA')).toBe(false);
+
     limiter.startAttempt('U0ADA');
-    forgetCorrect();
-    return limiter.isBlocked('U0ADA');
+
+    expect(limiter.isBlocked('U0ADA')).toBe(true);
+    expect(limiter.isBlocked('U0GRACE')).toBe(false);
   });
-  expect(blocked.indexOf(true)).toBe(5);
-  expect(limiter.isBlocked('U0GRACE')).toBe(false);
+
+  it('neither counts a correct password nor starts over after one', () => {
+    const limiter = createLimiterAfter(4);
+
+    const markAsCorrect = limiter.startAttempt('U0ADA');
+    markAsCorrect();
+    expect(limiter.isBlocked('U0ADA')).toBe(false);
+
+    limiter.startAttempt('U0ADA');
+    expect(limiter.isBlocked('U0ADA')).toBe(true);
+  });
+
+  it('forgets each wrong password after exactly 15 minutes, and keeps the later ones', () => {
+    const limiter = createLimiterAfter(1);
+    vi.advanceTimersByTime(MINUTE_MS);
+    for (let count = 0; count < 4; count += 1) limiter.startAttempt('U0ADA');
+
+    vi.advanceTimersByTime(14 * MINUTE_MS - 1);
+    expect(limiter.isBlocked('U0ADA')).toBe(true);
+
+    vi.advanceTimersByTime(1);
+    expect(limiter.isBlocked('U0ADA')).toBe(false);
+
+    limiter.startAttempt('U0ADA');
+    expect(limiter.isBlocked('U0ADA')).toBe(true);
+  });
 });
 
-it.each([
-  ['wrong passwords', true, async () => ({ hasGuess: true })],
-  ['correct passwords', false, async () => ({ hasGuess: false })],
-  ['an unreachable OCP', false, () => Promise.reject(new Error('No response.'))],
-])(
-  'checks only five of many parallel forms with %s (blocked afterward: %s)',
-  async (_, isBlocked, respond) => {
-    const precheck = vi.fn(respond);
-    const prompts = buildForm(
-      [[buildClusterFacts(), buildClusterFacts({ name: 'crm' })]],
-      'sh',
-    ).takeoverRequirements;
+describe('20 forms that a user submits in parallel', () => {
+  /** Submits them, each with a password for one of its two clusters. `respond` is the OCP's check of that password. */
+  async function submitInParallel(respond: () => Promise<{ hasGuess: boolean }>) {
+    const checkSecrets = vi.fn(respond);
+    const form = buildForm([[buildClusterFacts(), buildClusterFacts({ name: 'crm' })]], 'sh');
+    const prompts = form.takeoverRequirements;
     assert(prompts);
     const check = { prompts, migrations: [], secrets: { 'root@sys': { 'orders:1002': 'a guess' } } };
     const slack = await createIdleSlack();
-    Object.assign(slack.engine, { checkSecrets: precheck });
-    await Promise.allSettled(Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', check)));
-    expect(precheck).toHaveBeenCalledTimes(5);
-    expect(slack.passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+    Object.assign(slack.engine, { checkSecrets });
 
-    // A lockout must not prevent a recovery that needs no new password.
-    await Promise.allSettled([checkCredentials(slack, 'U0ADA', { ...check, secrets: {} })]);
-    expect(precheck).toHaveBeenCalledTimes(6);
-  },
-);
+    await Promise.allSettled(Array.from({ length: 20 }, () => checkCredentials(slack, 'U0ADA', check)));
+    return { slack, check, checkSecrets };
+  }
+
+  it.each([
+    {
+      title: 'get only five checks, and block the user if the passwords are wrong',
+      respond: async () => ({ hasGuess: true }),
+      isBlocked: true,
+    },
+    {
+      title: 'get only five checks, but do not block the user if the passwords are correct',
+      respond: async () => ({ hasGuess: false }),
+      isBlocked: false,
+    },
+    {
+      title: 'get only five checks, but do not block the user if the OCP is unreachable',
+      respond: () => Promise.reject(new Error('No response.')),
+      isBlocked: false,
+    },
+  ])('$title', async ({ respond, isBlocked }) => {
+    const { slack, checkSecrets } = await submitInParallel(respond);
+
+    expect(checkSecrets).toHaveBeenCalledTimes(5);
+    expect(slack.passwordAttempts.isBlocked('U0ADA')).toBe(isBlocked);
+  });
+
+  it('do not keep the blocked user from a recovery that needs no new password', async () => {
+    const { slack, check, checkSecrets } = await submitInParallel(async () => ({ hasGuess: true }));
+    checkSecrets.mockClear();
+
+    await checkCredentials(slack, 'U0ADA', { ...check, secrets: {} });
+
+    expect(checkSecrets).toHaveBeenCalledOnce();
+  });
+});

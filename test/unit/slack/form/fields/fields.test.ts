@@ -1,4 +1,9 @@
-import { expect, it } from 'vitest';
+/**
+ * Parses and validates the request form. By default, it migrates `orders:1002`, with the online hosts 10.0.0.1 to
+ * 10.0.0.3, from OCP hz. It offers the targets sh and bj, and bj is chosen. That OCP offers the SSH credentials 1 and 2,
+ * and the host types 1 and 2.
+ */
+import { describe, expect, it } from 'vitest';
 import {
   applyViewState,
   parseFormSecrets,
@@ -6,123 +11,229 @@ import {
 } from '../../../../../src/slack/form/fields/fields.ts';
 import { renderRecoveryFields } from '../../../../../src/slack/form/fields/takeover.ts';
 import { getDefaultTargetOcp } from '../../../../../src/slack/form/fields/target-ocp.ts';
-import { isHostRetained } from '../../../../../src/slack/form/model.ts';
+import { isHostRetained, MANUAL_TAKEOVER } from '../../../../../src/slack/form/model.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../../support/domain/clusters.ts';
-import { buildForm, buildFormOffering, buildHosts, CHOICES, enter } from '../../../../support/views/forms.ts';
+import {
+  buildForm,
+  buildFormOffering,
+  buildHosts,
+  buildViewState,
+  CHOICES,
+  type InputValue,
+} from '../../../../support/views/forms.ts';
 
 const form = buildFormOffering({ credentials: CHOICES, types: CHOICES });
-const VALID_INPUTS = {
-  target: 'bj',
-  'root@sys shared': ' root-secret',
-  'no-proxy': '',
-  'proxyro@sys shared': 'proxy-secret',
-  credential: '1',
-  'host-type': '2',
-  hosts: '10.0.0.1 10.0.0.2 10.0.0.3',
-  key: 'Abcdefghijk1',
-  reason: ' Abcdefghijk root-secre ',
-  start: 'off-peak',
-  phrase: 'Move Out ',
+
+/** The inputs by block ID. Those that belong to one target have its name in their action ID. */
+const VALID_INPUTS: Readonly<Record<string, InputValue>> = {
+  target: { option: 'bj' },
+  'root@sys shared': { text: ' root-secret' },
+  'no-proxy': { options: [] },
+  'proxyro@sys shared': { text: 'proxy-secret' },
+  credential: { actionId: 'credential bj', option: '1' },
+  'host-type': { actionId: 'host-type bj', option: '2' },
+  hosts: { options: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] },
+  key: { text: 'Abcdefghijk1' },
+  // It may contain parts of the secrets.
+  reason: { text: ' Abcdefghijk root-secre ' },
+  start: { option: 'off-peak' },
+  phrase: { text: 'Move Out ' },
 };
 
-function submit(changes = {}, shown = form) {
-  const state = enter({ ...VALID_INPUTS, ...changes });
+/** Submits a form with the valid inputs, apart from `changes`. */
+function submit(changes: Record<string, InputValue>, shown = form) {
+  const state = buildViewState({ ...VALID_INPUTS, ...changes });
   const submitted = applyViewState(shown, state);
-  const rejected = Object.keys(validateFields(state, submitted)).join();
-  return { rejected, values: submitted.values, secrets: parseFormSecrets(state, submitted) };
+  const rejectedIds = Object.keys(validateFields(state, submitted));
+  return { rejectedIds, values: submitted.values, secrets: parseFormSecrets(state, submitted) };
 }
 
-it('parses a valid form, and trims the reason but no secret', () => {
-  expect(submit({ canary: 'yes' })).toEqual({
-    rejected: '',
-    values: {
-      target: 'bj',
-      clustersWithoutProxyro: [],
-      retainedHosts: [],
-      offlineHostsToDelete: [],
-      reason: 'Abcdefghijk root-secre',
-      start: { kind: 'off-peak' },
-      pauseAfterFirst: true,
+describe('a submitted form', () => {
+  it('is split into values and secrets if it is valid, and has its reason trimmed, but no secret', () => {
+    expect(submit({ canary: { options: ['yes'] } })).toEqual({
+      rejectedIds: [],
+      values: {
+        target: 'bj',
+        clustersWithoutProxyro: [],
+        retainedHosts: [],
+        offlineHostsToDelete: [],
+        reason: 'Abcdefghijk root-secre',
+        start: { kind: 'off-peak' },
+        pauseAfterFirst: true,
+      },
+      secrets: {
+        key: 'Abcdefghijk1',
+        'root@sys': { 'orders:1002': ' root-secret' },
+        'proxyro@sys': { 'orders:1002': 'proxy-secret' },
+        hosts: { bj: { credentialId: 1, hostTypeId: 2 } },
+      },
+    });
+  });
+
+  it.each<{ title: string; blockId: string; input: InputValue }>([
+    {
+      title: 'is rejected if its target is not offered',
+      blockId: 'target',
+      input: { option: 'hz' },
     },
-    secrets: {
-      key: 'Abcdefghijk1',
-      'root@sys': { 'orders:1002': ' root-secret' },
-      'proxyro@sys': { 'orders:1002': 'proxy-secret' },
-      hosts: { bj: { credentialId: 1, hostTypeId: 2 } },
+    {
+      title: 'is rejected without the required root@sys password',
+      blockId: 'root@sys shared',
+      input: { text: '' },
     },
+    {
+      title: 'is rejected with an SSH credential that the target does not offer',
+      blockId: 'credential',
+      input: { actionId: 'credential bj', option: '3' },
+    },
+    {
+      title: 'is rejected with a host type that the target does not offer',
+      blockId: 'host-type',
+      input: { actionId: 'host-type bj', option: '3' },
+    },
+    {
+      title: 'is rejected if an online host is unchecked, because the takeover needs all of them deleted',
+      blockId: 'hosts',
+      input: { options: ['10.0.0.1', '10.0.0.3'] },
+    },
+    {
+      title: 'is rejected if its encryption key has 11 characters, one fewer than required',
+      blockId: 'key',
+      input: { text: 'Abcdefghij1' },
+    },
+    {
+      title: 'is rejected if its encryption key ends with a space, which is not trimmed',
+      blockId: 'key',
+      input: { text: 'Abcdefghijk1 ' },
+    },
+    {
+      title: 'is rejected if its reason is blank',
+      blockId: 'reason',
+      input: { text: ' \t' },
+    },
+    {
+      title: 'is rejected if its reason, which the channel can read, contains the encryption key',
+      blockId: 'reason',
+      input: { text: 'key=Abcdefghijk1, thanks' },
+    },
+    {
+      title: 'is rejected if its reason is the root@sys password, even though trimming would change that',
+      blockId: 'reason',
+      input: { text: ' root-secret' },
+    },
+    {
+      title: 'is rejected if its reason contains the proxyro@sys password',
+      blockId: 'reason',
+      input: { text: 'Log in with proxy-secret.' },
+    },
+    {
+      title: 'is rejected if its confirmation phrase only begins with "move out"',
+      blockId: 'phrase',
+      input: { text: 'move outside' },
+    },
+  ])('$title', ({ blockId, input }) => {
+    expect(submit({ [blockId]: input }).rejectedIds).toEqual([blockId]);
+  });
+
+  it('asks only the selected approvers, and not also the configured group', () => {
+    const withGroup = { ...form, approverGroups: ['S0DBA'] };
+
+    expect(submit({ approvers: { users: ['U1'] } }, withGroup).values.approvers).toEqual(['U1']);
   });
 });
 
-it.each([
-  ['target', 'hz'],
-  ['root@sys shared', ''],
-  ['credential', '3'],
-  ['host-type', '3'],
-  ['hosts', '10.0.0.1 10.0.0.3'],
-  ['key', 'Abcdefghij1'],
-  ['key', 'Abcdefghijk1 '],
-  ['reason', ' \t'],
-  ['reason', 'key=Abcdefghijk1, thanks'],
-  ['reason', ' root-secret'],
-  ['reason', 'Log in with proxy-secret.'],
-  ['phrase', 'move outside'],
-])('rejects the field %s with %j', (id, text) => {
-  expect(submit({ [id]: text }).rejected).toBe(id);
-});
+describe('an empty proxyro password', () => {
+  it('is rejected at the box that confirms that no OBProxy uses the cluster, if that is unchecked', () => {
+    expect(submit({ 'proxyro@sys shared': { text: '' }, 'no-proxy': { options: [] } }).rejectedIds).toEqual([
+      'no-proxy',
+    ]);
+  });
 
-it('accepts an empty proxyro password only with the confirmation that no OBProxy uses the cluster', () => {
-  expect(submit({ 'proxyro@sys shared': '' }).rejected).toBe('no-proxy');
-  expect(submit({ 'proxyro@sys shared': '', 'no-proxy': 'yes' })).toMatchObject({
-    rejected: '',
-    values: { clustersWithoutProxyro: ['orders:1002'] },
+  it('is accepted and recorded with the confirmation that no OBProxy uses the cluster', () => {
+    expect(submit({ 'proxyro@sys shared': { text: '' }, 'no-proxy': { options: ['yes'] } })).toMatchObject({
+      rejectedIds: [],
+      values: { clustersWithoutProxyro: ['orders:1002'] },
+    });
   });
 });
 
-it('takes a positive whole number as an unlisted credential, and the only host type without asking', () => {
+describe('a target that lists no SSH credential, and only the host type 1', () => {
   const unlisted = buildFormOffering({ credentials: [], types: CHOICES.slice(0, 1) });
-  expect(submit({ credential: '7' }, unlisted).secrets.hosts).toEqual({
-    bj: { credentialId: 7, hostTypeId: 1 },
+  const typeCredential = (text: string) =>
+    submit({ credential: { actionId: 'credential bj', text } }, unlisted);
+
+  it("gets the typed number as the credential's ID, and its only host type without asking", () => {
+    expect(typeCredential('7').secrets.hosts).toEqual({ bj: { credentialId: 7, hostTypeId: 1 } });
   });
-  for (const credential of ['0', '1.5', '7x'])
-    expect(submit({ credential }, unlisted).rejected).toBe('credential');
+
+  it.each(['0', '1.5', '7x'])(
+    'rejects the typed credential %j, which is not a positive whole number',
+    (text) => {
+      expect(typeCredential(text).rejectedIds).toEqual(['credential']);
+    },
+  );
+
+  it('has the credential that was typed earlier prefilled in a recovery', () => {
+    const { takeoverRequirements: offer } = unlisted;
+
+    const blocks = renderRecoveryFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
+
+    expect(JSON.stringify(blocks)).toContain('"initial_value":"7"');
+  });
 });
 
-it('keeps a prefilled target only while it is offered, and never substitutes the only other one', () => {
-  expect(['sh', '-', 'bj'].map((target) => getDefaultTargetOcp(['sh'], target))).toEqual([
-    'sh',
-    '-',
-    undefined,
-  ]);
+describe('the preselected target, if only OCP sh is offered', () => {
+  it('is the earlier choice if that is still offered', () => {
+    expect(getDefaultTargetOcp(['sh'], 'sh')).toBe('sh');
+  });
+
+  it('is the takeover by hand if that was the earlier choice', () => {
+    expect(getDefaultTargetOcp(['sh'], MANUAL_TAKEOVER)).toBe(MANUAL_TAKEOVER);
+  });
+
+  it('is none if the earlier choice is no longer offered, so that no other OCP silently takes its place', () => {
+    expect(getDefaultTargetOcp(['sh'], 'bj')).toBeUndefined();
+  });
 });
 
-it('asks the default approvers only if no one is selected', () => {
-  const withGroup = { ...form, approverGroups: ['S0DBA'] };
-  expect(submit({ approvers: 'U1' }, withGroup).values.approvers).toEqual(['U1']);
-});
+describe('the selected hosts', () => {
+  /** Selects 10.0.0.1 in a form without a target. The OBProxy's host 10.0.0.99 is never deletable, and so does not count. */
+  function selectFirstHostOf(deletableCount: number) {
+    const hosts = [...buildHosts(deletableCount), buildExampleHost(99, [{ type: 'OB_PROXY', name: 'odp' }])];
+    return submit(
+      { hosts: { options: ['10.0.0.1', '10.0.0.99'] } },
+      buildForm([[buildClusterFacts({ hosts })]]),
+    ).values;
+  }
 
-it.each([
-  [10, 9],
-  [11, 1],
-])('with one of %i deletable hosts selected, retains %i', (count, retainedCount) => {
-  const hosts = [...buildHosts(count), buildExampleHost(99, [{ type: 'OB_PROXY', name: 'odp' }])];
-  const { values } = submit({ hosts: '10.0.0.1 10.0.0.99' }, buildForm([[buildClusterFacts({ hosts })]]));
-  expect(values.retainedHosts).toHaveLength(retainedCount);
-});
+  it('are deleted, and the others retained, if up to ten hosts are shown as checkboxes', () => {
+    const { retainedHosts } = selectFirstHostOf(10);
 
-it('prefills a typed credential', () => {
-  const { takeoverRequirements: offer } = buildFormOffering({ credentials: [], types: [] });
-  const blocks = renderRecoveryFields(offer && { ...offer, chosenHostSettings: { credentialId: 7 } });
-  expect(JSON.stringify(blocks)).toContain('"initial_value":"7"');
-});
+    expect(retainedHosts).toHaveLength(9);
+    expect(retainedHosts).not.toContain('10.0.0.1');
+  });
 
-it.each([
-  { choice: 'selected', selected: '10.0.0.1 10.0.0.2', isRetained: false },
-  { choice: 'not selected', selected: '10.0.0.1', isRetained: true },
-])('deletes an offline host only on request (it is $choice)', ({ selected, isRetained }) => {
-  const offline = { ...buildExampleHost(2), status: 'OFFLINE' };
-  const shown = buildForm([[buildClusterFacts({ hosts: [buildExampleHost(1), offline] })]], 'sh');
+  it('are retained if there are more than ten, because the form then asks which hosts to keep', () => {
+    expect(selectFirstHostOf(11).retainedHosts).toEqual(['10.0.0.1']);
+  });
 
-  const { values } = submit({ hosts: selected }, shown);
+  it.each([
+    {
+      title: 'may include an offline host, which is then deleted',
+      selected: ['10.0.0.1', '10.0.0.2'],
+      isRetained: false,
+    },
+    {
+      title: 'may leave out an offline host, which is then retained',
+      selected: ['10.0.0.1'],
+      isRetained: true,
+    },
+  ])('$title', ({ selected, isRetained }) => {
+    const offline = { ...buildExampleHost(2), status: 'OFFLINE' };
+    const shown = buildForm([[buildClusterFacts({ hosts: [buildExampleHost(1), offline] })]], 'sh');
 
-  expect(isHostRetained({ ...shown, values }, offline)).toBe(isRetained);
+    const { values } = submit({ hosts: { options: selected } }, shown);
+
+    expect(isHostRetained({ ...shown, values }, offline)).toBe(isRetained);
+  });
 });

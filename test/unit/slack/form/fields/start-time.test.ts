@@ -1,38 +1,91 @@
-import { expect, it } from 'vitest';
+/** The form's start time. All times are in UTC, and December 10 and 11, 2026 are a change freeze. */
+import { describe, expect, it } from 'vitest';
 import { applyViewState, validateFields } from '../../../../../src/slack/form/fields/fields.ts';
 import { START_TIME_FIELD } from '../../../../../src/slack/form/fields/start-time.ts';
 import { createTestCalendar } from '../../../../support/domain/calendars.ts';
-import { buildForm, enter } from '../../../../support/views/forms.ts';
+import { buildForm, buildViewState } from '../../../../support/views/forms.ts';
 
 const NIGHTS = 'Mon-Sun 22:00-05:00';
-const inDecember = (time: string) => new Date(`2026-12-${time}Z`);
+const NO_OFF_PEAK_HOURS = '';
 
-function openForm(now: string, offPeak = NIGHTS) {
+function buildFormAt(now: string, offPeak: string) {
   const calendar = createTestCalendar(offPeak, '2026-12-10..2026-12-11');
-  return buildForm([], undefined, { now: inDecember(now), schedulePolicy: { calendar, approvalTtlMs: 0 } });
+  return buildForm([], undefined, { now: new Date(now), schedulePolicy: { calendar, approvalTtlMs: 0 } });
 }
 
-it.each([
-  ['the present', '01T12:00', '01T11:59:59', NIGHTS],
-  ['30 days', '31T11:59:59', '31T12:00', NIGHTS],
-  ['the last 30 minutes of off-peak hours', '03T04:29:59', '03T04:30', NIGHTS],
-  ['the end of off-peak hours', '03T05:00', '03T04:59:59', NIGHTS],
-  ['off-peak hours that a freeze cuts short', '09T23:29', '09T23:30', NIGHTS],
-  ['the start of a freeze', '09T23:59:59', '10T00:00', ''],
-  ['the end of a freeze', '12T00:00', '11T23:59:59', ''],
-  ['an off-peak weekend', '05T23:45', '06T23:45', 'Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00'],
-])('at the edge of %s, accepts December %s and rejects %s', (_, valid, invalid, offPeak) => {
-  const validate = (time: string) => {
-    const state = enter({ start: 'at', 'start-at': inDecember(time).toISOString() });
-    return validateFields(state, applyViewState(openForm('01T12:00', offPeak), state))['start-at'];
-  };
-  expect(validate(valid)).toBeUndefined();
-  expect(validate(invalid)).toBeDefined();
+describe('a specific start time that is chosen on December 1 at 12:00', () => {
+  /** Returns the error for this start time, if there is one. */
+  function validateStart(time: string, offPeak: string): string | undefined {
+    const state = buildViewState({ start: { option: 'at' }, 'start-at': { dateTime: new Date(time) } });
+    return validateFields(state, applyViewState(buildFormAt('2026-12-01T12:00Z', offPeak), state))[
+      'start-at'
+    ];
+  }
+
+  it.each<{ title: string; offPeak: string; accepted: string; rejected: string }>([
+    {
+      title: 'may be the present, but not the past',
+      offPeak: NIGHTS,
+      accepted: '2026-12-01T12:00Z',
+      rejected: '2026-12-01T11:59:59Z',
+    },
+    {
+      title: 'must be less than 30 days ahead',
+      offPeak: NIGHTS,
+      accepted: '2026-12-31T11:59:59Z',
+      rejected: '2026-12-31T12:00Z',
+    },
+    {
+      title: 'must not be in the last 30 minutes of off-peak hours',
+      offPeak: NIGHTS,
+      accepted: '2026-12-03T04:29:59Z',
+      rejected: '2026-12-03T04:30Z',
+    },
+    {
+      title: 'may be outside off-peak hours, even right after their last 30 minutes',
+      offPeak: NIGHTS,
+      accepted: '2026-12-03T05:00Z',
+      rejected: '2026-12-03T04:59:59Z',
+    },
+    {
+      title: 'must not be in the last 30 minutes of off-peak hours that the freeze cuts short at midnight',
+      offPeak: NIGHTS,
+      accepted: '2026-12-09T23:29Z',
+      rejected: '2026-12-09T23:30Z',
+    },
+    {
+      title: 'may be just before the freeze without off-peak hours, but not at its start',
+      offPeak: NO_OFF_PEAK_HOURS,
+      accepted: '2026-12-09T23:59:59Z',
+      rejected: '2026-12-10T00:00Z',
+    },
+    {
+      title: 'may be right after the freeze, but not in its last second',
+      offPeak: NO_OFF_PEAK_HOURS,
+      accepted: '2026-12-12T00:00Z',
+      rejected: '2026-12-11T23:59:59Z',
+    },
+    {
+      title:
+        'may be at 23:45 on a Saturday whose off-peak hours continue on Sunday, but not on that Sunday, when they end',
+      offPeak: 'Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00',
+      accepted: '2026-12-05T23:45Z',
+      rejected: '2026-12-06T23:45Z',
+    },
+  ])('$title', ({ offPeak, accepted, rejected }) => {
+    expect(validateStart(accepted, offPeak)).toBeUndefined();
+    expect(validateStart(rejected, offPeak)).toBeDefined();
+  });
 });
 
-it.each([
-  ['01T23:00', 'from now'],
-  ['02T04:45', 'from 22:00 UTC'],
-])('on December %s, labels the off-peak option "%s"', (now, expected) => {
-  expect(JSON.stringify(START_TIME_FIELD.render(openForm(now)))).toContain(expected);
+describe('the option to start during off-peak hours', () => {
+  const renderAt = (now: string) => JSON.stringify(START_TIME_FIELD.render(buildFormAt(now, NIGHTS)));
+
+  it('says "from now" while they last', () => {
+    expect(renderAt('2026-12-01T23:00Z')).toContain('from now');
+  });
+
+  it('names the next night in their last 30 minutes, when no migration starts', () => {
+    expect(renderAt('2026-12-02T04:45Z')).toContain('from 22:00 UTC');
+  });
 });
