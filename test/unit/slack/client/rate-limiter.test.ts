@@ -1,77 +1,148 @@
+/**
+ * The queue that keeps within Slack's rate limits. It sends 55 posts a minute, which is one every 1.1 seconds, and
+ * 45 edits, which is one every 1.3 seconds. Times are seconds since the start of the test, rounded to a tenth.
+ */
 import { WebAPIHTTPError, WebAPIRateLimitedError, WebClient } from '@slack/web-api';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createMessageQueue } from '../../../../src/slack/client/rate-limiter.ts';
 import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
 
-/** Creates a queue whose first call fails with `error`. `sent` has the time at which each message was rendered. */
-function createQueue(error?: Error) {
+const LOST_RESPONSE = new WebAPIHTTPError(502, '', {});
+
+/** Creates a queue whose first calls fail with `errors`. `sent` records every attempt to send a message. */
+function createQueue(...errors: Error[]) {
   const client = new WebClient();
-  const call = vi.fn().mockResolvedValue({ ts: '1.2' });
-  if (error) call.mockRejectedValueOnce(error);
-  Object.assign(client.chat, { postMessage: call, update: call });
-  const { post, edit, stop } = createMessageQueue(client);
-  const sent: string[] = [];
-  function send(text: string, isUrgent = () => false) {
-    const render = () => {
-      sent.push(`${text} ${(now() / 1_000).toFixed(1)}`);
-      return { text, blocks: [] };
-    };
-    return text.startsWith('edit')
-      ? edit({ channel: 'C1', ts: '1.2', isUrgent }, render)
-      : post('C1', render, '1.1', isUrgent);
-  }
-  return { send, sent, stop, call };
+  const callSlack = vi.fn().mockResolvedValue({ ts: '1.2' });
+  for (const error of errors) callSlack.mockRejectedValueOnce(error);
+  Object.assign(client.chat, { postMessage: callSlack, update: callSlack });
+  const queue = createMessageQueue(client);
+
+  const sent: { text: string; second: number }[] = [];
+  const toRenderer = (text: string) => () => {
+    sent.push({ text, second: Math.round(now() / 100) / 10 });
+    return { text, blocks: [] };
+  };
+  return {
+    post: (text: string, { isUrgent = (): boolean => false } = {}) =>
+      queue.post('C1', toRenderer(text), '1.1', isUrgent),
+    edit: (text: string, { isUrgent = (): boolean => false } = {}) =>
+      queue.edit({ channel: 'C1', ts: '1.2', isUrgent }, toRenderer(text)),
+    stop: queue.stop,
+    sent,
+    callSlack,
+  };
 }
 
-it.each([
-  [
-    'paces posts and edits separately, even after a failure',
-    new Error(),
-    'post 0.0, edit 0.0, post 1.1, edit 1.3',
-  ],
-  [
-    'waits a minute after a post whose response is lost',
-    new WebAPIHTTPError(502, '', {}),
-    'post 0.0, post 60.0',
-  ],
-  [
-    'does not wait longer after an edit whose response is lost',
-    new WebAPIHTTPError(502, '', {}),
-    'edit 0.0, edit 1.3',
-  ],
-])('%s', (_, error, expected) =>
-  runInVirtualTime(async () => {
-    const { send, sent } = createQueue(error);
-    await Promise.allSettled(expected.match(/post|edit/g)?.map((text) => send(text)) ?? []);
-    expect(sent.join(', ')).toBe(expected);
-  }),
-);
+describe('the pace of the queue', () => {
+  it('is separate for posts and edits, and holds even after a call has failed', () =>
+    runInVirtualTime(async () => {
+      const { post, edit, sent } = createQueue(new Error('The first call fails.'));
 
-it('retries after Retry-After, and sends urgent messages first, including one that became urgent', () =>
-  runInVirtualTime(async () => {
-    const { send, sent, call } = createQueue(new WebAPIRateLimitedError(7));
-    call.mockRejectedValueOnce(new WebAPIRateLimitedError(90));
-    await Promise.all([
-      send('first'),
-      send('second'),
-      send('stall', () => now() > 100_000),
-      send('alert', () => true),
-      send('pause', () => true),
-    ]);
-    expect(sent.join(', ')).toBe(
-      'alert 0.0, alert 7.0, alert 97.0, pause 98.1, first 99.2, stall 100.3, second 101.4',
-    );
-    expect(call.mock.lastCall).toMatchObject([{ unfurl_links: false, unfurl_media: false }]);
-    await Promise.all([send('edit'), send('edit alert', () => true)]);
-    expect(sent.at(-2)).toContain('edit alert');
-  }));
+      await Promise.allSettled([
+        post('first post'),
+        edit('first edit'),
+        post('second post'),
+        edit('second edit'),
+      ]);
 
-it('rejects all queued messages on shutdown, and causes no Node.js warning however many there are', async () => {
-  const warn = vi.spyOn(process, 'emitWarning');
-  const { send, stop } = createQueue();
-  const posts = Array.from({ length: 13 }, () => send('post').catch(() => 'rejected'));
-  await posts.shift();
-  stop();
-  expect(await Promise.all(posts)).toEqual(Array(12).fill('rejected'));
-  expect(warn).not.toHaveBeenCalled();
+      expect(sent).toEqual([
+        { text: 'first post', second: 0 },
+        { text: 'first edit', second: 0 },
+        { text: 'second post', second: 1.1 },
+        { text: 'second edit', second: 1.3 },
+      ]);
+    }));
+
+  it('waits a minute after a post whose response is lost, to limit the duplicates that retries cause', () =>
+    runInVirtualTime(async () => {
+      const { post, sent } = createQueue(LOST_RESPONSE);
+
+      await Promise.allSettled([post('lost'), post('next')]);
+
+      expect(sent).toEqual([
+        { text: 'lost', second: 0 },
+        { text: 'next', second: 60 },
+      ]);
+    }));
+
+  it('stays the same after an edit whose response is lost, because repeating an edit is harmless', () =>
+    runInVirtualTime(async () => {
+      const { edit, sent } = createQueue(LOST_RESPONSE);
+
+      await Promise.allSettled([edit('lost'), edit('next')]);
+
+      expect(sent).toEqual([
+        { text: 'lost', second: 0 },
+        { text: 'next', second: 1.3 },
+      ]);
+    }));
+
+  it('waits for as long as each rate limit asks, and then retries the same message before the next', () =>
+    runInVirtualTime(async () => {
+      const { post, sent } = createQueue(new WebAPIRateLimitedError(7), new WebAPIRateLimitedError(90));
+
+      await Promise.all([post('limited'), post('next')]);
+
+      expect(sent).toEqual([
+        { text: 'limited', second: 0 },
+        { text: 'limited', second: 7 },
+        { text: 'limited', second: 7 + 90 },
+        { text: 'next', second: 98.1 },
+      ]);
+    }));
+});
+
+describe('the order of the queue', () => {
+  it('puts urgent posts first, including one that becomes urgent while it waits', () =>
+    runInVirtualTime(async () => {
+      const { post, sent } = createQueue();
+
+      await Promise.all([
+        post('first routine'),
+        post('second routine'),
+        post('urgent from second 3', { isUrgent: () => now() > 3_000 }),
+        post('first urgent', { isUrgent: () => true }),
+        post('second urgent', { isUrgent: () => true }),
+      ]);
+
+      expect(sent).toEqual([
+        { text: 'first urgent', second: 0 },
+        { text: 'second urgent', second: 1.1 },
+        { text: 'first routine', second: 2.2 },
+        { text: 'urgent from second 3', second: 3.3 },
+        { text: 'second routine', second: 4.4 },
+      ]);
+    }));
+
+  it('puts an urgent edit before an earlier routine one', () =>
+    runInVirtualTime(async () => {
+      const { edit, sent } = createQueue();
+
+      await Promise.all([edit('routine'), edit('urgent', { isUrgent: () => true })]);
+
+      expect(sent).toMatchObject([{ text: 'urgent' }, { text: 'routine' }]);
+    }));
+});
+
+describe('a queued post', () => {
+  it('asks Slack for no previews of its links', async () => {
+    const { post, callSlack } = createQueue();
+
+    await post('https://hz.example');
+
+    expect(callSlack.mock.lastCall).toMatchObject([{ unfurl_links: false, unfurl_media: false }]);
+  });
+
+  it('is rejected on shutdown, without a Node.js warning even if more than ten are waiting', async () => {
+    const warn = vi.spyOn(process, 'emitWarning');
+    const { post, stop } = createQueue();
+    const first = post('sent at once');
+    const waiting = Array.from({ length: 12 }, () => post('waiting').catch(() => 'rejected'));
+    await first;
+
+    stop();
+
+    expect(await Promise.all(waiting)).toEqual(Array(12).fill('rejected'));
+    expect(warn).not.toHaveBeenCalled();
+  });
 });

@@ -1,18 +1,52 @@
+/**
+ * Detects another process that uses the same Slack app. The first message on each socket says how many connections
+ * Slack counts. When Slack refreshes a connection, this process briefly has two sockets of its own.
+ */
 import { SocketModeReceiver } from '@slack/bolt';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createSocketMonitor } from '../../../../src/slack/client/socket-monitor.ts';
 
-it("tells another process's connection from its own, which overlap during a refresh", () => {
+const OLD_SOCKET = {};
+const NEW_SOCKET = {};
+
+function startMonitor() {
   const { client } = new SocketModeReceiver({ appToken: 'xapp-1', autoReconnectEnabled: false });
-  const { wasShared, isConnected } = createSocketMonitor(client);
-  const first = {};
-  const second = {};
-  client.emit('ws_message', '{"num_connections": 10}', true, first);
-  client.emit('ws_message', '{}', true, first);
-  expect(wasShared()).toBe(true);
-  client.emit('ws_message', '{"num_connections":2}', true, second);
-  client.emit('close', first);
-  expect([wasShared(), isConnected()]).toEqual([false, true]);
-  client.emit('close', second);
-  expect(isConnected()).toBe(false);
+  return {
+    ...createSocketMonitor(client),
+    receive: (socket: object, message: string) => client.emit('ws_message', message, true, socket),
+    close: (socket: object) => client.emit('close', socket),
+  };
+}
+
+describe('the socket monitor', () => {
+  it('reports a shared app if Slack counts more connections than its own, whatever later messages say', () => {
+    const { receive, wasShared } = startMonitor();
+
+    receive(OLD_SOCKET, '{"num_connections": 10}');
+    receive(OLD_SOCKET, '{}');
+
+    expect(wasShared()).toBe(true);
+  });
+
+  it('no longer reports a shared app if the two connections that Slack counts in a refresh are both its own', () => {
+    const { receive, close, wasShared } = startMonitor();
+    receive(OLD_SOCKET, '{"num_connections": 10}');
+
+    receive(NEW_SOCKET, '{"num_connections":2}');
+    close(OLD_SOCKET);
+
+    expect(wasShared()).toBe(false);
+  });
+
+  it('is connected until the last of its sockets has closed', () => {
+    const { receive, close, isConnected } = startMonitor();
+    receive(OLD_SOCKET, '{"num_connections":1}');
+    receive(NEW_SOCKET, '{"num_connections":2}');
+
+    close(OLD_SOCKET);
+    expect(isConnected()).toBe(true);
+
+    close(NEW_SOCKET);
+    expect(isConnected()).toBe(false);
+  });
 });

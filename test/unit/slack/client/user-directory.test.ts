@@ -1,9 +1,10 @@
 /**
- * Role checks against Slack's responses. A missing required field makes the result unknown, which never grants
- * access.
+ * Role checks against Slack's responses. An approver must be in the channel, be a full member of the workspace T0TEAM,
+ * and belong to an approver group. Grace is all of that, unless a test changes a response. A check returns why it denies
+ * the role, or `undefined`. A missing required field makes the result `unknown`, which never grants access.
  */
 import { WebClient } from '@slack/web-api';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createUserDirectory } from '../../../../src/slack/client/user-directory.ts';
 
 const MEMBER = {
@@ -15,7 +16,7 @@ const MEMBER = {
   is_ultra_restricted: false,
 };
 const withUser = (fields: object) => ({ 'users.info': { user: { ...MEMBER, ...fields } } });
-const fail = (method: string, error: string) => ({ [method]: { ok: false, error } });
+const withError = (method: string, error: string) => ({ [method]: { ok: false, error } });
 const onError = vi.fn();
 
 type SlackResponses = Readonly<Record<string, object>>;
@@ -27,6 +28,7 @@ type SlackResponses = Readonly<Record<string, object>>;
 function createTestDirectory(responses: SlackResponses, orgId?: string) {
   const getResponses = (): SlackResponses => ({
     'conversations.members': { members: ['U0ADA'], response_metadata: { next_cursor: 'page2' } },
+    // Grace is on the second page of the channel's members.
     page2: { members: ['U0GRACE'] },
     'conversations.info': { channel: { context_team_id: 'T0TEAM' } },
     'users.info': { user: MEMBER },
@@ -53,78 +55,236 @@ function createTestDirectory(responses: SlackResponses, orgId?: string) {
   });
 }
 
-it.each<[string, SlackResponses, string | undefined]>([
-  ['a full member', {}, undefined],
-  ['a guest', withUser({ is_restricted: true }), 'not-full-member'],
-  ['a stranger', withUser({ is_stranger: true }), 'not-full-member'],
-  ['a deleted group', fail('usergroups.users.list', 'no_such_subteam'), 'not-on-allowlist'],
-  ['a deactivated user', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
-  ['a user of another workspace', withUser({ team_id: 'T0OTHER' }), 'not-full-member'],
-  ['a response without a user', { 'users.info': {} }, 'unknown'],
-  ['a user without `deleted`', withUser({ deleted: undefined }), undefined],
-  ['a bot without the guest flags', { 'users.info': { user: { is_bot: true } } }, 'not-full-member'],
-  ['a user without `is_restricted`', withUser({ is_restricted: undefined }), 'unknown'],
-  ['a user without `team_id`', withUser({ team_id: undefined }), 'unknown'],
-  ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
-  ['a response without group members', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
-  ['a hidden channel', fail('conversations.members', 'channel_not_found'), 'channel-inaccessible'],
-  ['a missing scope', fail('users.info', 'missing_scope'), 'slack-app-misconfigured'],
-  ['an uninstalled app', fail('users.info', 'account_inactive'), 'slack-app-misconfigured'],
-  ['a free plan', fail('usergroups.users.list', 'plan_upgrade_required'), 'slack-app-misconfigured'],
-  ['an outage', fail('conversations.members', 'internal_error'), 'unknown'],
-])('checks the approver role given %s', async (_, responses, expected) => {
-  expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(expected);
-});
-
-const inGrid = (enterprise_id: string, teams?: string[]) => ({
-  team_id: undefined,
-  enterprise_user: { enterprise_id, teams },
-});
-
-it.each<[string, string | undefined, object, string | undefined]>([
-  ['a member without `team_id`', undefined, inGrid('E0ORG', ['T0TEAM']), undefined],
-  ['a member of a sibling workspace', undefined, inGrid('E0ORG', ['T0SALES']), 'not-full-member'],
-  ['a user without any workspace', undefined, inGrid('E0ORG'), 'unknown'],
-  ['a member', 'E0ORG', { ...inGrid('E0ORG', ['T0TEAM']), team_id: 'T0TEAM' }, undefined],
-  ['a member without `team_id`', 'E0ORG', inGrid('E0ORG'), undefined],
-  ['a guest', 'E0ORG', { ...inGrid('E0ORG'), is_restricted: true }, 'not-full-member'],
-  ['a single-channel guest', 'E0ORG', { ...inGrid('E0ORG'), is_ultra_restricted: true }, 'not-full-member'],
-  ['a user of another organization', 'E0ORG', inGrid('E0VENDOR', ['T0VENDOR']), 'not-full-member'],
-  ['a user of an external workspace', 'E0ORG', { team_id: 'T0VENDOR' }, 'not-full-member'],
-  ['a user without any workspace', 'E0ORG', { team_id: undefined }, 'unknown'],
-])('checks %s in Enterprise Grid (org-wide install: %s)', async (_, orgId, fields, expected) => {
-  const users = createTestDirectory(withUser(fields), orgId);
-  expect(await users.checkRole('U0GRACE', 'approver')).toBe(expected);
-});
-
-it.each([
-  ['not-in-channel', { page2: { members: [] } }],
-  ['not-on-allowlist', { 'usergroups.users.list': { users: [] } }],
-  ['not-full-member', withUser({ deleted: true })],
-])('denies approval as %s a second after the change', async (denial, change) => {
-  vi.useFakeTimers({ toFake: ['performance'] });
-  onTestFinished(() => void vi.useRealTimers());
-  const responses: Record<string, object> = {};
-  const users = createTestDirectory(responses);
-  expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
-  Object.assign(responses, change);
-  vi.advanceTimersByTime(1_000);
-  expect(await users.checkRole('U0GRACE', 'approver')).toBe(denial);
-});
-
-it.each<[string, object]>([
-  ['active', { user: {} }],
-  ['deactivated', { user: { deleted: true } }],
-  ['unknown', { ok: false, error: 'internal_error' }],
-])('reports an account as %s when Slack responds with %j', async (status, response) => {
-  expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
-});
-
-it('does not take a group that cannot be read for an empty one', async () => {
-  const users = createTestDirectory(fail('usergroups.users.list', 'token_revoked'));
-  expect(await users.expandGroups(['W0ADA', 'S0DBA', 'W0ADA'])).toEqual({
-    userIds: ['W0ADA'],
-    isComplete: false,
+describe('the approver role', () => {
+  it.each<{ title: string; responses: SlackResponses; denial: string | undefined }>([
+    {
+      title: 'is granted to a full member of the channel and of an approver group',
+      responses: {},
+      denial: undefined,
+    },
+    {
+      title: 'is granted if Slack omits `deleted`, which is optional',
+      responses: withUser({ deleted: undefined }),
+      denial: undefined,
+    },
+    {
+      title: 'is denied to a guest',
+      responses: withUser({ is_restricted: true }),
+      denial: 'not-full-member',
+    },
+    {
+      title: 'is denied to a stranger from a shared channel',
+      responses: withUser({ is_stranger: true }),
+      denial: 'not-full-member',
+    },
+    {
+      title: 'is denied to a user of another workspace',
+      responses: withUser({ team_id: 'T0OTHER' }),
+      denial: 'not-full-member',
+    },
+    {
+      title: 'is denied to a deactivated user, whatever else is missing from the account',
+      responses: { 'users.info': { user: { deleted: true } } },
+      denial: 'not-full-member',
+    },
+    {
+      title: 'is denied to a bot, whatever else is missing from the account',
+      responses: { 'users.info': { user: { is_bot: true } } },
+      denial: 'not-full-member',
+    },
+    {
+      title: 'is denied if the approver group was deleted, which counts as empty',
+      responses: withError('usergroups.users.list', 'no_such_subteam'),
+      denial: 'not-on-allowlist',
+    },
+    {
+      title: 'is unknown if the response has no user',
+      responses: { 'users.info': {} },
+      denial: 'unknown',
+    },
+    {
+      title: 'is unknown if Slack does not say whether the user is a guest',
+      responses: withUser({ is_restricted: undefined }),
+      denial: 'unknown',
+    },
+    {
+      title: "is unknown if Slack does not name the user's workspace",
+      responses: withUser({ team_id: undefined }),
+      denial: 'unknown',
+    },
+    {
+      title: "is unknown if the response lacks the channel's members",
+      responses: { 'conversations.members': { members: undefined } },
+      denial: 'unknown',
+    },
+    {
+      title: "is unknown if the response lacks the group's members",
+      responses: { 'usergroups.users.list': { users: undefined } },
+      denial: 'unknown',
+    },
+    {
+      title: 'is unknown during an outage of Slack',
+      responses: withError('conversations.members', 'internal_error'),
+      denial: 'unknown',
+    },
+    {
+      title: 'is denied with the channel as the reason if Slack hides that from the bot',
+      responses: withError('conversations.members', 'channel_not_found'),
+      denial: 'channel-inaccessible',
+    },
+    {
+      title: "is denied with the app's setup as the reason if a scope is missing",
+      responses: withError('users.info', 'missing_scope'),
+      denial: 'slack-app-misconfigured',
+    },
+    {
+      title: "is denied with the app's setup as the reason if the app was uninstalled",
+      responses: withError('users.info', 'account_inactive'),
+      denial: 'slack-app-misconfigured',
+    },
+    {
+      title: "is denied with the app's setup as the reason if the workspace's plan has no user groups",
+      responses: withError('usergroups.users.list', 'plan_upgrade_required'),
+      denial: 'slack-app-misconfigured',
+    },
+  ])('$title', async ({ responses, denial }) => {
+    expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(denial);
   });
-  expect(String(onError.mock.lastCall)).toContain('SLACK_BOT_TOKEN');
+
+  it.each<{ change: string; changed: SlackResponses; denial: string }>([
+    { change: 'leaves the channel', changed: { page2: { members: [] } }, denial: 'not-in-channel' },
+    {
+      change: 'leaves the group',
+      changed: { 'usergroups.users.list': { users: [] } },
+      denial: 'not-on-allowlist',
+    },
+    { change: 'is deactivated', changed: withUser({ deleted: true }), denial: 'not-full-member' },
+  ])(
+    'is lost a second after the user $change, because no lookup is cached for longer',
+    async ({ changed, denial }) => {
+      vi.useFakeTimers({ toFake: ['performance'] });
+      onTestFinished(() => void vi.useRealTimers());
+      const responses: Record<string, object> = {};
+      const users = createTestDirectory(responses);
+      expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
+
+      Object.assign(responses, changed);
+      vi.advanceTimersByTime(1_000);
+
+      expect(await users.checkRole('U0GRACE', 'approver')).toBe(denial);
+    },
+  );
+});
+
+describe('the approver role in Enterprise Grid', () => {
+  interface GridCase {
+    readonly title: string;
+    readonly user: object;
+    readonly denial: string | undefined;
+  }
+
+  /** Returns the fields of a user who has no `team_id`, but an organization and perhaps a list of its workspaces. */
+  const inGrid = (enterprise_id: string, teams?: string[]) => ({
+    team_id: undefined,
+    enterprise_user: { enterprise_id, teams },
+  });
+
+  describe('with the app installed in the workspace T0TEAM', () => {
+    it.each<GridCase>([
+      {
+        title: 'is granted to a user whose workspaces include that one',
+        user: inGrid('E0ORG', ['T0TEAM']),
+        denial: undefined,
+      },
+      {
+        title: 'is denied to a member of a sibling workspace',
+        user: inGrid('E0ORG', ['T0SALES']),
+        denial: 'not-full-member',
+      },
+      {
+        title: "is unknown if Slack names the user's organization, but no workspace",
+        user: inGrid('E0ORG'),
+        denial: 'unknown',
+      },
+    ])('$title', async ({ user, denial }) => {
+      expect(await createTestDirectory(withUser(user)).checkRole('U0GRACE', 'approver')).toBe(denial);
+    });
+  });
+
+  describe('with the app installed in the whole organization E0ORG', () => {
+    it.each<GridCase>([
+      {
+        title: 'is granted to a member of one of its workspaces',
+        user: { ...inGrid('E0ORG', ['T0TEAM']), team_id: 'T0TEAM' },
+        denial: undefined,
+      },
+      {
+        title: 'is granted to a member of the organization, even if Slack names no workspace',
+        user: inGrid('E0ORG'),
+        denial: undefined,
+      },
+      {
+        title: 'is denied to a guest',
+        user: { ...inGrid('E0ORG'), is_restricted: true },
+        denial: 'not-full-member',
+      },
+      {
+        title: 'is denied to a single-channel guest',
+        user: { ...inGrid('E0ORG'), is_ultra_restricted: true },
+        denial: 'not-full-member',
+      },
+      {
+        title: 'is denied to a user of another organization',
+        user: inGrid('E0VENDOR', ['T0VENDOR']),
+        denial: 'not-full-member',
+      },
+      {
+        title: 'is denied to a user of an external workspace',
+        user: { team_id: 'T0VENDOR' },
+        denial: 'not-full-member',
+      },
+      {
+        title: 'is unknown if Slack names neither an organization nor a workspace',
+        user: { team_id: undefined },
+        denial: 'unknown',
+      },
+    ])('$title', async ({ user, denial }) => {
+      expect(await createTestDirectory(withUser(user), 'E0ORG').checkRole('U0GRACE', 'approver')).toBe(
+        denial,
+      );
+    });
+  });
+});
+
+describe('the status of an account', () => {
+  it.each<{ title: string; response: object; status: string }>([
+    {
+      title: 'is active unless Slack marks the user as deleted',
+      response: { user: {} },
+      status: 'active',
+    },
+    {
+      title: 'is deactivated if Slack marks the user as deleted',
+      response: { user: { deleted: true } },
+      status: 'deactivated',
+    },
+    {
+      title: 'is unknown if the lookup fails',
+      response: { ok: false, error: 'internal_error' },
+      status: 'unknown',
+    },
+  ])('$title', async ({ response, status }) => {
+    expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
+  });
+});
+
+describe('the expansion of groups into users', () => {
+  it('lists the other users once, is marked as incomplete, and reports the cause if a group cannot be read', async () => {
+    const users = createTestDirectory(withError('usergroups.users.list', 'token_revoked'));
+
+    const expanded = await users.expandGroups(['W0ADA', 'S0DBA', 'W0ADA']);
+
+    expect(expanded).toEqual({ userIds: ['W0ADA'], isComplete: false });
+    expect(String(onError.mock.lastCall)).toContain('SLACK_BOT_TOKEN');
+  });
 });

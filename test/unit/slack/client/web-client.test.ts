@@ -1,4 +1,5 @@
-import { expect, it, vi } from 'vitest';
+/** The common calls to Slack's Web API, and the logger that Bolt gets. */
+import { describe, expect, it, vi } from 'vitest';
 import { isResponseLost } from '../../../../src/slack/client/errors.ts';
 import {
   createBoltLogger,
@@ -12,7 +13,10 @@ import { buildModal } from '../../../../src/slack/text/blocks.ts';
 import { now, runInVirtualTime } from '../../../support/system/virtual-time.ts';
 import { toResponse } from '../../../support/world/slack.ts';
 
-/** Slack rejects the first calls with these codes. An `Error` occurs while the response is read. */
+/**
+ * Creates a client whose first calls fail: Slack rejects one with a code, and an `Error` occurs while the response is
+ * read. `write` receives every log line above the debug level.
+ */
 function connect(...errors: (string | Error)[]) {
   let lastBody: unknown;
   const write = vi.fn();
@@ -33,54 +37,112 @@ function connect(...errors: (string | Error)[]) {
     (_service, _method, call) => call(),
   );
   const clients = { interactive: client, background: client };
-  const tell = () =>
+  /** Sends user U1 a private message in a thread of channel C1, and resolves to the arguments of the last call. */
+  const sendPrivately = () =>
     sendPrivateMessage(clients, { userId: 'U1', channel: 'C1', threadTs: '1.1' }, 'No').then(() => lastBody);
-  return { client, clients, tell, log, logger, write };
+  return { client, clients, sendPrivately, log, logger, write };
 }
 
-it("keeps Bolt's payloads and redundant lines out of the log", () => {
-  const { logger, log, write } = connect();
-  logger.debug('secret');
-  logger.info('secret');
-  logger.error(new Error('failed', { cause: 'secret' }), { password: 'secret' });
-  expect(log.debug).not.toHaveBeenCalled();
-  for (const line of ['http request failed', 'Failed to retrieve a new WSS URL', 'WebSocket error'])
-    logger.warn(line);
-  expect(write.mock.calls).toEqual([['failed object']]);
+describe("Bolt's logger", () => {
+  it('drops debug and info lines, because their payloads contain secrets', () => {
+    const { logger, log, write } = connect();
+
+    logger.debug('secret');
+    logger.info('secret');
+
+    expect(log.debug).not.toHaveBeenCalled();
+    expect(write).not.toHaveBeenCalled();
+  });
+
+  it('logs only the message of an error, and only the type of an object', () => {
+    const { logger, log, write } = connect();
+
+    logger.error(new Error('failed', { cause: 'secret' }), { password: 'secret' });
+
+    expect(write.mock.calls).toEqual([['failed object']]);
+    expect(log.debug).not.toHaveBeenCalled();
+  });
+
+  it.each(['http request failed', 'Failed to retrieve a new WSS URL', 'WebSocket error'])(
+    'does not pass on the warning %j, because Moveout reports connection failures itself',
+    (line) => {
+      const { logger, write } = connect();
+
+      logger.warn(line);
+
+      expect(write).not.toHaveBeenCalled();
+    },
+  );
 });
 
-it('sends a direct message only if an ephemeral one is rejected, not if the response is lost', async () => {
-  expect(await connect().tell()).toContain('channel=C1&user=U1&text=No&thread_ts=1.1');
-  expect(await connect('user_not_in_channel').tell()).toContain('channel=D1&text=No');
-  await expect(connect(new DOMException('timeout')).tell()).rejects.toSatisfy(isResponseLost);
+describe('a private message', () => {
+  it('is an ephemeral message in the thread if Slack accepts that', async () => {
+    expect(await connect().sendPrivately()).toContain('channel=C1&user=U1&text=No&thread_ts=1.1');
+  });
+
+  it('goes to the direct message channel, D1, if Slack rejects the ephemeral one', async () => {
+    expect(await connect('user_not_in_channel').sendPrivately()).toContain('channel=D1&text=No');
+  });
+
+  it('fails if the response is lost, and is not repeated as a direct message, because it may have arrived', async () => {
+    await expect(connect(new DOMException('timeout')).sendPrivately()).rejects.toSatisfy(isResponseLost);
+  });
 });
 
-it('tries to sign in every five seconds until shutdown, and logs each kind of error once', () =>
-  runInVirtualTime(async () => {
-    const { client, log, write } = connect(
-      ...['ECONNRESET', 'CERT_UNTRUSTED', 'ECONNRESET'].map(
-        (code) => new TypeError('terminated', { cause: Object.assign(new Error(), { code }) }),
-      ),
-    );
-    await fetchBotIdentity(client, log, new AbortController().signal);
-    expect([now(), write.mock.calls.length]).toEqual([15_000, 2]);
-    expect(write.mock.lastCall?.[1].error).toContain('NODE_EXTRA_CA_CERTS');
-    await expect(fetchBotIdentity(connect('fatal_error').client, log, AbortSignal.abort())).rejects.toThrow();
-  }));
+describe('signing in', () => {
+  const buildBrokenConnection = (code: string) =>
+    new TypeError('terminated', { cause: Object.assign(new Error(), { code }) });
 
-it.each([
-  [{ team_id: 'T1', enterprise_id: 'E1' }, undefined],
-  [{ enterprise_id: 'E1', is_enterprise_install: true }, 'E1'],
-  [{ team_id: 'E2' }, 'E2'],
-])('has an organization only if the app is installed org-wide: %j', (response, orgId) => {
-  expect(toBotIdentity({ ok: true, ...response }).orgId).toBe(orgId);
+  it('is tried again every five seconds, and logs each kind of error once, with its advice', () =>
+    runInVirtualTime(async () => {
+      const errors = ['ECONNRESET', 'CERT_UNTRUSTED', 'ECONNRESET'].map(buildBrokenConnection);
+      const { client, log, write } = connect(...errors);
+
+      await fetchBotIdentity(client, log, new AbortController().signal);
+
+      expect(now()).toBe(3 * 5_000);
+      expect(write).toHaveBeenCalledTimes(2);
+      expect(write.mock.lastCall?.[1].error).toContain('NODE_EXTRA_CA_CERTS');
+    }));
+
+  it('is not tried again once Moveout is shutting down', () =>
+    runInVirtualTime(async () => {
+      const { client, log } = connect('fatal_error');
+
+      await expect(fetchBotIdentity(client, log, AbortSignal.abort())).rejects.toThrow();
+    }));
 });
 
-it('tells a closed modal from a failed update, and waits five seconds for either', async () => {
-  const timeout = vi.spyOn(AbortSignal, 'timeout');
-  const update = (error: string) =>
-    updateView(connect(error).clients, 'V1', buildModal({ callbackId: '', blocks: [] }));
-  expect(await update('not_found')).toBe(false);
-  await expect(update('view_too_large')).rejects.toThrow();
-  expect(timeout).toHaveBeenCalledWith(5_000);
+describe("the bot's organization", () => {
+  it('is absent if the app is installed in one workspace, even in Enterprise Grid', () => {
+    expect(toBotIdentity({ ok: true, team_id: 'T1', enterprise_id: 'E1' }).orgId).toBeUndefined();
+  });
+
+  it('is the enterprise if Slack reports an org-wide install', () => {
+    expect(toBotIdentity({ ok: true, enterprise_id: 'E1', is_enterprise_install: true }).orgId).toBe('E1');
+  });
+
+  it("is the team ID if that starts with E, as only an organization's does", () => {
+    expect(toBotIdentity({ ok: true, team_id: 'E2' }).orgId).toBe('E2');
+  });
+});
+
+describe('the update of a modal', () => {
+  const view = buildModal({ callbackId: '', blocks: [] });
+
+  it('resolves to false if Slack does not find the modal, because the user has closed it', async () => {
+    expect(await updateView(connect('not_found').clients, 'V1', view)).toBe(false);
+  });
+
+  it('fails if Slack rejects it for any other reason', async () => {
+    await expect(updateView(connect('view_too_large').clients, 'V1', view)).rejects.toThrow();
+  });
+
+  it("waits at most five seconds for Slack's response", async () => {
+    const timeout = vi.spyOn(AbortSignal, 'timeout');
+
+    await updateView(connect().clients, 'V1', view);
+
+    expect(timeout).toHaveBeenCalledWith(5_000);
+  });
 });

@@ -1,6 +1,12 @@
+/**
+ * The submission and the update of a modal. User U1 has the modal V1 open, and `shown` lists the views that it has had.
+ *
+ * Slack needs an ack within three seconds. A submission that takes longer is acknowledged with a placeholder, and its
+ * result follows as an update. Slack may apply an ack late, when it would overwrite that update.
+ */
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ACK_DEADLINE_MS } from '../../../../src/slack/client/web-client.ts';
 import { encodeSelection } from '../../../../src/slack/form/model.ts';
 import { renderLoadingView } from '../../../../src/slack/form/view.ts';
@@ -15,8 +21,15 @@ import { FIELDS } from '../../../support/slack/ids.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Creates a submitted modal whose ack Slack applies after `ackDelayMs`, or never. */
-async function createSubmission(ackDelayMs: number | 'never', values = {}) {
+interface SubmissionOptions {
+  /** How long Slack takes to apply an ack. Defaults to no time. */
+  readonly ackDelayMs?: number | 'never';
+  /** The state of the modal's inputs. */
+  readonly values?: object;
+}
+
+/** Creates a submitted modal. `update` is Slack's `views.update`. */
+async function createSubmission({ ackDelayMs = 0, values = {} }: SubmissionOptions = {}) {
   const shown: ModalView[] = [];
   const update = vi.fn(async ({ view, hash }: { view: ModalView; hash?: string }) => {
     if (hash !== undefined && hash !== String(shown.length))
@@ -44,145 +57,176 @@ async function createSubmission(ackDelayMs: number | 'never', values = {}) {
   return { slack, shown, update, args: args as unknown as Parameters<typeof handleModalSubmission>[1] };
 }
 
-it.each([0, 600, 2_500, 'never'] as const)(
-  'shows the result of a submission (ack delay: %s)',
-  async (delay) => {
-    const { slack, shown, update, args } = await createSubmission(delay);
-    // A failed check says nothing about the ack.
-    update.mockRejectedValueOnce(new Error('Timed out.'));
-    const handled = handleModalSubmission(slack, args, async () => {
-      await new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1));
-      return undefined;
-    });
-    await vi.advanceTimersByTimeAsync(10_000);
-    await handled;
-    expect(JSON.stringify(shown.at(-1))).toContain(slack.channel);
-    expect(slack.modalSessions.get('V1')).toBeUndefined();
-  },
-);
-
-it('replaces the loading view that follows the cluster picker', async () => {
-  const value = encodeSelection({ ocp: 'hz', clusters: ['payments:1001'] });
-  const { slack, shown, args } = await createSubmission(600, {
-    [FIELDS.picker]: { [FIELDS.picker]: { selected_options: [{ value }] } },
-  });
-  const handled = handlePickerSubmission(slack, args);
-  await vi.advanceTimersByTimeAsync(10_000);
-  await handled;
-  expect(shown).toContainEqual(renderLoadingView());
-  expect(shown.at(-1)).not.toEqual(renderLoadingView());
-});
-
-it("ignores and logs a submission of another user's modal", async () => {
-  const { slack, args } = await createSubmission(0);
-  slack.modalSessions.set('V1', { kind: 'draft', userId: 'U2', selection: '' });
-  await handleModalSubmission(slack, args, () => expect.unreachable());
-  expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
-});
-
-it('stores the session before it shows a view, and shows an error only if Slack rejects that view', async () => {
-  const { slack, shown, update } = await createSubmission(0);
-  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
-  const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
-  const updated = updateModal(slack, 'V1', { view: renderLoadingView(), session });
-  expect(slack.modalSessions.get('V1')).toBe(session);
-  await updated;
-  expect(JSON.stringify(shown)).toContain(VIEW_REJECTED_MESSAGE);
-  update.mockRejectedValueOnce(new Error('Timed out.'));
-  await expect(updateModal(slack, 'V1', { view: renderLoadingView() })).rejects.toThrow();
-});
-
-it('shows errors in a notice, in place of an earlier one, if one of them has no input', async () => {
-  const { slack, shown, args } = await createSubmission(0);
-  const blocks = [{ type: 'input', block_id: 'key' }, { block_id: 'hosts' }, { block_id: 'notice' }];
-  Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
-  await handleModalSubmission(slack, args, async () => rejectInputs({ key: 'Short.', hosts: '<!here>' }));
-  await vi.advanceTimersByTimeAsync(1);
-  expect(shown).toMatchObject([{ blocks, notify_on_close: true }]);
-  expect(JSON.stringify(shown)).toContain('&lt;!here');
-});
-
-/** Creates an `onSubmit` that responds too late for the ack. */
+/** Creates an `onSubmit` that responds too late for the ack. `undefined` means that it has succeeded. */
 function respondSlowly(response: ModalResponse | undefined): () => Promise<ModalResponse | undefined> {
   return () => new Promise((resolve) => setTimeout(resolve, ACK_DEADLINE_MS + 1, response));
 }
 
-it('shows a late rejection at both ends of a long form, in place of earlier notices', async () => {
-  const { slack, shown, args } = await createSubmission(0);
-  const inputs = ['key', 'reason', 'phrase'].map((id) => ({ type: 'input', block_id: id }));
-  const blocks = [{ block_id: 'top-notice' }, ...inputs, { block_id: 'notice' }];
-  Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
-  const response = rejectInputs({ key: 'Short.' });
+describe('a submission', () => {
+  it("is ignored and logged if the modal is another user's", async () => {
+    const { slack, args } = await createSubmission();
+    slack.modalSessions.set('V1', { kind: 'draft', userId: 'U2', selection: '' });
 
-  await Promise.all([
-    handleModalSubmission(slack, args, respondSlowly(response)),
-    vi.advanceTimersByTimeAsync(10_000),
-  ]);
+    await handleModalSubmission(slack, args, () => expect.unreachable());
 
-  const notice = { text: { text: response.text } };
-  expect(shown.at(-1)).toMatchObject({
-    title: { text: response.title },
-    blocks: [notice, ...inputs, notice],
+    expect(slack.log.warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'U1' }));
+  });
+
+  it('shows its errors, escaped, in a notice that replaces the earlier one if an error has no input to appear at', async () => {
+    const { slack, shown, args } = await createSubmission();
+    // The block `hosts` is not an input.
+    const blocks = [{ type: 'input', block_id: 'key' }, { block_id: 'hosts' }, { block_id: 'notice' }];
+    Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
+
+    await handleModalSubmission(slack, args, async () => rejectInputs({ key: 'Short.', hosts: '<!here>' }));
+    await vi.advanceTimersByTimeAsync(1);
+
+    expect(shown).toMatchObject([{ blocks, notify_on_close: true }]);
+    expect(JSON.stringify(shown)).toContain('&lt;!here');
+  });
+
+  it('of the cluster picker shows a loading view, and replaces it even if Slack applies the ack late', async () => {
+    const value = encodeSelection({ ocp: 'hz', clusters: ['payments:1001'] });
+    const values = { [FIELDS.picker]: { [FIELDS.picker]: { selected_options: [{ value }] } } };
+    const { slack, shown, args } = await createSubmission({ ackDelayMs: 600, values });
+
+    await Promise.all([handlePickerSubmission(slack, args), vi.advanceTimersByTimeAsync(10_000)]);
+
+    expect(shown).toContainEqual(renderLoadingView());
+    expect(shown.at(-1)).not.toEqual(renderLoadingView());
+  });
+
+  it('can be repeated after it has thrown synchronously', async () => {
+    const { slack, args } = await createSubmission();
+    Object.assign(args.view, { blocks: [{ type: 'input', block_id: 'key' }] });
+    const onSubmit = vi.fn(() => {
+      throw new TypeError('A bug.');
+    });
+
+    await Promise.allSettled([handleModalSubmission(slack, args, onSubmit)]);
+    await handleModalSubmission(slack, args, onSubmit);
+
+    expect(onSubmit).toHaveBeenCalledTimes(2);
+  });
+
+  it('does not restore the session of a modal that was closed meanwhile, even if it is rejected', async () => {
+    const { slack, args } = await createSubmission();
+
+    await handleModalSubmission(slack, args, async () => {
+      slack.modalSessions.delete('V1');
+      return rejectInputs({ key: 'Short.' });
+    });
+
+    expect(slack.modalSessions.get('V1')).toBeUndefined();
   });
 });
 
-it('accepts another submission after the ack of a slow one has failed', async () => {
-  const { slack, args } = await createSubmission(0);
-  const ack = failWith(new Error('The socket is closed.'));
-  const onSubmit = vi.fn(async () => undefined);
+describe('a submission that is too slow for the ack', () => {
+  it.each<{ timing: string; ackDelayMs: number | 'never' }>([
+    { timing: 'at once', ackDelayMs: 0 },
+    { timing: 'after 0.6 seconds', ackDelayMs: 600 },
+    { timing: 'after 2.5 seconds', ackDelayMs: 2_500 },
+    { timing: 'at no time', ackDelayMs: 'never' },
+  ])(
+    'ends with its confirmation, not the placeholder, if Slack applies the ack $timing',
+    async ({ ackDelayMs }) => {
+      const { slack, shown, update, args } = await createSubmission({ ackDelayMs });
+      // The first check whether Slack has applied the ack fails, which says nothing about the ack.
+      update.mockRejectedValueOnce(new Error('Timed out.'));
 
-  await Promise.allSettled([
-    handleModalSubmission(slack, { ...args, ack }, respondSlowly(rejectInputs({ key: 'Short.' }))),
-    vi.advanceTimersByTimeAsync(10_000),
-  ]);
-  await handleModalSubmission(slack, { ...args, ack: vi.fn() }, onSubmit);
+      await Promise.all([
+        handleModalSubmission(slack, args, respondSlowly(undefined)),
+        vi.advanceTimersByTimeAsync(10_000),
+      ]);
 
-  expect(onSubmit).toHaveBeenCalledOnce();
-});
+      // The confirmation links to the channel.
+      expect(JSON.stringify(shown.at(-1))).toContain(slack.channel);
+      expect(slack.modalSessions.get('V1')).toBeUndefined();
+    },
+  );
 
-it('shows that a slow submission was saved although its ack has failed', async () => {
-  const { slack, shown, args } = await createSubmission(0);
-  const ack = failWith(new Error('The socket is closed.'));
+  it('shows its rejection at both ends of a form that is long enough to scroll, in place of earlier notices', async () => {
+    const { slack, shown, args } = await createSubmission();
+    const inputs = ['key', 'reason', 'phrase'].map((id) => ({ type: 'input', block_id: id }));
+    const blocks = [{ block_id: 'top-notice' }, ...inputs, { block_id: 'notice' }];
+    Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
+    const response = rejectInputs({ key: 'Short.' });
 
-  await Promise.allSettled([
-    handleModalSubmission(slack, { ...args, ack }, respondSlowly(undefined)),
-    vi.advanceTimersByTimeAsync(10_000),
-  ]);
+    await Promise.all([
+      handleModalSubmission(slack, args, respondSlowly(response)),
+      vi.advanceTimersByTimeAsync(10_000),
+    ]);
 
-  expect(JSON.stringify(shown)).toContain(slack.channel);
-  expect(slack.modalSessions.get('V1')).toBeUndefined();
-});
-
-it('accepts another submission after one has thrown synchronously', async () => {
-  const { slack, args } = await createSubmission(0);
-  Object.assign(args.view, { blocks: [{ type: 'input', block_id: 'key' }] });
-  const onSubmit = vi.fn(() => {
-    throw new TypeError('A bug.');
+    const notice = { text: { text: response.text } };
+    expect(shown.at(-1)).toMatchObject({
+      title: { text: response.title },
+      blocks: [notice, ...inputs, notice],
+    });
   });
 
-  await Promise.allSettled([handleModalSubmission(slack, args, onSubmit)]);
-  await handleModalSubmission(slack, args, onSubmit);
+  it('can be repeated after its rejection, even if its ack has failed', async () => {
+    const { slack, args } = await createSubmission();
+    const ack = failWith(new Error('The socket is closed.'));
+    const onSubmit = vi.fn(async () => undefined);
 
-  expect(onSubmit).toHaveBeenCalledTimes(2);
-});
+    await Promise.allSettled([
+      handleModalSubmission(slack, { ...args, ack }, respondSlowly(rejectInputs({ key: 'Short.' }))),
+      vi.advanceTimersByTimeAsync(10_000),
+    ]);
+    await handleModalSubmission(slack, { ...args, ack: vi.fn() }, onSubmit);
 
-it('does not restore the session of a modal that was closed during its submission', async () => {
-  const { slack, args } = await createSubmission(0);
-
-  await handleModalSubmission(slack, args, async () => {
-    slack.modalSessions.delete('V1');
-    return rejectInputs({ key: 'Short.' });
+    expect(onSubmit).toHaveBeenCalledOnce();
   });
 
-  expect(slack.modalSessions.get('V1')).toBeUndefined();
+  it('shows that it was saved, even if its ack has failed', async () => {
+    const { slack, shown, args } = await createSubmission();
+    const ack = failWith(new Error('The socket is closed.'));
+
+    await Promise.allSettled([
+      handleModalSubmission(slack, { ...args, ack }, respondSlowly(undefined)),
+      vi.advanceTimersByTimeAsync(10_000),
+    ]);
+
+    // The confirmation links to the channel.
+    expect(JSON.stringify(shown)).toContain(slack.channel);
+    expect(slack.modalSessions.get('V1')).toBeUndefined();
+  });
 });
 
-it('keeps no session for a modal that was closed while it loaded', async () => {
-  const { slack, update } = await createSubmission(0);
-  update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'not_found' }));
-  const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
+describe('the update of a modal', () => {
+  it('stores the session before it shows the view, because the user may submit that at once', async () => {
+    const { slack } = await createSubmission();
+    const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
 
-  await updateModal(slack, 'V1', { view: renderLoadingView(), session });
+    const updating = updateModal(slack, 'V1', { view: renderLoadingView(), session });
 
-  expect(slack.modalSessions.get('V1')).toBeUndefined();
+    expect(slack.modalSessions.get('V1')).toBe(session);
+    await updating;
+  });
+
+  it('shows an error if Slack rejects the view, because the modal would otherwise seem to load forever', async () => {
+    const { slack, shown, update } = await createSubmission();
+    update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'invalid_arguments' }));
+
+    await updateModal(slack, 'V1', { view: renderLoadingView() });
+
+    expect(JSON.stringify(shown)).toContain(VIEW_REJECTED_MESSAGE);
+  });
+
+  it('fails after a timeout, which does not mean that Slack has rejected the view', async () => {
+    const { slack, update } = await createSubmission();
+    update.mockRejectedValueOnce(new Error('Timed out.'));
+
+    await expect(updateModal(slack, 'V1', { view: renderLoadingView() })).rejects.toThrow();
+  });
+
+  it('keeps no session for a modal that was closed while it loaded', async () => {
+    const { slack, update } = await createSubmission();
+    update.mockRejectedValueOnce(new WebAPIPlatformError({ ok: false, error: 'not_found' }));
+    const session = { kind: 'draft', userId: 'U1', selection: 'payments' } as const;
+
+    await updateModal(slack, 'V1', { view: renderLoadingView(), session });
+
+    expect(slack.modalSessions.get('V1')).toBeUndefined();
+  });
 });
