@@ -9,6 +9,7 @@ import {
   PROBLEM_SCENARIOS,
 } from '../support/views/example-requests.ts';
 
+/** Lists the states that a request is in, by the names that their examples have. */
 const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
   phase,
   `pause-${pause?.reason}`,
@@ -16,10 +17,12 @@ const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [
   ...followUps.map(({ kind }) => `follow-up-${kind}`),
 ];
 
-it('reaches the state that an example is named after, in every size', () => {
+it('brings each example request into the state that it is named after, in every size', () => {
   const named = { ...PHASE_SCENARIOS, ...PAUSE_SCENARIOS, ...PROBLEM_SCENARIOS, ...FOLLOW_UP_SCENARIOS };
+
   const misnamed = listExamples().filter(
     ({ name, view }) => name in named && !listStates(view.status).includes(name),
   );
+
   expect(misnamed.map(({ title }) => title)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import { filterObjects } from '../../src/simulators/slack/shared/json.ts';
 import { GALLERY } from './index.ts';
 import { formatSample, type Sample, toPayload } from './sample.ts';
 
+/** Lists what Slack would reject in a sample, and any value that was formatted by mistake, such as `undefined`. */
 function listViolations(sample: Sample): string[] {
   const payload = toPayload(sample);
   const { type, text = '', blocks = [] } = payload;
@@ -37,32 +38,35 @@ function selectShown(samples: readonly Sample[]): Sample[] {
   return [...shown, ...excerpts.filter(({ content }) => content !== '')];
 }
 
-it('matches the snapshot', async () => {
+it('words everything that users can read as in the reviewed snapshot, gallery.snap.md', async () => {
   const sections = Object.entries(GALLERY).flatMap(([area, samples]) => [
     `## ${area}`,
     ...selectShown(samples).map((sample) => `### ${sample.name}\n\n~~~\n${formatSample(sample)}\n~~~`),
   ]);
+
   await expect(`${['# Gallery', ...sections].join('\n\n')}\n`).toMatchFileSnapshot('gallery.snap.md');
 });
 
-describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
-  it("stays within Slack's limits", () => {
+describe.each(Object.entries(GALLERY))('the gallery area %j', (_, samples) => {
+  it("stays within Slack's limits, and shows no unformatted value", () => {
     expect(samples.flatMap(listViolations)).toEqual([]);
   });
 
-  it('has no links or date tokens in the text of a notification', () => {
+  it('has no links or date tokens in the text of a notification, which may show them as raw markup', () => {
     const notifications = samples
       .map(toPayload)
       .flatMap(({ blocks, text }) => (blocks && text ? String(text) : []));
+
     expect(notifications.filter((text) => /<!date|<https:..\w+.example/.test(text))).toEqual([]);
   });
 
-  it('has no section whose text Slack may fold', () => {
+  it('marks every section as expanded, because Slack could otherwise fold a warning away', () => {
     const blocks = samples.flatMap((sample) => filterObjects(toPayload(sample).blocks));
+
     expect(blocks.filter(({ type, text, expand }) => type === 'section' && text && !expand)).toEqual([]);
   });
 
-  it('refers to no file in the repository', () => {
+  it('refers to no file in the repository, which Slack users may not have', () => {
     const references = samples.flatMap(
       (sample) => formatSample(sample).match(/\bdocs\/\S+|\b[\w-]+\.md\b/g) ?? [],
     );
@@ -70,8 +74,9 @@ describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
     expect(references).toEqual([]);
   });
 
-  it('gives each sample its own name', () => {
+  it('gives each sample its own name, so that the snapshot and a failure identify it', () => {
     const names = samples.map(({ name }) => name);
+
     expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 /** The demo leaves out what its users cannot act on. Real OCPs keep all of it. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { appendDemoNote } from '../../../../src/slack/text/demo-notes.ts';
 import { formatExpectedDuration } from '../../../../src/slack/text/facts.ts';
 import { formatWarnings } from '../../../../src/slack/text/findings.ts';
@@ -9,33 +9,43 @@ import { buildExample } from '../../../support/views/example-requests.ts';
 
 const { view } = buildExample('awaiting-approval', 'single');
 
-it("leaves out only the two warnings about the target's setup in the demo", () => {
-  const migrations = view.spec.migrations.map((clusters) =>
-    clusters.map((cluster) => ({ ...cluster, addsHosts: true as const })),
-  );
-  const real: RequestView = { ...view, spec: { ...view.spec, isTargetEmpty: true, migrations } };
+describe('the demo', () => {
+  it('leaves out only the warnings about new hosts and an empty target, because its target is already set up', () => {
+    const migrations = view.spec.migrations.map((clusters) =>
+      clusters.map((cluster) => ({ ...cluster, addsHosts: true as const })),
+    );
+    const real: RequestView = { ...view, spec: { ...view.spec, isTargetEmpty: true, migrations } };
 
-  const demoWarnings = formatWarnings({ ...real, isDemo: true });
+    const demoWarnings = formatWarnings({ ...real, isDemo: true });
 
-  expect(formatWarnings(real).filter((warning) => !demoWarnings.includes(warning))).toHaveLength(2);
+    expect(formatWarnings(real).filter((warning) => !demoWarnings.includes(warning))).toHaveLength(2);
+  });
+
+  it('leaves out the expected duration, which real OCPs get', () => {
+    expect(formatExpectedDuration(view)).toBeDefined();
+    expect(formatExpectedDuration({ ...view, isDemo: true })).toBeUndefined();
+  });
+
+  it('leaves out the ETA of a running batch, which real OCPs get', () => {
+    const running = buildExample('running', 'batch').view;
+
+    expect(formatProgressLine(running)).toContain('ETA');
+    expect(formatProgressLine({ ...running, isDemo: true })).not.toContain('ETA');
+  });
 });
 
-it('estimates the duration only outside the demo', () => {
-  expect(formatExpectedDuration(view)).toBeDefined();
-  expect(formatExpectedDuration({ ...view, isDemo: true })).toBeUndefined();
-});
+describe("the demo's note that a follow-up only needs to be confirmed", () => {
+  it('is added to the credential import, which users of the demo cannot carry out', () => {
+    expect(appendDemoNote('Do it.', 'credential-import', { ...view, isDemo: true })).toMatch(
+      /^Do it\. .*demo/,
+    );
+  });
 
-it.each([
-  { kind: 'credential-import', isDemo: true, hasNote: true },
-  { kind: 'credential-import', isDemo: false, hasNote: false },
-  { kind: 'backups-off', isDemo: true, hasNote: false },
-] as const)('adds a note to $kind if isDemo is $isDemo: $hasNote', ({ kind, isDemo, hasNote }) => {
-  expect(appendDemoNote('Do it.', kind, { ...view, isDemo }) !== 'Do it.').toBe(hasNote);
-});
+  it('is not added for real OCPs', () => {
+    expect(appendDemoNote('Do it.', 'credential-import', { ...view, isDemo: false })).toBe('Do it.');
+  });
 
-it('shows an ETA only outside the demo', () => {
-  const running = buildExample('running', 'batch').view;
-
-  expect(formatProgressLine(running)).toContain('ETA');
-  expect(formatProgressLine({ ...running, isDemo: true })).not.toContain('ETA');
+  it("is not added to backups that are off, which users can fix in the demo's OCP panel", () => {
+    expect(appendDemoNote('Do it.', 'backups-off', { ...view, isDemo: true })).toBe('Do it.');
+  });
 });

@@ -1,8 +1,7 @@
-/** Approvers see what the requester saw. */
-import { expect, it } from 'vitest';
+/** Approvers see what the requester saw. Each form migrates clusters to OCP sh, which does not have their hosts yet. */
+import { describe, expect, it } from 'vitest';
 import { parseView } from '../../../../src/simulators/slack/block-kit/block-parser.ts';
 import { SlackApiError } from '../../../../src/simulators/slack/errors.ts';
-
 import { type FormModel, toRequestPreview } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
 import { buildModal, buildSections } from '../../../../src/slack/text/blocks.ts';
@@ -14,6 +13,7 @@ import { buildForm } from '../../../support/views/forms.ts';
 
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
 
+/** Builds clusters with nine hosts and one tenant's backup strategy each. Their names are `prefix` and a number from 0. */
 function buildClusters(count: number, prefix: string) {
   return Array.from({ length: count }, (_, id) => {
     const hosts = Array.from({ length: 9 }, (_, index) => ({
@@ -29,49 +29,70 @@ function buildClusters(count: number, prefix: string) {
   });
 }
 
-const plain = buildForm([[buildClusterFacts()]], 'sh');
-const proxied = buildForm([[buildClusterFacts({ proxyClusters: ['odp'] })]], 'sh');
-const emptyTarget = plain.takeoverRequirements && { ...plain.takeoverRequirements, isOcpEmpty: true };
+describe('the warnings of the form', () => {
+  const ordinary = buildForm([[buildClusterFacts()]], 'sh');
+  const emptyTarget = ordinary.takeoverRequirements && { ...ordinary.takeoverRequirements, isOcpEmpty: true };
 
-// Each of these forms also warns about its new hosts.
-it.each<[string, FormModel, number]>([
-  ['a new target', { ...plain, takeoverRequirements: emptyTarget }, 2],
-  ['an OBProxy that moves after its cluster', proxied, 1],
-])('shows the requester and the approvers the same warnings about %s', (_, form, count) => {
-  const view = toRequestPreview(form);
-  const warnings = listWarnings(renderForm(form).view);
-  expect(warnings).toHaveLength(count);
-  for (const content of [renderCard(view), renderConfirmation('approve', view), formatDetails(view)])
-    expect(listWarnings(content)).toEqual(warnings);
+  it.each<{ situation: string; form: FormModel; topics: string[] }>([
+    {
+      situation: 'an empty target',
+      form: { ...ordinary, takeoverRequirements: emptyTarget },
+      topics: ['new installation', 'Adding hosts'],
+    },
+    {
+      // The source keeps serving the cluster's address, so the OBProxy itself needs no warning.
+      situation: 'an OBProxy that moves after its cluster',
+      form: buildForm([[buildClusterFacts({ proxyClusters: ['odp'] })]], 'sh'),
+      topics: ['Adding hosts'],
+    },
+  ])('are the same on the card, in the Approve modal and in Details, for $situation', ({ form, topics }) => {
+    const view = toRequestPreview(form);
+
+    const warnings = listWarnings(renderForm(form).view);
+
+    expect(warnings).toEqual(topics.map((topic) => expect.stringContaining(topic)));
+    expect(listWarnings(renderCard(view))).toEqual(warnings);
+    expect(listWarnings(renderConfirmation('approve', view))).toEqual(warnings);
+    expect(listWarnings(formatDetails(view))).toEqual(warnings);
+  });
 });
 
-it('lists the clusters before the hosts, and counts the hidden standbys', () => {
-  const clusters = buildClusters(39, 'shop');
-  const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];
-  const { blocks } = renderCard(toRequestPreview(buildForm(migrations, 'sh')));
-  expect(JSON.stringify(blocks).split('*Hosts:*')[0]).toContain('`shop7`, and 31 more');
-});
+describe('a large request', () => {
+  it('has its first eight clusters on the card before the hosts, and the rest counted, including standbys', () => {
+    // The last two of the 39 clusters are one migration.
+    const clusters = buildClusters(39, 'shop');
+    const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];
 
-it('lists 50 clusters with long Chinese names in Details, in order, with their hosts and backups', () => {
-  const clusters = buildClusters(50, '集群'.repeat(30));
-  const view = toRequestPreview(
-    buildForm(
-      clusters.map((facts) => [facts]),
-      'sh',
-    ),
-  );
-  // This is the block limit of a modal with only text.
-  const blocks = buildSections(formatDetails(view), { maxBlocks: 40 });
-  const json = JSON.stringify(buildModal({ callbackId: 'details', blocks }));
-  expect(parseView(JSON.parse(json), 'modal')).not.toBeInstanceOf(SlackApiError);
-  expect(json).not.toMatch(/and \d+ more/);
-  const positions = clusters
-    .flatMap(({ cluster: { id, name, hosts } }) => [
-      `${name}:1002`,
-      ...hosts.map((host) => `${host.name}\` (${host.address})`),
-      `_tenant${id}\``,
-    ])
-    .map((text) => json.indexOf(text));
-  expect(positions).not.toContain(-1);
-  expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+    const { blocks } = renderCard(toRequestPreview(buildForm(migrations, 'sh')));
+
+    const [beforeHosts] = JSON.stringify(blocks).split('*Hosts:*');
+    expect(beforeHosts).toContain(`\`shop7\`, and ${39 - 8} more`);
+  });
+
+  it('has all 50 clusters in Details, in order and with their hosts and backups, even with long Chinese names', () => {
+    const clusters = buildClusters(50, '集群'.repeat(30));
+    const view = toRequestPreview(
+      buildForm(
+        clusters.map((facts) => [facts]),
+        'sh',
+      ),
+    );
+
+    // This is the block limit of a modal with only text.
+    const blocks = buildSections(formatDetails(view), { maxBlocks: 40 });
+    const json = JSON.stringify(buildModal({ callbackId: 'details', blocks }));
+
+    expect(parseView(JSON.parse(json), 'modal')).not.toBeInstanceOf(SlackApiError);
+    expect(json).not.toMatch(/and \d+ more/);
+
+    const positions = clusters
+      .flatMap(({ cluster: { id, name, hosts } }) => [
+        `${name}:1002`,
+        ...hosts.map((host) => `${host.name}\` (${host.address})`),
+        `_tenant${id}\``,
+      ])
+      .map((text) => json.indexOf(text));
+    expect(positions).not.toContain(-1);
+    expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+  });
 });

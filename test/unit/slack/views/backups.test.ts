@@ -1,6 +1,5 @@
 /** What the views offer for backups and their follow-ups. The gallery checks the wording. */
-
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { FOLLOW_UP_KINDS } from '../../../../src/domain/events/follow-up-ref.ts';
 import { formatProblem } from '../../../../src/slack/text/problems.ts';
 import { renderClosingInputs } from '../../../../src/slack/views/modals/follow-up-confirmation.ts';
@@ -9,44 +8,83 @@ import { formatProgressMessage } from '../../../../src/slack/views/thread/progre
 import { buildExample, type ExampleName } from '../../../support/views/example-requests.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
 
-it.each<{ name: ExampleName; canRetryHelp: boolean }>([
-  { name: 'problem-backups-failed', canRetryHelp: true },
-  { name: 'backups-task-left-nothing', canRetryHelp: true },
-  { name: 'backups-task-failed', canRetryHelp: false },
-  { name: 'backups-task-running', canRetryHelp: false },
-  { name: 'backups-paused', canRetryHelp: false },
-  { name: 'backups-unreadable', canRetryHelp: false },
-  { name: 'backups-no-response', canRetryHelp: false },
-  { name: 'backups-need-console', canRetryHelp: false },
-])('recommends Retry Backups only if it can help: $name', ({ name, canRetryHelp }) => {
-  const { view } = buildExample(name);
-  const { problems, recommendedAction } = view.status;
+describe('Retry Backups, which only sends the strategies that are missing,', () => {
+  it.each<{ title: string; example: ExampleName; isRecommended: boolean }>([
+    {
+      title: 'is recommended if OCP has rejected a strategy',
+      example: 'problem-backups-failed',
+      isRecommended: true,
+    },
+    {
+      title: "is recommended if a strategy's task has failed and left no strategy",
+      example: 'backups-task-left-nothing',
+      isRecommended: true,
+    },
+    {
+      title:
+        'is not recommended if the task has failed but OCP lists the strategy, because that task must be retried',
+      example: 'backups-task-failed',
+      isRecommended: false,
+    },
+    {
+      title: "is not recommended while a strategy's task is still running",
+      example: 'backups-task-running',
+      isRecommended: false,
+    },
+    {
+      title: 'is not recommended if the strategy exists, but is paused',
+      example: 'backups-paused',
+      isRecommended: false,
+    },
+    {
+      title: 'is not recommended if OCP does not show whether the strategy exists',
+      example: 'backups-unreadable',
+      isRecommended: false,
+    },
+    {
+      title: 'is not recommended while OCP does not respond',
+      example: 'backups-no-response',
+      isRecommended: false,
+    },
+    {
+      title: 'is not recommended if only the console can create the strategy',
+      example: 'backups-need-console',
+      isRecommended: false,
+    },
+  ])('$title', ({ example, isRecommended }) => {
+    const { view } = buildExample(example);
+    const { problems, recommendedAction } = view.status;
 
-  expect({
-    isGreen: recommendedAction === 'retry-backups',
-    isNextStep: problems.some((problem) => formatProblem(problem, view).nextStep.includes('Retry Backups')),
-  }).toEqual({ isGreen: canRetryHelp, isNextStep: canRetryHelp });
+    expect({
+      isGreen: recommendedAction === 'retry-backups',
+      isNextStep: problems.some((problem) => formatProblem(problem, view).nextStep.includes('Retry Backups')),
+    }).toEqual({ isGreen: isRecommended, isNextStep: isRecommended });
+  });
 });
 
-it('shows a reason that does not fit in the alert in the thread and in the summary', () => {
-  const { view } = buildExample('backups-with-many-reasons');
+describe('a request with more details than fit', () => {
+  it('shows a reason that its alert omits in the progress message and in the summary', () => {
+    // Five strategies have failed. The fourth is that of `crm`, whose storage /obbackup/crm cannot be reached.
+    const { view } = buildExample('backups-with-many-reasons');
 
-  expect(formatProgressMessage(view, [0]).text).toContain('/obbackup/crm');
-  expect(formatSummary(view).join('\n')).toContain('/obbackup/crm');
-});
+    expect(formatProgressMessage(view, [0]).text).toContain('/obbackup/crm');
+    expect(formatSummary(view).join('\n')).toContain('/obbackup/crm');
+  });
 
-it('posts the checklist for routine follow-ups if the card has no room for all of them', async () => {
-  const { events, observations, view } = buildExample('routine-follow-ups-in-both-ocps');
-  const thread = new MemoryThread();
-  await thread.sync({ events, observations, now: view.now.toISOString() });
+  it('gets a checklist even for routine follow-ups if its card has no room for all of them', async () => {
+    // One cluster was rolled back and another migrated, so each OCP has a backup check and a credential import.
+    const { events, observations, view } = buildExample('routine-follow-ups-in-both-ocps');
+    const thread = new MemoryThread();
+    await thread.sync({ events, observations, now: view.now.toISOString() });
 
-  expect(thread.replies.map(({ topic }) => topic?.kind)).toContain('checklist');
-});
+    expect(thread.replies.map(({ topic }) => topic?.kind)).toContain('checklist');
+  });
 
-it("offers no more than Slack's ten checkboxes when every kind of follow-up is open", () => {
-  const { view } = buildExample('completed');
-  const followUps = FOLLOW_UP_KINDS.map((kind) => ({ kind, ocps: [] }));
-  const [input] = renderClosingInputs({ ...view, status: { ...view.status, followUps } });
+  it("offers no more than Slack's ten checkboxes in Close Follow-Ups when every kind of follow-up is open", () => {
+    const { view } = buildExample('completed');
+    const followUps = FOLLOW_UP_KINDS.map((kind) => ({ kind, ocps: [] }));
+    const [input] = renderClosingInputs({ ...view, status: { ...view.status, followUps } });
 
-  expect(input).toHaveProperty('element.options.length', 10);
+    expect(input).toHaveProperty('element.options.length', 10);
+  });
 });

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+/** Appends the mention `<!here>` to every external text of every example request, and looks for it in the views. */
+import { describe, expect, it } from 'vitest';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { renderHistory } from '../../../../src/slack/views/commands/history.ts';
 import { formatListEntry } from '../../../../src/slack/views/commands/request-list.ts';
@@ -13,25 +14,29 @@ import { listExamples } from '../../../support/views/example-requests.ts';
 const EXTERNAL_WORD =
   /payments|orders|search|coupons|points|10\.0\.|4\.2\.5| (4812|sale|agent|device|denied|supported|Sunday|seconds)/g;
 
-it('lets no text from a user or an OCP mention anyone', () => {
-  for (const { title, view: original } of listExamples(['pair', 'batch'])) {
-    const view = {
-      ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
-      now: original.now,
-    };
-    const overview = { progress: [], listings: [], requests: [view] };
-    const contents = [
-      [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
-        render(view),
-      ),
-      renderStatusOverview(overview),
-      renderHistory(overview, [view]),
-      original.status.actions.map(({ kind }) => renderConfirmation(kind, view)),
-    ];
-    // Slack does not parse the labels of buttons.
-    const json = JSON.stringify(contents, (_, value) =>
-      ['actions', 'button'].includes(value?.type) ? undefined : value,
-    );
-    expect(json.match(/<!here>.{20}|"verbatim":false/), title).toBeNull();
-  }
+describe('text from a user or an OCP', () => {
+  it('mentions no one in any view, because it is escaped and Slack is told to take it verbatim', () => {
+    for (const { title, view: original } of listExamples(['pair', 'batch'])) {
+      const view = {
+        ...JSON.parse(JSON.stringify(original).replaceAll(EXTERNAL_WORD, '$&<!here>')),
+        now: original.now,
+      };
+
+      const overview = { progress: [], listings: [], requests: [view] };
+      const contents = [
+        [renderCard, formatDetails, formatSummary, formatListEntry, formatFinalMessage].map((render) =>
+          render(view),
+        ),
+        renderStatusOverview(overview),
+        renderHistory(overview, [view]),
+        original.status.actions.map(({ kind }) => renderConfirmation(kind, view)),
+      ];
+
+      // Slack does not parse the labels of buttons.
+      const json = JSON.stringify(contents, (_, value) =>
+        ['actions', 'button'].includes(value?.type) ? undefined : value,
+      );
+      expect(json.match(/<!here>.{20}|"verbatim":false/), title).toBeNull();
+    }
+  });
 });

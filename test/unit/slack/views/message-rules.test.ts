@@ -1,6 +1,5 @@
 /** The rules that hold for the messages of every request, whatever their wording. */
-import { expect, it } from 'vitest';
-import type { Severity } from '../../../../src/domain/status/status.ts';
+import { describe, expect, it } from 'vitest';
 import { formatFollowUpGroup, groupFollowUps } from '../../../../src/slack/text/follow-ups.ts';
 import { renderCard } from '../../../../src/slack/views/card/card.ts';
 import { formatDetails } from '../../../../src/slack/views/modals/details.ts';
@@ -13,70 +12,109 @@ import {
   type Size,
 } from '../../../support/views/example-requests.ts';
 
+/** Requests in every state. */
 const examples = listExamples(['single', 'batch']);
 
-it('rates an ended request as critical only if one of its results pages', () => {
-  const silent = examples.filter(({ view: { status } }) => {
-    return status.endedAt !== undefined && status.unapprovedResults.length === 0;
-  });
-  const critical = silent.filter(({ view }) => view.status.severity === 'critical');
+describe('the severity of a request', () => {
+  it('is never critical after its end unless it has an unapproved result, which alerts someone', () => {
+    const withoutAlert = examples.filter(
+      ({ view: { status } }) => status.endedAt !== undefined && status.unapprovedResults.length === 0,
+    );
 
-  expect(critical.map(({ title }) => title)).toEqual([]);
+    const critical = withoutAlert.filter(({ view }) => view.status.severity === 'critical');
+
+    expect(critical.map(({ title }) => title)).toEqual([]);
+  });
+
+  it('is none for an OBProxy that is still in the source while the request only pauses after its first cluster', () => {
+    expect(buildExample('canary-with-obproxy').view.status.severity).toBe('none');
+  });
+
+  it('is a warning for an OBProxy that is still in the source after the request has ended', () => {
+    expect(buildExample('follow-up-obproxy-left-behind').view.status.severity).toBe('warning');
+  });
 });
 
-it.each<{ name: ExampleName; isOnCard: boolean }>([
-  { name: 'handed-off', isOnCard: false },
-  { name: 'follow-up-obproxy-takeover', isOnCard: false },
-  { name: 'follow-up-first-backup', isOnCard: false },
-  { name: 'follow-up-managed-twice', isOnCard: true },
-])('repeats the instructions of $name only on a critical card', ({ name, isOnCard }) => {
-  const { view } = buildExample(name);
-  const [instructions] = groupFollowUps(view.status.followUps).map((group) =>
-    formatFollowUpGroup(group, view),
+describe("the instructions of an ended request's most urgent follow-up", () => {
+  it.each<{ title: string; example: ExampleName; isOnCard: boolean }>([
+    {
+      title: 'are only in the checklist after a hand-off',
+      example: 'handed-off',
+      isOnCard: false,
+    },
+    {
+      title: "are only in the checklist for an OBProxy's takeover",
+      example: 'follow-up-obproxy-takeover',
+      isOnCard: false,
+    },
+    {
+      title: 'are only in the checklist for a first backup',
+      example: 'follow-up-first-backup',
+      isOnCard: false,
+    },
+    {
+      title: 'are also on the card if two OCPs manage the cluster, because that is critical',
+      example: 'follow-up-managed-twice',
+      isOnCard: true,
+    },
+  ])('$title', ({ example, isOnCard }) => {
+    const { view } = buildExample(example);
+    const [instructions] = groupFollowUps(view.status.followUps).map((group) =>
+      formatFollowUpGroup(group, view),
+    );
+    const hasInstructions = (message: object) =>
+      JSON.stringify(message).includes(JSON.stringify(instructions).slice(1, -1));
+
+    expect({
+      card: hasInstructions(renderCard(view)),
+      result: hasInstructions(formatFinalMessage(view)),
+      checklist: hasInstructions(formatChecklist(view)),
+    }).toEqual({ card: isOnCard, result: false, checklist: true });
+  });
+});
+
+describe('the card', () => {
+  it.each<Size>(['single', 'pair', 'batch'])(
+    'shows a partly filled progress bar while a request of the size %s is running',
+    (size) => {
+      expect(JSON.stringify(renderCard(buildExample('running', size).view))).toMatch(/█+░+/);
+    },
   );
-  const hasInstructions = (message: object) =>
-    JSON.stringify(message).includes(JSON.stringify(instructions).slice(1, -1));
 
-  expect({
-    card: hasInstructions(renderCard(view)),
-    result: hasInstructions(formatFinalMessage(view)),
-    checklist: hasInstructions(formatChecklist(view)),
-  }).toEqual({ card: isOnCard, result: false, checklist: true });
-});
+  it('leaves the names of the hosts, such as payments-a1, to Details when it asks for approval', () => {
+    const { view } = buildExample('awaiting-approval');
 
-it.each<Size>(['single', 'pair', 'batch'])('shows a progress bar on a running card (%s)', (size) => {
-  expect(JSON.stringify(renderCard(buildExample('running', size).view))).toMatch(/█+░+/);
-});
-
-it('names the hosts in Details, and not on the approval card', () => {
-  const { view } = buildExample('awaiting-approval');
-
-  expect(formatDetails(view).join()).toContain('payments-a1');
-  expect(JSON.stringify(renderCard(view))).not.toContain('payments-a1');
-});
-
-it('lists a standby before its primary', () => {
-  const { view } = buildExample('awaiting-approval', 'pair');
-
-  expect(JSON.stringify(renderCard(view).blocks.slice(1))).toMatch(/`payments-dr`.*`payments`/);
-  expect(formatDetails(view).join()).toMatch(/1\. `payments-dr:/);
-});
-
-it.each([
-  { fault: 'an indented line', pattern: /\\n +/ },
-  { fault: 'a reference to the repository', pattern: /\.md\b|runbook/ },
-])('has no message with $fault', ({ pattern }) => {
-  const faulty = examples.filter(({ view }) => {
-    const messages = [renderCard(view), formatChecklist(view), formatProgressMessage(view, [0])];
-    return pattern.test(JSON.stringify(messages));
+    expect(formatDetails(view).join()).toContain('payments-a1');
+    expect(JSON.stringify(renderCard(view))).not.toContain('payments-a1');
   });
 
-  expect(faulty.map(({ title }) => title)).toEqual([]);
+  it('lists the standby payments-dr before its primary, as Details does, because it moves out first', () => {
+    const { view } = buildExample('awaiting-approval', 'pair');
+
+    expect(JSON.stringify(renderCard(view).blocks.slice(1))).toMatch(/`payments-dr`.*`payments`/);
+    expect(formatDetails(view).join()).toMatch(/1\. `payments-dr:/);
+  });
+
+  it('makes the start depend only on the OBProxy that moves out first', () => {
+    // Of the example's four OBProxies, only `obproxy_crm` moves before the clusters.
+    const card = JSON.stringify(renderCard(buildExample('obproxy-approval').view));
+
+    const start = card.split('\\n').find((line) => line.startsWith('*Starts:*'));
+
+    expect(start?.match(/obproxy_\w+/g)).toEqual(['obproxy_crm']);
+  });
 });
 
-it.each<{ name: ExampleName; severity: Severity }>([
-  { name: 'canary-with-obproxy', severity: 'none' },
-  { name: 'follow-up-obproxy-left-behind', severity: 'warning' },
-])('warns about an OBProxy in the source only after the request has ended: $name', ({ name, severity }) => {
-  expect(buildExample(name).view.status.severity).toBe(severity);
+describe('the card, the checklist and the progress message of every example', () => {
+  it.each([
+    { fault: 'indented line', pattern: /\\n +/ },
+    { fault: 'reference to the repository, which Slack users may not have', pattern: /\.md\b|runbook/ },
+  ])('have no $fault', ({ pattern }) => {
+    const faulty = examples.filter(({ view }) => {
+      const messages = [renderCard(view), formatChecklist(view), formatProgressMessage(view, [0])];
+      return pattern.test(JSON.stringify(messages));
+    });
+
+    expect(faulty.map(({ title }) => title)).toEqual([]);
+  });
 });

@@ -1,5 +1,5 @@
 /** A short text may leave its instructions to the thread, but not its warnings. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { formatFollowUpBriefs, formatFollowUpItems } from '../../../../src/slack/text/follow-ups.ts';
 import { DELETE_WARNING } from '../../../../src/slack/text/next-step.ts';
 import { collectOpenWork, renderAttention } from '../../../../src/slack/views/commands/open-work.ts';
@@ -7,27 +7,29 @@ import { buildExample, type ExampleName, listExamples } from '../../../support/v
 
 const ended = listExamples(['single']).filter(({ view }) => view.status.endedAt !== undefined);
 
-it.each([
-  { warning: /Do not restart/ },
-  { warning: /interrupts? connections/ },
-  { warning: /Never click Delete/ },
-  { warning: /keep its Moved Out records/ },
-  { warning: /without monitoring and backups/ },
-])('keeps $warning in the follow-ups of a finished card', ({ warning }) => {
-  const warned = ended.filter(({ view }) => warning.test(formatFollowUpItems(view).join()));
-  const lost = warned.filter(
-    ({ view }) => !warning.test(formatFollowUpBriefs(view, view.status.followUps).join()),
+describe('a safety warning', () => {
+  it.each([
+    { danger: 'restarting an OBProxy', warning: /Do not restart/ },
+    { danger: 'interrupted connections', warning: /interrupts? connections/ },
+    { danger: "OCP's Delete button", warning: /Never click Delete/ },
+    { danger: 'removing the Moved Out records', warning: /keep its Moved Out records/ },
+    { danger: 'running unmanaged', warning: /without monitoring and backups/ },
+  ])('about $danger stays on a finished card whenever the full instructions have it', ({ warning }) => {
+    const warned = ended.filter(({ view }) => warning.test(formatFollowUpItems(view).join()));
+    const lost = warned.filter(
+      ({ view }) => !warning.test(formatFollowUpBriefs(view, view.status.followUps).join()),
+    );
+
+    expect(warned).not.toHaveLength(0);
+    expect(lost.map(({ title }) => title)).toEqual([]);
+  });
+
+  it.each<ExampleName>(['follow-up-unmanaged', 'follow-up-managed-twice'])(
+    'about the Delete button is in the overview entry of a request in the state %s',
+    (name) => {
+      const work = collectOpenWork([{ ...buildExample(name).view, cardLink: undefined }]);
+
+      expect(JSON.stringify(renderAttention(work))).toContain(DELETE_WARNING);
+    },
   );
-
-  expect(warned).not.toHaveLength(0);
-  expect(lost.map(({ title }) => title)).toEqual([]);
 });
-
-it.each<ExampleName>(['follow-up-unmanaged', 'follow-up-managed-twice'])(
-  'warns against Delete in the overview of %s',
-  (name) => {
-    const work = collectOpenWork([{ ...buildExample(name).view, cardLink: undefined }]);
-
-    expect(JSON.stringify(renderAttention(work))).toContain(DELETE_WARNING);
-  },
-);

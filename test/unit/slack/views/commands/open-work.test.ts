@@ -1,46 +1,84 @@
-import { expect, it } from 'vitest';
+/** The entries that App Home and `/moveout status` show for open requests and follow-ups. */
+import { describe, expect, it } from 'vitest';
 import { listMovedOutProxies } from '../../../../../src/domain/status/proxy-status.ts';
 import { collectOpenWork, renderAttention } from '../../../../../src/slack/views/commands/open-work.ts';
 import { buildExample, type ExampleName, listExamples } from '../../../../support/views/example-requests.ts';
 
-it('puts stalls first, then paging follow-ups, OBProxy move-outs, approvals and pauses', () => {
-  const states: ExampleName[] = [
-    'problem-task-failed',
-    'follow-up-backups-off',
-    'follow-up-obproxy-requested',
-    'awaiting-approval',
-    'pause-operator',
-  ];
-  const requests = states.map((state) => ({ ...buildExample(state).view, cardLink: state }));
+describe('what needs attention', () => {
+  it('is ordered by urgency: stalls, follow-ups that alert, OBProxy move-outs, approvals and pauses', () => {
+    const states: ExampleName[] = [
+      'problem-task-failed',
+      'follow-up-backups-off',
+      'follow-up-obproxy-requested',
+      'awaiting-approval',
+      'pause-operator',
+    ];
+    const requests = states.map((state) => ({ ...buildExample(state).view, cardLink: state }));
 
-  const { attention } = collectOpenWork(requests.toReversed());
-  expect(attention.map(({ request }) => request?.cardLink)).toEqual(states);
-});
+    const { attention } = collectOpenWork(requests.toReversed());
 
-it.each<{ state: ExampleName; actionIds: string[] }>([
-  { state: 'problem-backups-failed', actionIds: ['card.retry-backups'] },
-  { state: 'follow-up-credential-import', actionIds: ['card.close-follow-ups'] },
-  { state: 'awaiting-approval', actionIds: [] },
-  { state: 'two-blocked', actionIds: [] },
-  { state: 'follow-up-managed-twice', actionIds: [] },
-])('offers $actionIds for a request in the state $state', ({ state, actionIds }) => {
-  const { attention, followUps } = collectOpenWork([buildExample(state).view]);
-  expect([...attention, ...followUps].flatMap(({ button }) => button?.action_id ?? [])).toEqual(actionIds);
-});
+    expect(attention.map(({ request }) => request?.cardLink)).toEqual(states);
+  });
 
-it.each([0, 20])('warns against restarting an OBProxy that is out, behind %i stalls', (stallCount) => {
-  const stalls = Array.from({ length: stallCount }, () => buildExample('problem-task-failed').view);
-  const examples = listExamples(['single']).filter(({ view }) => listMovedOutProxies(view.status).length > 0);
-  expect(examples).not.toEqual([]);
-
-  for (const { title, view } of examples) {
-    expect(JSON.stringify(renderAttention(collectOpenWork([...stalls, view]))), title).toContain(
-      'Do not restart',
+  it.each([
+    { situation: 'in its own entry', stallCount: 0 },
+    { situation: 'even if 20 stalls crowd its entry out', stallCount: 20 },
+  ])('warns against restarting an OBProxy that is out, $situation', ({ stallCount }) => {
+    const stalledRequests = Array.from(
+      { length: stallCount },
+      () => buildExample('problem-task-failed').view,
     );
-  }
+    const examples = listExamples(['single']).filter(
+      ({ view }) => listMovedOutProxies(view.status).length > 0,
+    );
+    expect(examples).not.toEqual([]);
+
+    for (const { title, view } of examples) {
+      expect(JSON.stringify(renderAttention(collectOpenWork([...stalledRequests, view]))), title).toContain(
+        'Do not restart',
+      );
+    }
+  });
+
+  it('names a blocked cluster while the rest of its request is running', () => {
+    // `payments` is blocked, and the headline is about `orders`, which is moving out.
+    const { attention } = collectOpenWork([buildExample('running-with-blocked').view]);
+
+    expect(attention.map(({ details }) => details)).toEqual([[expect.stringContaining('payments')]]);
+  });
 });
 
-it('names a blocked cluster while the rest of its request is running', () => {
-  const { attention } = collectOpenWork([buildExample('running-with-blocked').view]);
-  expect(attention.map(({ details }) => details)).toEqual([[expect.stringContaining('payments')]]);
+describe("the button of a request's entry", () => {
+  it.each<{ title: string; example: ExampleName; actionIds: string[] }>([
+    {
+      title: 'is the recommended action of a stall, such as Retry Backups',
+      example: 'problem-backups-failed',
+      actionIds: ['card.retry-backups'],
+    },
+    {
+      title: 'is Close Follow-Ups for a routine credential import',
+      example: 'follow-up-credential-import',
+      actionIds: ['card.close-follow-ups'],
+    },
+    {
+      title: 'is absent before the approval, which happens only on the card',
+      example: 'awaiting-approval',
+      actionIds: [],
+    },
+    {
+      title:
+        'is absent for two blocked migrations, because Retry would act on one that the headline does not name',
+      example: 'two-blocked',
+      actionIds: [],
+    },
+    {
+      title: 'is absent if two OCPs manage a cluster, which must be fixed in a console',
+      example: 'follow-up-managed-twice',
+      actionIds: [],
+    },
+  ])('$title', ({ example, actionIds }) => {
+    const { attention, followUps } = collectOpenWork([buildExample(example).view]);
+
+    expect([...attention, ...followUps].flatMap(({ button }) => button?.action_id ?? [])).toEqual(actionIds);
+  });
 });
