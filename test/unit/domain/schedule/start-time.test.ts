@@ -1,127 +1,398 @@
-import { expect, it } from 'vitest';
+/**
+ * When a migration may start. The off-peak hours are 22:00 to 05:00 UTC every night, and December 10 and 11 are frozen,
+ * as are December 20 and 21. A migration may start up to two hours late. One that keeps to the off-peak hours needs more
+ * than half an hour of them.
+ */
+import { describe, expect, it } from 'vitest';
 import type { StartPolicy } from '../../../../src/domain/events/events.ts';
-import { getApprovalDeadline } from '../../../../src/domain/schedule/deadlines.ts';
 import {
   getLatestStartTime,
   getNextStartTime,
   getStartTime,
   mayMissOffPeak,
 } from '../../../../src/domain/schedule/start-time.ts';
-import { createTestCalendar } from '../../../support/domain/calendars.ts';
-import { EXAMPLE_SPEC } from '../../../support/domain/requests.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
+import { buildCalendar } from '../../../support/domain/calendars.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 
-/** Parses a day and time in December 2026. */
-const parseTime = (text: string) => new Date(`2026-12-${text}:00Z`);
-const parseStartPolicy = (text: string): StartPolicy =>
-  text === 'on-approval' || text === 'off-peak'
-    ? { kind: text }
-    : { kind: 'at', at: parseTime(text).toISOString() };
-const formatStart = (when: Date | 'never') => (when === 'never' ? when : when.toISOString().slice(8, 16));
+const calendar = buildCalendar({
+  offPeak: 'Mon-Sun 22:00-05:00',
+  freeze: '2026-12-10..2026-12-11; 2026-12-20..2026-12-21',
+});
+const ON_APPROVAL: StartPolicy = { kind: 'on-approval' };
+const OFF_PEAK: StartPolicy = { kind: 'off-peak' };
 
-const NIGHTS = 'Mon-Sun 22:00-05:00';
-const FREEZE = '2026-12-10..2026-12-11; 2026-12-20..2026-12-21';
-const calendar = createTestCalendar(NIGHTS, FREEZE);
+/** Returns a time in December 2026, in UTC. */
+function inDecember(day: number, time: string): Date {
+  return new Date(`2026-12-${String(day).padStart(2, '0')}T${time}Z`);
+}
 
-// The request was approved on December 1 at 00:00. Columns: title, start policy, `since` and `now`.
-testRule(
-  'computes the start',
-  (_, start, since, now) => {
-    const constraints = { start: parseStartPolicy(start), calendar, approvedAt: parseTime('01T00:00') };
-    return formatStart(getStartTime(constraints, parseTime(since), parseTime(now)));
-  },
-  [
-    'right after the approval | on-approval | 01T10:00 | 01T10:00 | 01T10:00',
-    'the previous migration ends in the daytime | on-approval | 02T14:00 | 02T14:00 | 02T14:00',
-    'Moveout was down for two hours | on-approval | 01T10:00 | 01T12:00 | 01T10:00',
-    'Moveout was down for over two hours | on-approval | 01T10:00 | 01T12:01 | never',
-    'approved in a freeze | on-approval | 10T15:00 | 10T15:00 | 12T00:00',
-    'approved just before a freeze | on-approval | 09T23:59 | 09T23:59 | 09T23:59',
-    'a freeze begins before it has started | on-approval | 09T23:59 | 10T00:30 | 12T00:00',
-    'that freeze has ended | on-approval | 09T23:59 | 12T01:00 | 12T00:00',
-    'Moveout was down after that freeze | on-approval | 09T23:59 | 12T02:01 | never',
-    'it was missed before the freeze began | on-approval | 09T21:59 | 10T00:30 | never',
-    'a pause that lasts for 30 days | on-approval | 31T00:00 | 31T00:00 | never',
+function startAt(time: Date): StartPolicy {
+  return { kind: 'at', at: time.toISOString() };
+}
 
-    'approved in the day, for the night | off-peak | 01T10:00 | 01T10:00 | 01T22:00',
-    'approved in the night | off-peak | 01T23:10 | 01T23:10 | 01T23:10',
-    '31 minutes before the night ends | off-peak | 02T04:29 | 02T04:29 | 02T04:29',
-    'half an hour before the night ends | off-peak | 02T04:30 | 02T04:30 | 02T22:00',
-    'the previous migration ends in the morning | off-peak | 02T05:20 | 02T05:20 | 02T22:00',
-    'resumed in the daytime | off-peak | 05T12:00 | 05T12:00 | 05T22:00',
-    'Moveout was down all night | off-peak | 01T10:00 | 02T09:00 | 02T22:00',
-    'down for half of the night | off-peak | 01T10:00 | 02T01:00 | 02T01:00',
-    'down until a minute before the night ends | off-peak | 02T03:30 | 02T04:59 | 02T22:00',
-    'down from late in one night into the next | off-peak | 02T04:00 | 02T23:00 | 02T23:00',
-    'the night is cut by a freeze | off-peak | 09T23:40 | 09T23:40 | 12T00:00',
-    'no night is left within 30 days | off-peak | 30T23:40 | 30T23:40 | never',
+interface StartCase {
+  readonly title: string;
+  /** When the migration's turn came: with the approval, the end of the previous migration, or Resume. */
+  readonly since: Date;
+  /** If this is later than `since`, the migration has not started in between. */
+  readonly now: Date;
+  /** The migration is due if this is not after `now`. */
+  readonly expected: Date | 'never';
+}
 
-    'at a chosen time in the day | 03T14:00 | 01T10:00 | 01T10:00 | 03T14:00',
-    'approved an hour after the chosen time | 03T14:00 | 03T15:00 | 03T15:00 | 03T15:00',
-    'a later migration after a daytime start | 03T14:00 | 04T09:00 | 04T09:00 | 04T09:00',
-    'Moveout was down for 13 hours | 03T14:00 | 01T10:00 | 04T03:00 | never',
-    'at a chosen time in the night | 03T02:00 | 01T10:00 | 01T10:00 | 03T02:00',
-    'at a chosen time just before morning | 03T04:45 | 01T10:00 | 01T10:00 | 03T22:00',
-    'a later migration when the night is over | 03T02:00 | 03T05:10 | 03T05:10 | 03T22:00',
-    'approved when that night is over | 03T04:00 | 03T05:30 | 03T05:30 | 03T22:00',
-    'at a chosen time in a night of the freeze | 11T02:00 | 01T10:00 | 01T10:00 | 12T00:00',
-    'a later migration after the freeze | 11T02:00 | 12T06:00 | 12T06:00 | 12T22:00',
-    'at a chosen day of the freeze | 11T14:00 | 01T10:00 | 01T10:00 | 12T00:00',
-    'a chosen time after the 30 days | 31T14:00 | 01T10:00 | 01T10:00 | never',
-  ],
-);
+/** The approval is valid for 30 days, which is until December 31 at 00:00. */
+const approvedAt = inDecember(1, '00:00');
 
-// The last approval came on December 1 at 10:00. Columns: title, start policy, `now`, and the current settings.
-testRule(
-  'keeps the approved start policy',
-  (_, start, now, hours, freeze, zone) => {
-    const { timezone, offPeak = [] } = calendar;
-    const spec = { ...EXAMPLE_SPEC, start: parseStartPolicy(start), hours: { timezone, offPeak } };
-    const since = '2026-12-01T10:00Z';
-    const approvals = ['2026-12-01T00:00Z', since].map((at) => ({ user: '', at }));
-    return formatStart(
-      getNextStartTime({ spec, approvals, since }, parseTime(now), createTestCalendar(hours, freeze, zone)),
-    );
-  },
-  [
-    'the hours and the time zone change | off-peak | 01T10:00 | Mon-Sun 08:00-18:00 | | Asia/Tokyo | 01T22:00',
-    'the hours are removed, and a freeze is added | off-peak | 01T10:00 | | 2026-12-01 | UTC | 02T00:00',
-    'the approval is almost two hours late | 01T08:01 | 01T10:05 | | | UTC | 01T10:00',
-    'the approval is two hours late | 01T08:00 | 01T10:00 | | | UTC | never',
-    'the clock is set back | on-approval | 01T02:00 | | | UTC | 01T02:00',
-  ],
-);
+describe('a migration that is to start on approval', () => {
+  it.each<StartCase>([
+    {
+      title: 'starts at once after the approval',
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(1, '10:00'),
+    },
+    {
+      title: 'starts at once when the previous migration ends, even in the daytime',
+      since: inDecember(2, '14:00'),
+      now: inDecember(2, '14:00'),
+      expected: inDecember(2, '14:00'),
+    },
+    {
+      title: 'is still due after Moveout was down for exactly two hours',
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '12:00'),
+      expected: inDecember(1, '10:00'),
+    },
+    {
+      title: 'never starts after Moveout was down for more than two hours',
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '12:01'),
+      expected: 'never',
+    },
+    {
+      title: 'waits for the end of the freeze if its turn comes during it',
+      since: inDecember(10, '15:00'),
+      now: inDecember(10, '15:00'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'starts in the last minute before the freeze',
+      since: inDecember(9, '23:59'),
+      now: inDecember(9, '23:59'),
+      expected: inDecember(9, '23:59'),
+    },
+    {
+      title: 'waits for the end of the freeze if that begins before it has started',
+      since: inDecember(9, '23:59'),
+      now: inDecember(10, '00:30'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'is due after the freeze, because frozen time does not count as a delay',
+      since: inDecember(9, '23:59'),
+      now: inDecember(12, '01:00'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'never starts if Moveout was down for more than two hours after the freeze',
+      since: inDecember(9, '23:59'),
+      now: inDecember(12, '02:01'),
+      expected: 'never',
+    },
+    {
+      title: 'never starts if it was more than two hours late before the freeze began',
+      since: inDecember(9, '21:59'),
+      now: inDecember(10, '00:30'),
+      expected: 'never',
+    },
+    {
+      title: 'never starts if a pause has lasted until the approval expires after 30 days',
+      since: inDecember(31, '00:00'),
+      now: inDecember(31, '00:00'),
+      expected: 'never',
+    },
+  ])('$title', ({ since, now, expected }) => {
+    expect(getStartTime({ start: ON_APPROVAL, calendar, approvedAt }, since, now)).toEqual(expected);
+  });
+});
 
-testRule(
-  'closes the approval of a request from December 1 at 10:00',
-  (start) =>
-    getApprovalDeadline(
-      { requestedAt: '2026-12-01T10:00Z', spec: { start: parseStartPolicy(start) } },
-      86_400_000,
-    ),
-  ['off-peak | 12-02T10:00', '05T02:00 | 12-05T04:00', '01T12:00 | 12-01T14:00'],
-);
+describe('a migration that is to start in the off-peak hours', () => {
+  it.each<StartCase>([
+    {
+      title: 'waits for the evening if its turn comes in the daytime',
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(1, '22:00'),
+    },
+    {
+      title: 'starts at once if its turn comes at night',
+      since: inDecember(1, '23:10'),
+      now: inDecember(1, '23:10'),
+      expected: inDecember(1, '23:10'),
+    },
+    {
+      title: 'starts if 31 minutes of the night are left',
+      since: inDecember(2, '04:29'),
+      now: inDecember(2, '04:29'),
+      expected: inDecember(2, '04:29'),
+    },
+    {
+      title: 'waits for the next night if only 30 minutes are left',
+      since: inDecember(2, '04:30'),
+      now: inDecember(2, '04:30'),
+      expected: inDecember(2, '22:00'),
+    },
+    {
+      title: 'waits for the next night if the previous migration ends in the morning',
+      since: inDecember(2, '05:20'),
+      now: inDecember(2, '05:20'),
+      expected: inDecember(2, '22:00'),
+    },
+    {
+      title: 'waits for the evening if the request is resumed days later at noon',
+      since: inDecember(5, '12:00'),
+      now: inDecember(5, '12:00'),
+      expected: inDecember(5, '22:00'),
+    },
+    {
+      title: 'waits for the next night if Moveout was down all night',
+      since: inDecember(1, '10:00'),
+      now: inDecember(2, '09:00'),
+      expected: inDecember(2, '22:00'),
+    },
+    {
+      title: 'starts now if Moveout was down for the first three hours of the night',
+      since: inDecember(1, '10:00'),
+      now: inDecember(2, '01:00'),
+      expected: inDecember(2, '01:00'),
+    },
+    {
+      title: 'waits for the next night if Moveout was down until a minute before the night ends',
+      since: inDecember(2, '03:30'),
+      now: inDecember(2, '04:59'),
+      expected: inDecember(2, '22:00'),
+    },
+    {
+      title: 'starts now if Moveout was down from late in one night into the next',
+      since: inDecember(2, '04:00'),
+      now: inDecember(2, '23:00'),
+      expected: inDecember(2, '23:00'),
+    },
+    {
+      title: 'waits for the end of the freeze if that leaves only 20 minutes of the night',
+      since: inDecember(9, '23:40'),
+      now: inDecember(9, '23:40'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'never starts if only 20 minutes are left until the approval expires after 30 days',
+      since: inDecember(30, '23:40'),
+      now: inDecember(30, '23:40'),
+      expected: 'never',
+    },
+  ])('$title', ({ since, now, expected }) => {
+    expect(getStartTime({ start: OFF_PEAK, calendar, approvedAt }, since, now)).toEqual(expected);
+  });
+});
 
-testRule(
-  'warns if a start may miss the configured off-peak hours',
-  (start, hours) => mayMissOffPeak(parseStartPolicy(start), createTestCalendar(hours).offPeak),
-  [
-    'on-approval | Mon 1:00-2:00 | true',
-    '03T14:00 | Mon 1:00-2:00 | true',
-    'off-peak | Mon 1:00-2:00 | false',
-    'on-approval | | false',
-  ],
-);
+// A chosen time within the off-peak hours means "at night", so the whole request then keeps to those hours.
+describe('a migration that is to start at a chosen time', () => {
+  it.each<StartCase & { readonly chosen: Date }>([
+    {
+      title: 'waits for a chosen time in the daytime',
+      chosen: inDecember(3, '14:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(3, '14:00'),
+    },
+    {
+      title: 'starts at once if its turn comes an hour after the chosen time',
+      chosen: inDecember(3, '14:00'),
+      since: inDecember(3, '15:00'),
+      now: inDecember(3, '15:00'),
+      expected: inDecember(3, '15:00'),
+    },
+    {
+      title: 'follows the previous migration at any hour if the chosen time was in the daytime',
+      chosen: inDecember(3, '14:00'),
+      since: inDecember(4, '09:00'),
+      now: inDecember(4, '09:00'),
+      expected: inDecember(4, '09:00'),
+    },
+    {
+      title: 'never starts if Moveout was down until 13 hours after a chosen time in the daytime',
+      chosen: inDecember(3, '14:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(4, '03:00'),
+      expected: 'never',
+    },
+    {
+      title: 'waits for a chosen time at night',
+      chosen: inDecember(3, '02:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(3, '02:00'),
+    },
+    {
+      title: 'waits for the next night if the chosen time leaves only 15 minutes of its night',
+      chosen: inDecember(3, '04:45'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(3, '22:00'),
+    },
+    {
+      title:
+        'waits for the next night if the chosen time was at night, and the previous migration ends in the morning',
+      chosen: inDecember(3, '02:00'),
+      since: inDecember(3, '05:10'),
+      now: inDecember(3, '05:10'),
+      expected: inDecember(3, '22:00'),
+    },
+    {
+      title: 'waits for the next night if the chosen night is over, although it is less than two hours late',
+      chosen: inDecember(3, '04:00'),
+      since: inDecember(3, '05:30'),
+      now: inDecember(3, '05:30'),
+      expected: inDecember(3, '22:00'),
+    },
+    {
+      title: 'waits for the end of the freeze if the chosen time is in a frozen night',
+      chosen: inDecember(11, '02:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'keeps to the nights after the freeze if the chosen time was in a frozen night',
+      chosen: inDecember(11, '02:00'),
+      since: inDecember(12, '06:00'),
+      now: inDecember(12, '06:00'),
+      expected: inDecember(12, '22:00'),
+    },
+    {
+      title: 'waits for the end of the freeze if the chosen time is on a frozen afternoon',
+      chosen: inDecember(11, '14:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: inDecember(12, '00:00'),
+    },
+    {
+      title: 'never starts if the approval expires after 30 days, before the chosen time',
+      chosen: inDecember(31, '14:00'),
+      since: inDecember(1, '10:00'),
+      now: inDecember(1, '10:00'),
+      expected: 'never',
+    },
+  ])('$title', ({ chosen, since, now, expected }) => {
+    expect(getStartTime({ start: startAt(chosen), calendar, approvedAt }, since, now)).toEqual(expected);
+  });
+});
 
-it.each([
-  { limit: 'two hours', start: 'on-approval', now: '02T04:00', expected: '02T06:00' },
-  { limit: 'a freeze', start: 'on-approval', now: '09T23:00', expected: '10T00:00' },
-  { limit: 'two hours, across midnight', start: 'off-peak', now: '01T23:00', expected: '02T01:00' },
-  { limit: 'the last half hour of the night', start: 'off-peak', now: '02T02:45', expected: '02T04:30' },
-  { limit: 'the night of its fixed time', start: '02T04:00', now: '02T04:00', expected: '02T04:30' },
-  { limit: 'a freeze during the night', start: 'off-peak', now: '09T23:00', expected: '09T23:30' },
-])('limits the start of a due migration by $limit', ({ start, now, expected }) => {
-  const spec = { ...EXAMPLE_SPEC, start: parseStartPolicy(start) };
+describe('the next start of a request whose last approval came on December 1 at 10:00', () => {
+  const lastApprovedAt = inDecember(1, '10:00');
 
-  expect(getLatestStartTime({ spec }, parseTime(now), calendar)).toEqual(parseTime(expected));
+  /** Builds that request. Its spec holds the nightly off-peak hours that its two approvers saw. */
+  function buildApprovedRequest(start: StartPolicy) {
+    const hours = { timezone: 'UTC', offPeak: calendar.offPeak ?? [] };
+    return buildRequest({ start, hours, requiredApprovals: 2 }, { requestedAt: inDecember(1, '00:00') })
+      .approve(ADA)
+      .waitMinutes(10 * 60)
+      .approve(GRACE).request;
+  }
+
+  it('keeps to the approved hours and time zone after the settings have changed', () => {
+    const settings = buildCalendar({ offPeak: 'Mon-Sun 08:00-18:00', timezone: 'Asia/Tokyo' });
+
+    const start = getNextStartTime(buildApprovedRequest(OFF_PEAK), lastApprovedAt, settings);
+
+    expect(start).toEqual(inDecember(1, '22:00'));
+  });
+
+  it('obeys a freeze that was added later, and keeps the approved hours although they were removed', () => {
+    const settings = buildCalendar({ freeze: '2026-12-01' });
+
+    const start = getNextStartTime(buildApprovedRequest(OFF_PEAK), lastApprovedAt, settings);
+
+    expect(start).toEqual(inDecember(2, '00:00'));
+  });
+
+  it('is the time of that approval if it came less than two hours after the chosen time', () => {
+    const request = buildApprovedRequest(startAt(inDecember(1, '08:01')));
+
+    expect(getNextStartTime(request, inDecember(1, '10:05'), buildCalendar())).toEqual(lastApprovedAt);
+  });
+
+  it('never comes if that approval was two hours after the chosen time', () => {
+    const request = buildApprovedRequest(startAt(inDecember(1, '08:00')));
+
+    expect(getNextStartTime(request, lastApprovedAt, buildCalendar())).toBe('never');
+  });
+
+  it('is now if the clock was set back to before that approval', () => {
+    const now = inDecember(1, '02:00');
+
+    expect(getNextStartTime(buildApprovedRequest(ON_APPROVAL), now, buildCalendar())).toEqual(now);
+  });
+});
+
+describe('the latest start of a migration that is due now', () => {
+  it.each<{ title: string; start: StartPolicy; now: Date; expected: Date }>([
+    {
+      title: 'is in two hours if it starts on approval, even if the night ends before then',
+      start: ON_APPROVAL,
+      now: inDecember(2, '04:00'),
+      expected: inDecember(2, '06:00'),
+    },
+    {
+      title: 'is when the freeze begins, if that is less than two hours away',
+      start: ON_APPROVAL,
+      now: inDecember(9, '23:00'),
+      expected: inDecember(10, '00:00'),
+    },
+    {
+      title: 'is in two hours early in the night, even across midnight',
+      start: OFF_PEAK,
+      now: inDecember(1, '23:00'),
+      expected: inDecember(2, '01:00'),
+    },
+    {
+      title: 'is half an hour before the night ends, if that is less than two hours away',
+      start: OFF_PEAK,
+      now: inDecember(2, '02:45'),
+      expected: inDecember(2, '04:30'),
+    },
+    {
+      title: 'is half an hour before the night ends if its chosen time is in that night',
+      start: startAt(inDecember(2, '04:00')),
+      now: inDecember(2, '04:00'),
+      expected: inDecember(2, '04:30'),
+    },
+    {
+      title: 'is half an hour before the freeze cuts the night short',
+      start: OFF_PEAK,
+      now: inDecember(9, '23:00'),
+      expected: inDecember(9, '23:30'),
+    },
+  ])('$title', ({ start, now, expected }) => {
+    expect(getLatestStartTime({ spec: { ...EXAMPLE_SPEC, start } }, now, calendar)).toEqual(expected);
+  });
+});
+
+describe('the warning that a start may miss the off-peak hours', () => {
+  it('applies to a start on approval', () => {
+    expect(mayMissOffPeak(ON_APPROVAL, calendar.offPeak)).toBe(true);
+  });
+
+  it('applies to a start at a chosen time', () => {
+    expect(mayMissOffPeak(startAt(inDecember(3, '14:00')), calendar.offPeak)).toBe(true);
+  });
+
+  it('does not apply to an off-peak start', () => {
+    expect(mayMissOffPeak(OFF_PEAK, calendar.offPeak)).toBe(false);
+  });
+
+  it('does not apply if no off-peak hours are configured', () => {
+    expect(mayMissOffPeak(ON_APPROVAL, undefined)).toBe(false);
+  });
 });
