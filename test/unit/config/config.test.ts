@@ -1,307 +1,346 @@
+/**
+ * The settings of Slack, the storage, the modes and monitoring.
+ *
+ * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
+ * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
+ * word "hidden", and the helpers check that no error shows it.
+ */
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
-import { ConfigError } from '../../../src/config/env.ts';
-import { formatLoginAdvice } from '../../../src/ocp/errors.ts';
+import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
+import {
+  CERTIFICATE_FILE,
+  listBlamedSettings,
+  listConfigIssues,
+  loadChangedConfig,
+  WITHOUT_SLACK_SETTINGS,
+} from './example-settings.ts';
 
-const WORKSPACE = `SLACK_BOT_TOKEN=xoxb-hidden SLACK_APP_TOKEN=xapp-hidden MOVEOUT_CHANNEL=C1 OCP_NAMES=hz,hz-2
-  OCP_HZ_URL=https://hz/ocp OCP_HZ_ACCESS_KEY_ID=AKID OCP_HZ_ACCESS_KEY_SECRET=hidden-half
-  OCP_HZ_2_URL=http://hz2:8080 OCP_HZ_2_USERNAME=mover OCP_HZ_2_PASSWORD=hidden word`;
-const NO_SLACK = 'SLACK_BOT_TOKEN= SLACK_APP_TOKEN= MOVEOUT_CHANNEL=';
-const PEM_FILE = 'test/fixtures/tls/localhost-cert.pem';
+/** Any file with 32 or more characters can serve as the key. */
+const KEY_FILE = CERTIFICATE_FILE;
+const KEY = readFileSync(KEY_FILE, 'utf8').trim();
 
-/** Loads a valid workspace with changes such as `A=1 B=`, where an empty value removes a setting. */
-function load(changes: string) {
-  const assignments = `${WORKSPACE} ${changes}`.split(/ (?=[^ ]+=)/);
-  return loadConfig(Object.fromEntries(assignments.map((text) => text.split(/=(.*)/s))));
-}
+describe('the mode', () => {
+  it('is the demo without any settings, in which Slack and the OCPs are simulated', () => {
+    expect(loadConfig({})).toMatchObject({
+      slack: undefined,
+      ocps: [],
+      approvals: 1,
+      approvalTtlMs: DAY_MS,
+      calendar: { timezone: 'UTC' },
+      data: './data',
+      metricsHost: '127.0.0.1',
+      logLevel: 'info',
+      hasPlainLog: true,
+      warnings: [],
+    });
+  });
 
-/** Lists the lines of the startup error, and checks that it reveals no secret. */
-function listIssues(changes: string): string[] {
-  try {
-    load(changes);
-    return [];
-  } catch (error) {
-    expect(error).toBeInstanceOf(ConfigError);
-    expect(String(error)).not.toContain('hidden');
-    return String(error).split('\n- ').slice(1);
-  }
-}
+  it('is still the demo if OCP_NAMES is blank', () => {
+    expect(loadConfig({ OCP_NAMES: ' ' })).toMatchObject({ ocps: [], warnings: [] });
+  });
 
-const findSettingName = (text: string) => /\w+_\w+/.exec(text)?.[0];
+  it('may be production with a real workspace, which gets no plain-text log', () => {
+    expect(loadChangedConfig({ NODE_ENV: 'production' })).toMatchObject({ hasPlainLog: false, warnings: [] });
+  });
 
-it('defaults to the simulators, and ignores blank values and the proxy', () => {
-  expect(loadConfig({ OCP_NAMES: ' ', https_proxy: 'socks5://proxy:1' })).toMatchObject({
-    slack: undefined,
-    ocps: [],
-    approvals: 1,
-    approvalTtlMs: 86_400_000,
-    calendar: { timezone: 'UTC' },
-    data: './data',
-    metricsHost: '127.0.0.1',
-    logLevel: 'info',
-    hasPlainLog: true,
-    warnings: [],
+  it('may be the demo with NODE_ENV=development', () => {
+    const changes = { SLACK_BOT_TOKEN: '', SLACK_APP_TOKEN: '', OCP_NAMES: '', NODE_ENV: 'development' };
+
+    expect(listConfigIssues(changes)).toEqual([]);
+  });
+
+  it('may not be the demo with NODE_ENV=production, which asks for the Slack tokens', () => {
+    const changes = { SLACK_BOT_TOKEN: '', SLACK_APP_TOKEN: '', OCP_NAMES: '', NODE_ENV: 'production' };
+
+    expect(listBlamedSettings(changes)).toEqual(['SLACK_BOT_TOKEN']);
+  });
+
+  it('needs OCP_NAMES with a real workspace', () => {
+    expect(listBlamedSettings({ OCP_NAMES: '' })).toEqual(['OCP_NAMES']);
   });
 });
 
-it('reads the settings of a workspace, and collects every secret that must be masked', () => {
-  const database = 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout?ssl={"rejectUnauthorized":true}';
-  const pem = readFileSync(PEM_FILE, 'utf8').trim();
-  const config = load(`MOVEOUT_DATABASE_URL=${database} MOVEOUT_DATA_DIR=/x MOVEOUT_KEY_FILE=${PEM_FILE}
-    MOVEOUT_APPROVALS=4 MOVEOUT_APPROVERS=S1 U1,S2,U1, MOVEOUT_REQUESTERS=W2 MOVEOUT_ADMINS=U3, S3,
-    MOVEOUT_APPROVAL_TTL=90m MOVEOUT_FREEZE=2026-11-11 MOVEOUT_TIMEZONE=Asia/Shanghai
-    MOVEOUT_PASSWORD_COMMAND=${process.execPath} MOVEOUT_METRICS_PORT=0 MOVEOUT_METRICS_HOST=:: NODE_ENV=production
-    https_proxy=invalid HTTPS_PROXY=http://upper:1 no_proxy=lower NO_PROXY=upper OCP_API_URL=of another program
-    OCP_HZ_CA_FILE=${PEM_FILE} OCP_HZ_PROXY=http://me:a%2Fb+c@proxy OCP_HZ_CONSOLE_URL=https://console/a<b>/?#
-    OCP_HZ_CREDENTIAL_EXPORT=/x/{obClusterId}?n={clusterName} all_proxy=me:x:y@z@proxy`);
-  expect(config).toMatchObject({
-    data: database,
-    key: pem,
-    approvals: 4,
-    approvers: { users: ['U1'], groups: ['S1', 'S2'] },
-    requesters: { users: ['W2'] },
-    admins: ['U3', 'S3'],
-    approvalTtlMs: 5_400_000,
-    calendar: { freeze: [{ from: new Date('2026-11-10T16:00Z'), to: new Date('2026-11-11T16:00Z') }] },
-    passwordCommand: process.execPath,
-    hasPlainLog: false,
-    slack: { proxy: { url: 'http://upper:1', except: 'upper' } },
-    consoles: { hz: 'https://console/a%3Cb%3E', 'hz-2': 'http://hz2:8080' },
-    ocps: [
-      {
-        url: new URL('https://hz/ocp'),
-        login: { id: 'AKID', secret: 'hidden-half' },
-        ca: pem,
-        proxy: new URL('http://me:a%2Fb+c@proxy'),
-        credentialExport: { path: '/x/{obClusterId}?n={clusterName}' },
-      },
-      { login: { username: 'mover' }, proxy: undefined, credentialExport: 'console' },
-    ],
-    secrets: [
-      'xoxb-hidden',
-      'xapp-hidden',
-      'hidden-half',
-      'hidden word',
-      'p%40ss',
-      'p@ss',
-      'a%2Fb+c',
-      'a/b+c',
-      'x:y@z',
-      pem,
-    ],
-    warnings: [],
+describe('practice mode', () => {
+  it('only reads the OCPs, links to no console, and ignores the password command', () => {
+    const config = loadChangedConfig({ MOVEOUT_PRACTICE: 'yes', MOVEOUT_PASSWORD_COMMAND: '/nowhere' });
+
+    expect(config.ocps).toMatchObject([{ isReadOnly: true }, { isReadOnly: true }]);
+    expect(config.consoles).toEqual({});
+    expect(config.passwordCommand).toBeUndefined();
+  });
+
+  it('rejects the value "no", because only removing the setting turns it off', () => {
+    expect(listBlamedSettings({ MOVEOUT_PRACTICE: 'no' })).toEqual(['MOVEOUT_PRACTICE']);
+  });
+
+  it('is required if the Slack simulator is used with a real OCP, even a local one', () => {
+    const changes = { ...WITHOUT_SLACK_SETTINGS, OCP_NAMES: 'hz', OCP_HZ_URL: 'http://127.0.0.1' };
+
+    expect(listBlamedSettings(changes)).toEqual(['MOVEOUT_PRACTICE']);
+  });
+
+  it('needs OCP_NAMES, because it copies those OCPs', () => {
+    const changes = { ...WITHOUT_SLACK_SETTINGS, OCP_NAMES: '', MOVEOUT_PRACTICE: 'yes' };
+
+    expect(listBlamedSettings(changes)).toEqual(['OCP_NAMES']);
   });
 });
 
-it('gives practice mode read-only OCPs, no consoles and no password command', () => {
-  const { ocps, consoles, passwordCommand } = load('MOVEOUT_PRACTICE=yes MOVEOUT_PASSWORD_COMMAND=/nowhere');
-  expect([ocps.every((ocp) => ocp.isReadOnly), consoles, passwordCommand]).toEqual([true, {}, undefined]);
+describe('the Slack settings', () => {
+  it.each<{ mistake: string; value: string }>([
+    { mistake: 'is missing, although the app token is set', value: '' },
+    { mistake: "is a user's token", value: 'xoxp-hidden' },
+    { mistake: 'is followed by a comment', value: 'xoxb-1 # comment' },
+  ])('reject SLACK_BOT_TOKEN if it $mistake', ({ value }) => {
+    expect(listBlamedSettings({ SLACK_BOT_TOKEN: value })).toEqual(['SLACK_BOT_TOKEN']);
+  });
+
+  it('reject a bot token without an app token', () => {
+    expect(listBlamedSettings({ SLACK_APP_TOKEN: '' })).toEqual(['SLACK_APP_TOKEN']);
+  });
+
+  it('reject a bot token in SLACK_APP_TOKEN', () => {
+    expect(listBlamedSettings({ SLACK_APP_TOKEN: 'xoxb-1' })).toEqual(['SLACK_APP_TOKEN']);
+  });
+
+  it("accept a private channel's ID that starts with G", () => {
+    expect(listConfigIssues({ MOVEOUT_CHANNEL: 'G1' })).toEqual([]);
+  });
+
+  it.each<{ mistake: string; value: string }>([
+    { mistake: 'is missing', value: '' },
+    { mistake: "is a channel's name", value: '#ops' },
+    { mistake: "is a channel's name that starts with G, like an ID", value: 'General' },
+    { mistake: 'is the ID of a direct message', value: 'D1' },
+    { mistake: 'is a token, and do not show that token', value: 'xapp-1-hidden' },
+  ])('reject MOVEOUT_CHANNEL if it $mistake', ({ value }) => {
+    expect(listBlamedSettings({ MOVEOUT_CHANNEL: value })).toEqual(['MOVEOUT_CHANNEL']);
+  });
+
+  it.each(['https://slack.example.com/api/', 'http://localhost:9/', 'http://[::1]:9/', 'http://127.0.1.1/'])(
+    'accept the API URL %s, because it uses TLS or stays on this machine',
+    (url) => {
+      expect(listConfigIssues({ SLACK_API_URL: url })).toEqual([]);
+    },
+  );
+
+  it.each<{ mistake: string; value: string }>([
+    {
+      mistake: 'is plain HTTP to a host that only starts like a loopback address',
+      value: 'http://127.0.0.1.evil.test/',
+    },
+    { mistake: 'is plain HTTP to a host that only ends in localhost', value: 'http://notlocalhost/' },
+    { mistake: 'is not HTTP', value: 'ftp://localhost/' },
+  ])('reject SLACK_API_URL if it $mistake', ({ value }) => {
+    expect(listBlamedSettings({ SLACK_API_URL: value })).toEqual(['SLACK_API_URL']);
+  });
 });
 
-it.each([
-  [
-    'OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/moveout',
-    'data',
-    join('/x', 'example'),
-  ],
-  ['https_proxy=http://lower:1 no_proxy=lower', 'slack.proxy', { url: 'http://lower:1', except: 'lower' }],
-  ['OCP_HZ_2_URL=https://sh/ocp//', 'consoles.hz-2', 'https://sh/ocp'],
-  ['LOG_LEVEL=WARN', 'logLevel', 'warn'],
-  ['MOVEOUT_APPROVAL_TTL=2h', 'approvalTtlMs', 7_200_000],
-])('reads %s', (changes, path, value) => {
-  expect(load(changes)).toHaveProperty(path, value);
+describe('the proxy for Slack', () => {
+  it('comes from the lowercase variables if there are no others', () => {
+    const { slack } = loadChangedConfig({ https_proxy: 'http://lower:1', no_proxy: 'lower' });
+
+    expect(slack?.proxy).toEqual({ url: 'http://lower:1', except: 'lower' });
+  });
+
+  it('comes from the uppercase variables if there are both, and the lowercase ones may then be invalid', () => {
+    const { slack } = loadChangedConfig({
+      https_proxy: 'invalid',
+      no_proxy: 'lower',
+      HTTPS_PROXY: 'http://upper:1',
+      NO_PROXY: 'upper',
+    });
+
+    expect(slack?.proxy).toEqual({ url: 'http://upper:1', except: 'upper' });
+  });
+
+  it('may itself use TLS', () => {
+    expect(listConfigIssues({ HTTPS_PROXY: 'https://proxy' })).toEqual([]);
+  });
+
+  it('is rejected without a scheme, under the name that was used', () => {
+    expect(listBlamedSettings({ https_proxy: 'proxy:3128' })).toEqual(['https_proxy']);
+  });
+
+  it('is rejected if it is a SOCKS proxy', () => {
+    expect(listBlamedSettings({ HTTPS_PROXY: 'socks5://proxy:3128' })).toEqual(['HTTPS_PROXY']);
+  });
+
+  it('may be invalid in the demo, whose Slack simulator uses no proxy', () => {
+    expect(loadConfig({ https_proxy: 'socks5://proxy:1' })).toMatchObject({ slack: undefined, warnings: [] });
+  });
 });
 
-it.each([
-  'SLACK_API_URL=https://slack.example.com/api/',
-  'SLACK_API_URL=http://localhost:9/',
-  'SLACK_API_URL=http://[::1]:9/',
-  'SLACK_API_URL=http://127.0.1.1/ HTTPS_PROXY=https://proxy',
-  'SLACK_BOT_TOKEN= SLACK_APP_TOKEN= OCP_NAMES= NODE_ENV=development',
-  'MOVEOUT_CHANNEL=G1',
-  'MOVEOUT_APPROVALS=2 MOVEOUT_APPROVERS=U1,U2',
-  'MOVEOUT_APPROVALS=20 MOVEOUT_APPROVAL_TTL=30d',
-  'MOVEOUT_APPROVALS=1 MOVEOUT_APPROVAL_TTL=10s',
-  'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl=%7b%7d',
-  'OCP_NAMES=hz hz-2,',
-  'OCP_HZ_CREDENTIAL_EXPORT=console',
-  'OCP_HZ_2_URL=https://hz/other',
-  'OCP_HZ_2_URL=https://hz:8443/ocp',
-  'OCP_HZ_2_URL=https://hz/ocp OCP_HZ_PROXY=http://tunnel:1 OCP_HZ_2_PROXY=http://tunnel:2',
-  // Other programs, the OCP simulator and Kubernetes Services have similar variables.
-  'SLACK_WEBHOOK_URL=x OCP_HZX_TIMEOUT=1 MY_MOVEOUT_HOME=x',
-  'OCP_NAMES=data OCP_DATA_URL=http://a OCP_DATA_USERNAME=u OCP_DATA_PASSWORD=p OCP_DATA_DIR=/x',
-  'OCP_HZ_SERVICE_HOST=a OCP_HZ_SERVICE_PORT=80 OCP_HZ_SERVICE_PORT_HTTP=80 OCP_HZ_PORT=udp://a:80',
-  'OCP_HZ_PORT_80_TCP=tcp://a:80 OCP_HZ_PORT_80_UDP_ADDR=a MOVEOUT_METRICS_PORT=tcp://a:9464',
-  'OCP_NAMES=service-port1-port-1 OCP_SERVICE_PORT1_PORT_1_URL=http://a OCP_SERVICE_PORT1_PORT_1_USERNAME=u OCP_SERVICE_PORT1_PORT_1_PASSWORD=tcp:_SERVICE_HOST',
-])('accepts %s', (changes) => {
-  expect(listIssues(changes)).toEqual([]);
+describe('the storage', () => {
+  it('is the database if both a database and a directory are set', () => {
+    const url = 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout?ssl={"rejectUnauthorized":true}';
+
+    expect(loadChangedConfig({ MOVEOUT_DATABASE_URL: url, MOVEOUT_DATA_DIR: '/x' })).toMatchObject({
+      data: url,
+      warnings: [],
+    });
+  });
+
+  it('is a subdirectory for the example OCPs even if a database is set, so that their data never mixes with real data', () => {
+    const config = loadChangedConfig({
+      OCP_NAMES: 'example',
+      MOVEOUT_DATA_DIR: '/x',
+      MOVEOUT_DATABASE_URL: 'mysql://db/moveout',
+    });
+
+    expect(config.data).toBe(join('/x', 'example'));
+  });
+
+  it("rejects a URL as the directory, because its password would become part of a directory's name", () => {
+    expect(listBlamedSettings({ MOVEOUT_DATA_DIR: 'mysql://u:hidden@db/moveout' })).toEqual([
+      'MOVEOUT_DATA_DIR',
+    ]);
+  });
+
+  it.each<{ mistake: string; value: string }>([
+    { mistake: 'has an unescaped # in the user name', value: 'mysql://u@t#c:hidden@db/moveout' },
+    { mistake: 'has an unescaped / in the password', value: 'mysql://u@t:1/hidden@db/moveout' },
+    { mistake: 'has an unescaped / and # in the password', value: 'mysql://u:1/hidden#@db/moveout' },
+    { mistake: 'is not for MySQL', value: 'postgres://db/moveout' },
+    {
+      mistake: 'is not for MySQL, without a second issue about its options',
+      value: 'postgres://db/moveout?x',
+    },
+    { mistake: 'names no host', value: 'mysql:///moveout' },
+    { mistake: 'names no database', value: 'mysql://db/' },
+  ])('rejects MOVEOUT_DATABASE_URL if it $mistake', ({ value }) => {
+    expect(listBlamedSettings({ MOVEOUT_DATABASE_URL: value })).toEqual(['MOVEOUT_DATABASE_URL']);
+  });
+
+  it('accepts TLS options whose JSON is percent-encoded', () => {
+    expect(listConfigIssues({ MOVEOUT_DATABASE_URL: 'mysql://db/moveout?ssl=%7b%7d' })).toEqual([]);
+  });
+
+  it.each(['ssl-mode=REQUIRED', 'ssl=true', 'ssl={}&x={}', 'ssl={rejectUnauthorized:true}'])(
+    'rejects the database options %s, because the driver may ignore or misread anything but ssl=<JSON object>',
+    (options) => {
+      const changes = { MOVEOUT_DATABASE_URL: `mysql://db/moveout?${options}` };
+
+      expect(listBlamedSettings(changes)).toEqual(['MOVEOUT_DATABASE_URL']);
+    },
+  );
 });
 
-it.each([
-  'SLACK_BOT_TOKEN=',
-  'SLACK_APP_TOKEN=',
-  'SLACK_BOT_TOKEN=xoxp-hidden',
-  'SLACK_APP_TOKEN=xoxb-1',
-  'SLACK_BOT_TOKEN=xoxb-1 # comment',
-  'SLACK_BOT_TOKEN= SLACK_APP_TOKEN= OCP_NAMES= NODE_ENV=production',
-  'SLACK_API_URL=http://127.0.0.1.evil.test/',
-  'SLACK_API_URL=http://notlocalhost/',
-  'SLACK_API_URL=ftp://localhost/',
-  'https_proxy=proxy:3128',
-  'HTTPS_PROXY=socks5://proxy:3128',
-  'MOVEOUT_DATA_DIR=mysql://u:hidden@db/moveout',
-  'MOVEOUT_DATABASE_URL=mysql://u@t#c:hidden@db/moveout',
-  'MOVEOUT_DATABASE_URL=mysql://u@t:1/hidden@db/moveout',
-  'MOVEOUT_DATABASE_URL=mysql://u:1/hidden#@db/moveout',
-  'MOVEOUT_DATABASE_URL=postgres://db/moveout?x',
-  'MOVEOUT_DATABASE_URL=postgres://db/moveout',
-  'MOVEOUT_DATABASE_URL=mysql:///moveout',
-  'MOVEOUT_DATABASE_URL=mysql://db/',
-  // The driver would ignore or misread these TLS options.
-  'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl-mode=REQUIRED',
-  'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl=true',
-  'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl={}&x={}',
-  'MOVEOUT_DATABASE_URL=mysql://db/moveout?ssl={rejectUnauthorized:true}',
-  'MOVEOUT_CHANNEL=',
-  'MOVEOUT_CHANNEL=#ops',
-  'MOVEOUT_CHANNEL=D1',
-  'MOVEOUT_CHANNEL=General',
-  'MOVEOUT_CHANNEL=xapp-1-hidden',
-  'MOVEOUT_APPROVALS=0',
-  'MOVEOUT_APPROVALS=21',
-  'MOVEOUT_APPROVALS=1.5',
-  'MOVEOUT_APPROVALS=2 MOVEOUT_APPROVERS=U1,U1 MOVEOUT_ADMINS=U2',
-  'MOVEOUT_APPROVAL_TTL=9s',
-  'MOVEOUT_APPROVAL_TTL=31d',
-  'MOVEOUT_APPROVERS=Sam',
-  'MOVEOUT_APPROVERS=U1,@dba',
-  'MOVEOUT_ADMINS=@on-call',
-  'MOVEOUT_TIMEZONE=CST',
-  'MOVEOUT_FREEZE=hidden-half',
-  'MOVEOUT_OFF_PEAK=Mon 22:00',
-  'MOVEOUT_OFF_PEAK=xoxb-1-hidden',
-  // Windows editors add a BOM before the first name, and text copied from the web may contain no-break spaces.
-  '\uFEFFMOVEOUT_APPROVERS=U1',
-  '\u00A0OCP_HZ_PROXY=http://proxy:1',
-  'MOVEOUT_KEY_FILE=/dev/null',
-  'MOVEOUT_PASSWORD_COMMAND=password.sh',
-  'MOVEOUT_PASSWORD_COMMAND=/etc',
-  'MOVEOUT_PASSWORD_COMMAND=/bin/sh get',
-  'MOVEOUT_METRICS_PORT=65536',
-  'MOVEOUT_METRICS_HOST=http://0.0.0.0',
-  'MOVEOUT_PRACTICE=no',
-  `MOVEOUT_PRACTICE= ${NO_SLACK} OCP_NAMES=hz OCP_HZ_URL=http://127.0.0.1`,
-  `OCP_NAMES= ${NO_SLACK} MOVEOUT_PRACTICE=yes`,
-  'OCP_NAMES=',
-  'OCP_NAMES=,',
-  'OCP_NAMES=example,SH',
-  'OCP_NAMES=hz,hz',
-  'OCP_NAMES=hz_2',
-  'OCP_NAMES=2hz',
-  'OCP_HZ_PORT=8080',
-  'OCP_NAMES=twenty-one-characters',
-  'OCP_HZ_URL=',
-  'OCP_HZ_URL=ocp:8080',
-  'OCP_HZ_URL=https://u@ocp',
-  'OCP_HZ_URL=https://:hidden@ocp',
-  'OCP_HZ_2_URL=https://hz/ocp/',
-  'OCP_HZ_2_URL=https://HZ:443/ocp OCP_HZ_PROXY=http://a@proxy OCP_HZ_2_PROXY=http://b@proxy',
-  'OCP_SH_URL=https://hz/ocp OCP_NAMES=hz,hz-2,sh OCP_SH_USERNAME=u OCP_SH_PASSWORD=p',
-  'OCP_HZ_CONSOLE_URL=https://console?token=1',
-  'OCP_HZ_CONSOLE_URL=https://console#token',
-  'OCP_HZ_CA_FILE=/nowhere',
-  'OCP_HZ_CA_FILE=test/fixtures/tls/localhost-key.pem',
-  'OCP_HZ_PROXY=http://u:50%@proxy:1',
-  'OCP_HZ_CREDENTIAL_EXPORT=/x',
-  'OCP_HZ_CREDENTIAL_EXPORT=/x#{clusterId}',
-  'OCP_HZ_CREDENTIAL_EXPORT=https://other/{clusterId}',
-  'OCP_HZ_CREDENTIAL_EXPORT=/x?id={clusterId}&secret={key}',
-  // `docker run` keeps the quotes around a value.
-  'MOVEOUT_DATA_DIR="/data"',
-  "OCP_HZ_ACCESS_KEY_SECRET='hidden'",
-])('rejects %s, and names the first of these settings', (changes) => {
-  expect(listIssues(changes).map(findSettingName)).toEqual([findSettingName(changes)]);
+describe('the key', () => {
+  it('is the content of its file, without the final line break', () => {
+    expect(loadChangedConfig({ MOVEOUT_KEY_FILE: KEY_FILE }).key).toBe(KEY);
+  });
+
+  it('is rejected if its file is empty', () => {
+    expect(listBlamedSettings({ MOVEOUT_KEY_FILE: '/dev/null' })).toEqual(['MOVEOUT_KEY_FILE']);
+  });
+
+  it('is rejected if it is one character short of 32', async () => {
+    const file = `${await createTempDir()}/key`;
+    await writeFile(file, `${'k'.repeat(31)}\n`);
+
+    expect(listBlamedSettings({ MOVEOUT_KEY_FILE: file })).toEqual(['MOVEOUT_KEY_FILE']);
+  });
+
+  it('is not shown if it was given instead of the name of its file', () => {
+    expect(listConfigIssues({ MOVEOUT_KEY_FILE: 'hidden-key' })).toEqual([
+      expect.stringMatching(/^MOVEOUT_KEY_FILE .*ENOENT/),
+    ]);
+  });
 });
 
-it('rejects a password command that is not executable', (context) => {
-  skipWithout(context, 'file modes');
+describe('the password command', () => {
+  it('is accepted if it is the absolute path of a program', () => {
+    expect(loadChangedConfig({ MOVEOUT_PASSWORD_COMMAND: process.execPath }).passwordCommand).toBe(
+      process.execPath,
+    );
+  });
 
-  const issues = listIssues('MOVEOUT_PASSWORD_COMMAND=/etc/passwd');
-  expect(issues.map(findSettingName)).toEqual(['MOVEOUT_PASSWORD_COMMAND']);
+  it.each<{ mistake: string; value: string }>([
+    { mistake: 'is a relative path', value: 'password.sh' },
+    { mistake: 'is a directory', value: '/etc' },
+    { mistake: 'has an argument', value: '/bin/sh get' },
+  ])('is rejected if it $mistake', ({ value }) => {
+    expect(listBlamedSettings({ MOVEOUT_PASSWORD_COMMAND: value })).toEqual(['MOVEOUT_PASSWORD_COMMAND']);
+  });
+
+  it('is rejected if it is not executable', (context) => {
+    skipWithout(context, 'file modes');
+
+    expect(listBlamedSettings({ MOVEOUT_PASSWORD_COMMAND: '/etc/passwd' })).toEqual([
+      'MOVEOUT_PASSWORD_COMMAND',
+    ]);
+  });
 });
 
-it.each([
-  ['MOVEOUT_APROVERS=x moveout_admins=x', /mean MOVEOUT_APPROVERS\?.*mean MOVEOUT_ADMINS\?/],
-  ['MOVEOUT_CHANNEL_ID=x MOVEOUT_LOG_LEVEL=x', /mean MOVEOUT_CHANNEL\?.*mean LOG_LEVEL\?/],
-  ['MOVEOUT_APPROVAL=x OCP_HZ_CAFILE=x', /mean MOVEOUT_APPROVALS\?.*mean OCP_HZ_CA_FILE\?/],
-  ['OCP_HZ_PROXY_URL=x OCP_HZ_2_USER=x', /mean OCP_HZ_PROXY\?.*mean OCP_HZ_2_USERNAME\?/],
-  ['MOVEOUT_COLOR=x OCP_HZ_TIMEOUT=x', /COLOR\. Remove.*TIMEOUT\. Remove/],
-  ['OCP_HZ_USERNAME=u OCP_HZ_2_ACCESS_KEY_ID=i', /one login.*one login/],
-  ['OCP_HZ_PASSWORD=p OCP_HZ_2_ACCESS_KEY_SECRET=s', /one login.*one login/],
-  ['OCP_HZ_ACCESS_KEY_ID= OCP_HZ_2_PASSWORD=', /OCP_HZ_ACCESS_KEY_ID.*OCP_HZ_2_PASSWORD/],
-  ['OCP_HZ_ACCESS_KEY_SECRET= OCP_HZ_2_USERNAME=', /OCP_HZ_ACCESS_KEY_SECRET.*OCP_HZ_2_USERNAME/],
-  [
-    'OCP_NAMES=sh OCP_SH_USER=u MOVEOUT_CHANNEL=',
-    /OCP_SH_USERNAME\?.*OCP_SH_URL.*one login.*MOVEOUT_CHANNEL/,
-  ],
-  ['MOVEOUT_KEY_FILE=hidden-key SLACK_BOT_TOKEN="xoxb-1"', /TOKEN .* quote.*KEY_FILE .*ENOENT/],
-])('explains every mistake in %s', (changes, expected) => {
-  expect(listIssues(changes).join()).toMatch(expected);
+describe('monitoring', () => {
+  it('accepts a log level in uppercase', () => {
+    expect(loadChangedConfig({ LOG_LEVEL: 'WARN' }).logLevel).toBe('warn');
+  });
+
+  it('may listen on any free port (0) of all interfaces (::)', () => {
+    const config = loadChangedConfig({ MOVEOUT_METRICS_PORT: '0', MOVEOUT_METRICS_HOST: '::' });
+
+    expect(config).toMatchObject({ metricsPort: 0, metricsHost: '::', warnings: [] });
+  });
+
+  it('rejects a port above 65535', () => {
+    expect(listBlamedSettings({ MOVEOUT_METRICS_PORT: '65536' })).toEqual(['MOVEOUT_METRICS_PORT']);
+  });
+
+  it('rejects a URL as the address to listen on', () => {
+    expect(listBlamedSettings({ MOVEOUT_METRICS_HOST: 'http://0.0.0.0' })).toEqual(['MOVEOUT_METRICS_HOST']);
+  });
 });
 
-it.each([
-  [
-    'MOVEOUT_PRACTICE=yes MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x',
-    'MOVEOUT_DATA_DIR MOVEOUT_DATABASE_URL',
-  ],
-  [`${NO_SLACK} OCP_NAMES= MOVEOUT_DATA_DIR=/x`, 'MOVEOUT_DATA_DIR OCP_HZ_ OCP_HZ_2_'],
-  [
-    'OCP_NAMES=example MOVEOUT_DATA_DIR=/x MOVEOUT_DATABASE_URL=mysql://db/x',
-    'MOVEOUT_DATABASE_URL OCP_HZ_ OCP_HZ_2_',
-  ],
-  [
-    'OCP_NAMES=hz,a-b-c OCP_A_B_C_URL=http://a OCP_A_B_C_USERNAME=u OCP_A_B_C_PASSWORD=p OCP_HZ_2_PASSWORD=',
-    'OCP_HZ_2_',
-  ],
-])('warns about exactly the ignored settings in %s', (changes, names) => {
-  expect(load(changes).warnings.map(findSettingName).join(' ')).toBe(names);
+describe('the secrets to mask', () => {
+  it('are the tokens, the OCP logins, the key, and the passwords in URLs both encoded and decoded', () => {
+    const { secrets } = loadChangedConfig({
+      MOVEOUT_DATABASE_URL: 'mysql://moveout@tenant%23c:p%40ss@db:2881/moveout',
+      OCP_HZ_PROXY: 'http://me:a%2Fb+c@proxy',
+      // Other programs accept such a proxy, although it is not a URL.
+      all_proxy: 'me:x:y@z@proxy',
+      MOVEOUT_KEY_FILE: KEY_FILE,
+    });
+
+    const tokensAndLogins = ['xoxb-hidden', 'xapp-hidden', 'hidden-half', 'hidden word'];
+    expect(secrets).toEqual([...tokensAndLogins, 'p%40ss', 'p@ss', 'a%2Fb+c', 'a/b+c', 'x:y@z', KEY]);
+  });
 });
 
-it('warns about a metrics host only if it has no port', () => {
-  const env = { MOVEOUT_METRICS_HOST: '::' };
+describe('quotes around a value, which `docker run` keeps', () => {
+  it('are rejected if they are double quotes', () => {
+    expect(listBlamedSettings({ MOVEOUT_DATA_DIR: '"/data"' })).toEqual(['MOVEOUT_DATA_DIR']);
+  });
 
-  expect(loadConfig(env).warnings).toEqual([expect.stringMatching(/METRICS_HOST.*METRICS_PORT/)]);
-  expect(loadConfig({ ...env, MOVEOUT_METRICS_PORT: '9464' }).warnings).toEqual([]);
+  it("are rejected if they are single quotes around an OCP's secret", () => {
+    expect(listBlamedSettings({ OCP_HZ_ACCESS_KEY_SECRET: "'hidden'" })).toEqual([
+      'OCP_HZ_ACCESS_KEY_SECRET',
+    ]);
+  });
+
+  it('are named first, ahead of the issues that they cause and those of other settings', () => {
+    expect(listConfigIssues({ SLACK_BOT_TOKEN: '"xoxb-1"', MOVEOUT_KEY_FILE: '/nowhere' })).toEqual([
+      expect.stringContaining('SLACK_BOT_TOKEN begins and ends with a quote'),
+      expect.stringContaining('SLACK_BOT_TOKEN must be'),
+      expect.stringContaining('MOVEOUT_KEY_FILE names a file that cannot be read'),
+    ]);
+  });
 });
 
-it('warns about the data directory only if it contains data and a database replaces it', async () => {
-  const directory = await createTempDir();
-  const withDatabase = `MOVEOUT_DATA_DIR=${directory} MOVEOUT_DATABASE_URL=mysql://db/moveout`;
-  expect(load(withDatabase).warnings).toEqual([]);
-  await writeFile(`${directory}/version`, '2');
-  expect(load(withDatabase).warnings.map(findSettingName)).toEqual(['MOVEOUT_DATA_DIR']);
-  expect(load(`MOVEOUT_DATA_DIR=${directory}`).warnings).toEqual([]);
-});
-
-it.each([
-  [`'hunter'`, true],
-  [`'hunter"`, false],
-])('mentions the quotes in the password %s only once OCP rejects it: %s', (password, isMentioned) => {
-  const advice = load(`OCP_HZ_2_PASSWORD=${password}`).ocps.map(formatLoginAdvice).join();
-  expect(advice.includes('OCP_HZ_2_PASSWORD begins and ends with a quote')).toBe(isMentioned);
-  expect(advice).not.toContain('hunter');
-});
-
-it('rejects a key of 31 characters, but no comment in a CA file', async () => {
-  const file = `${await createTempDir()}/key`;
-  await writeFile(file, '# A\n-----BEGIN CERTIFICATE-----\n');
-  expect(listIssues(`MOVEOUT_KEY_FILE=${file} OCP_HZ_CA_FILE=${file}`).map(findSettingName)).toEqual([
-    'MOVEOUT_KEY_FILE',
-  ]);
+describe('the startup error', () => {
+  it('lists every mistake at once', () => {
+    expect(listConfigIssues({ OCP_NAMES: 'sh', OCP_SH_USER: 'u', MOVEOUT_CHANNEL: '' })).toEqual([
+      expect.stringContaining('Did you mean OCP_SH_USERNAME?'),
+      expect.stringContaining('OCP_SH_URL is not set'),
+      expect.stringContaining('OCP sh needs exactly one login'),
+      expect.stringContaining('MOVEOUT_CHANNEL is not set'),
+    ]);
+  });
 });
