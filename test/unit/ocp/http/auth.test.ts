@@ -1,5 +1,5 @@
 /** Checks request signing against examples from OCP's documentation and from OceanBase's own OCP client. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { buildStringToSign, signRequest, toCanonicalQuery } from '../../../../src/ocp/http/auth.ts';
 
 const DOCUMENTATION_EXAMPLE = {
@@ -17,25 +17,43 @@ const CLIENT_EXAMPLE = {
   pathAndQuery: '/api/v2/tasks/instances/1000',
 };
 
-it("signs the examples from OCP's documentation and from its client", () => {
-  expect(signRequest(DOCUMENTATION_EXAMPLE, '2fc0c299cc94c6be266f2ceece765d4d')).toBe(
-    'TsQD6HDOuZuJ409m0wdnZPmijlc=',
-  );
-  expect(signRequest(CLIENT_EXAMPLE, 'SKEXAMPLE-secret-0001')).toBe('GWAMAKLxi7sa00hV6t3gfhe1qCw=');
+describe('the signature of a request', () => {
+  it("is the one that OCP's documentation gives for its example", () => {
+    const secret = '2fc0c299cc94c6be266f2ceece765d4d';
+
+    expect(signRequest(DOCUMENTATION_EXAMPLE, secret)).toBe('TsQD6HDOuZuJ409m0wdnZPmijlc=');
+  });
+
+  it("is the one that OceanBase's own client has for its example, which has no content type", () => {
+    expect(signRequest(CLIENT_EXAMPLE, 'SKEXAMPLE-secret-0001')).toBe('GWAMAKLxi7sa00hV6t3gfhe1qCw=');
+  });
+
+  it("covers seven lines, including empty ones and the body's MD5 hash in uppercase", () => {
+    const body = Buffer.from('{"name":"test01","description":"test","regionId":1}');
+    const md5OfBody = '186974DB33A090A16D3E2CA35F547B56';
+    const { contentType, date, host, pathAndQuery } = CLIENT_EXAMPLE;
+    const ocpHeaders = '';
+
+    const lines = buildStringToSign({ ...CLIENT_EXAMPLE, method: 'POST', body }).split('\n');
+
+    expect(lines).toEqual(['POST', md5OfBody, contentType, date, host, ocpHeaders, pathAndQuery]);
+  });
 });
 
-it('builds the string to sign from seven fields, keeping empty ones and hashing the body with MD5', () => {
-  const body = Buffer.from('{"name":"test01","description":"test","regionId":1}');
-  expect(buildStringToSign({ ...CLIENT_EXAMPLE, method: 'POST', body })).toBe(
-    `POST\n186974DB33A090A16D3E2CA35F547B56\n\n${CLIENT_EXAMPLE.date}\n${CLIENT_EXAMPLE.host}\n\n${CLIENT_EXAMPLE.pathAndQuery}`,
-  );
-});
+describe('the query, as OCP signs it', () => {
+  it('is empty without parameters', () => {
+    expect(toCanonicalQuery({})).toBe('');
+  });
 
-it.each([
-  [{}, ''],
-  [{ b: 2, a: 1 }, 'a=1&b=2'],
-  [{ name: "a b/c,d!'()*~-_." }, 'name=a%20b%2Fc%2Cd%21%27%28%29%2A~-_.'],
-  [{ name: '支付' }, 'name=%E6%94%AF%E4%BB%98'],
-])('encodes the query %j', (query, expected) => {
-  expect(toCanonicalQuery(query)).toBe(expected);
+  it('is sorted by name', () => {
+    expect(toCanonicalQuery({ b: 2, a: 1 })).toBe('a=1&b=2');
+  });
+
+  it('percent-encodes spaces and all punctuation except ~ - _ and .', () => {
+    expect(toCanonicalQuery({ name: "a b/c,d!'()*~-_." })).toBe('name=a%20b%2Fc%2Cd%21%27%28%29%2A~-_.');
+  });
+
+  it('percent-encodes Chinese text as UTF-8', () => {
+    expect(toCanonicalQuery({ name: '支付' })).toBe('name=%E6%94%AF%E4%BB%98');
+  });
 });
