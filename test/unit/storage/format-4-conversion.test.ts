@@ -1,3 +1,10 @@
+/**
+ * Converts requests that Moveout 4.0.0 has really stored. Some tests append events in that old format first.
+ *
+ * 4.0.0 started first backups itself, and tracked them for each tenant. Now a user starts them, and a cluster has one
+ * `first-backup` follow-up. 4.0.0 also did not watch OBProxies, so a user confirms their takeover. Every migrated cluster
+ * has a `credential-import` follow-up until a user closes it.
+ */
 import { describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import { listFollowUps } from '../../../src/domain/follow-up/open-follow-ups.ts';
@@ -12,18 +19,20 @@ import { listUnapprovedResults } from '../../../src/domain/request/unapproved-re
 import { convertFormat4 } from '../../../src/storage/format-4-conversion.ts';
 import { BACKUP_REQUESTS, loadFormat4Record, OBPROXY_REQUESTS } from '../../support/storage/format-4-data.ts';
 
-const REQUESTS = { ...BACKUP_REQUESTS, ...OBPROXY_REQUESTS };
+type OldEvent = Record<string, unknown>;
+
+/** A time after all stored events. */
 const LATER = '2026-12-28T10:00:00.000Z';
-const RESUMED = { at: LATER, actor: 'U0ADA', action: 'resume', type: 'resumed' };
-const APPROVED = { at: LATER, actor: 'U0GRACE', action: 'approve', type: 'approved' } as const;
-const UPGRADE_PAUSE = { hasManualFirstBackups: true };
+const RESUME_EVENT = { at: LATER, actor: 'U0ADA', action: 'resume', type: 'resumed' };
+const APPROVAL_EVENT = { at: LATER, actor: 'U0GRACE', action: 'approve', type: 'approved' } as const;
 
 /** What a test changes in a record that 4.0.0 wrote. */
 interface RecordChange {
   readonly spec?: object;
-  readonly laterEvents?: readonly Record<string, unknown>[];
+  readonly laterEvents?: readonly OldEvent[];
 }
 
+/** Loads, changes and converts a request. `record` is the old form, and the rest is the new one. */
 async function convert(id: string, { spec, laterEvents = [] }: RecordChange = {}) {
   const { record, isArchived } = await loadFormat4Record(id);
   Object.assign(record.events[0]?.spec as object, spec);
@@ -33,143 +42,227 @@ async function convert(id: string, { spec, laterEvents = [] }: RecordChange = {}
   return { record, events, cursor, request: foldRequest(id, events) };
 }
 
-function buildCheck(cluster: string, backups: object, ocps = ['sh']): Record<string, unknown> {
-  return {
-    at: LATER,
-    actor: 'moveout',
-    type: 'cluster-checked',
-    cluster,
-    check: { ocps, hasLeft: true, backups },
-  };
+/** Builds a follow-up check of `shop03`. `backups` has the state of each tenant, and `ocps` are those that list the cluster. */
+function buildOldCheck({ backups = {}, ocps = ['sh'] }: { backups?: object; ocps?: string[] }): OldEvent {
+  const check = { ocps, hasLeft: true, backups };
+  return { at: LATER, actor: 'moveout', type: 'cluster-checked', cluster: 'shop03:1', check };
 }
 
-function listKinds(request: MigrationRequest): string[] {
+function listFollowUpKinds(request: MigrationRequest): string[] {
   return listFollowUps(request).map(({ kind }) => kind);
 }
 
-it.each(Object.entries(REQUESTS))(
-  'keeps the sequence numbers and decisions of the request "%s"',
-  async (_name, id) => {
-    const { record, events } = await convert(id);
-    const getMetadata = ({ at, actor, action }: Record<string, unknown>) => ({ at, actor, action });
+describe('the events', () => {
+  const getMetadata = ({ at, actor, action }: OldEvent) => ({ at, actor, action });
 
-    expect(events.slice(0, record.events.length).map(getMetadata)).toEqual(record.events.map(getMetadata));
-    expect(
-      events.slice(record.events.length).filter(({ actor, action }) => actor !== 'moveout' || action),
-    ).toEqual([]);
-  },
-);
+  // Buttons and cursors refer to events by their positions.
+  it.each(Object.entries({ ...BACKUP_REQUESTS, ...OBPROXY_REQUESTS }))(
+    'of the example "%s" keep their positions, times and actors, and no added one looks like a decision',
+    async (_name, id) => {
+      const { record, events } = await convert(id);
 
-it.each(Object.entries(OBPROXY_REQUESTS))(
-  'keeps the hosts and choices of the request "%s"',
-  async (_name, id) => {
-    const { record, request } = await convert(id);
-    const text = JSON.stringify(record.events[0]?.spec);
+      const convertedEvents = events.slice(0, record.events.length);
+      const addedEvents = events.slice(record.events.length);
+      expect(convertedEvents.map(getMetadata)).toEqual(record.events.map(getMetadata));
+      expect(addedEvents.filter(({ actor, action }) => actor !== 'moveout' || action)).toEqual([]);
+    },
+  );
+});
 
-    const { connectionMode: _dropped, ...unchanged } = JSON.parse(
-      text.replace(',"manual":[],"firstBackups":[]', ''),
-    );
-    expect(request.spec).toEqual({ ...unchanged, hasUnwatchedProxy: true });
-  },
-);
+describe('a request with an OBProxy', () => {
+  it.each(Object.entries(OBPROXY_REQUESTS))(
+    'keeps the spec of the example "%s", except that it drops obsolete fields and marks the OBProxy as unwatched',
+    async (_name, id) => {
+      const { record, request } = await convert(id);
 
-describe('follow-ups', () => {
-  it.each([
-    { name: 'archived', kinds: [] },
-    { name: 'movedOut', kinds: [] },
-    { name: 'succeeded', kinds: ['credential-import'] },
-    { name: 'running', kinds: ['first-backup', 'credential-import'] },
-    { name: 'failed', kinds: ['first-backup', 'credential-import'] },
-    { name: 'waived', kinds: ['backups-off', 'backups-off', 'credential-import'] },
-    { name: 'retainedEnded', kinds: ['obproxy-takeover', 'credential-import'] },
-    { name: 'unretainedEnded', kinds: ['obproxy-takeover', 'credential-import'] },
-    { name: 'unlinkedEnded', kinds: ['obproxy-takeover', 'credential-import'] },
-  ] as const)('leaves the request $name with $kinds, and pages nobody', async ({ name, kinds }) => {
-    const { request } = await convert(REQUESTS[name]);
+      const obsoleteFields = ['connectionMode', 'manual', 'firstBackups'];
+      const oldSpecText = JSON.stringify(record.events[0]?.spec);
+      const keptSpec = JSON.parse(oldSpecText, (name, value) =>
+        obsoleteFields.includes(name) ? undefined : value,
+      );
+      expect(request.spec).toEqual({ ...keptSpec, hasUnwatchedProxy: true });
+    },
+  );
 
-    expect(listKinds(request)).toEqual(kinds);
+  // `keepClusterInfo` asks the source to retain the cluster's address for its OBProxies.
+  it.each<{ situation: string; id: string; keepClusterInfo: true | undefined }>([
+    {
+      situation: 'a linked OBProxy and a retained address',
+      id: OBPROXY_REQUESTS.retainedOpen,
+      keepClusterInfo: true,
+    },
+    {
+      situation: 'a linked OBProxy and no retained address',
+      id: OBPROXY_REQUESTS.unretainedOpen,
+      keepClusterInfo: undefined,
+    },
+    {
+      situation: 'an OBProxy that had already moved out',
+      id: OBPROXY_REQUESTS.unlinkedOpen,
+      keepClusterInfo: undefined,
+    },
+  ])(
+    "keeps its choice, and asks a user to confirm the OBProxy's takeover even after a cancellation, with $situation",
+    async ({ id, keepClusterInfo }) => {
+      const canceled = { at: LATER, actor: 'U0ADA', action: 'cancel', type: 'closed', outcome: 'canceled' };
+
+      const { request } = await convert(id, { laterEvents: [APPROVAL_EVENT, canceled] });
+
+      expect(request.spec.keepClusterInfo).toBe(keepClusterInfo);
+      expect(request.spec.proxies).toBeUndefined();
+      expect(listFollowUpKinds(request)).toEqual(['obproxy-takeover']);
+    },
+  );
+});
+
+describe('the follow-ups after the conversion, none of which alerts anyone', () => {
+  it.each<{ title: string; id: string; kinds: string[] }>([
+    { title: 'stay closed for an archived migration', id: BACKUP_REQUESTS.archived, kinds: [] },
+    {
+      title: 'stay closed for an archived move-out without a target',
+      id: BACKUP_REQUESTS.movedOut,
+      kinds: [],
+    },
+    {
+      title: 'ask for no backup if the first backups have succeeded',
+      id: BACKUP_REQUESTS.succeeded,
+      kinds: ['credential-import'],
+    },
+    {
+      title: 'include one first backup if those of two tenants were still running',
+      id: BACKUP_REQUESTS.running,
+      kinds: ['first-backup', 'credential-import'],
+    },
+    {
+      title: 'include the first backup if that had failed',
+      id: BACKUP_REQUESTS.failed,
+      kinds: ['first-backup', 'credential-import'],
+    },
+    {
+      title: 'include each of the two strategies without which an operator continued',
+      id: BACKUP_REQUESTS.waived,
+      kinds: ['backups-off', 'backups-off', 'credential-import'],
+    },
+    {
+      title: "include the takeover of a linked OBProxy for which the source retains the cluster's address",
+      id: OBPROXY_REQUESTS.retainedEnded,
+      kinds: ['obproxy-takeover', 'credential-import'],
+    },
+    {
+      title: 'include the takeover of a linked OBProxy without a retained address',
+      id: OBPROXY_REQUESTS.unretainedEnded,
+      kinds: ['obproxy-takeover', 'credential-import'],
+    },
+    {
+      title: 'include the takeover of an OBProxy that only the requester mentioned',
+      id: OBPROXY_REQUESTS.unlinkedEnded,
+      kinds: ['obproxy-takeover', 'credential-import'],
+    },
+  ])('$title', async ({ id, kinds }) => {
+    const { request } = await convert(id);
+
+    expect(listFollowUpKinds(request)).toEqual(kinds);
     expect(listUnapprovedResults(request)).toEqual([]);
-  });
-
-  it.each([
-    { scopes: ['app'], kinds: ['first-backup', 'credential-import'] },
-    { scopes: ['app', 'reports'], kinds: ['credential-import'] },
-  ])('leaves $kinds after a user has closed the first backups of $scopes', async ({ scopes, kinds }) => {
-    const followUps = scopes.map((scope) => ({ kind: 'backup-pending', cluster: 'shop02:1', scope }));
-    const closed = { at: LATER, actor: 'U0ADA', type: 'follow-ups-closed', followUps, reason: 'Not needed' };
-    const { request } = await convert(REQUESTS.running, { laterEvents: [closed] });
-
-    expect(listKinds(request)).toEqual(kinds);
-  });
-
-  it('asks for the first backup of a tenant that had no strategy of its own', async () => {
-    const laterEvents = [buildCheck('shop03:1', { app: 'on', inheriting: 'backup-overdue' })];
-    const { request } = await convert(REQUESTS.failed, { laterEvents });
-
-    expect(listKinds(request)).toEqual(['first-backup', 'credential-import']);
   });
 });
 
-describe('pauses', () => {
+describe("a cluster's first-backup follow-up", () => {
+  /** Converts the request whose tenants `app` and `reports` had running first backups, after a user has closed some. */
+  async function convertAfterClosing(tenants: string[]): Promise<MigrationRequest> {
+    const followUps = tenants.map((scope) => ({ kind: 'backup-pending', cluster: 'shop02:1', scope }));
+    const closed = { at: LATER, actor: 'U0ADA', type: 'follow-ups-closed', followUps, reason: 'Not needed' };
+    return (await convert(BACKUP_REQUESTS.running, { laterEvents: [closed] })).request;
+  }
+
+  it('is open if a user had closed that of only one of its two tenants', async () => {
+    const request = await convertAfterClosing(['app']);
+
+    expect(listFollowUpKinds(request)).toEqual(['first-backup', 'credential-import']);
+  });
+
+  it('is closed if a user had closed those of both its tenants', async () => {
+    const request = await convertAfterClosing(['app', 'reports']);
+
+    expect(listFollowUpKinds(request)).toEqual(['credential-import']);
+  });
+
+  it('is open if the only overdue backup is that of a tenant without a strategy of its own', async () => {
+    const check = buildOldCheck({ backups: { app: 'on', inheriting: 'backup-overdue' } });
+
+    const { request } = await convert(BACKUP_REQUESTS.failed, { laterEvents: [check] });
+
+    expect(listFollowUpKinds(request)).toEqual(['first-backup', 'credential-import']);
+  });
+});
+
+// 4.0.0 paused this request when the first backup of shop03's tenant `app` failed. Its migration of shop04 still waits.
+describe('the pauses of a request whose first backup had failed', () => {
+  const BACKUP_FAILED_AT = '2026-12-28T08:59:03.277Z';
+  /** The conversion adds this pause, because the approvers had expected Moveout to start the first backups. */
+  const UPGRADE_PAUSE = { hasManualFirstBackups: true };
+
   it.each<RecordChange & { title: string; pauses: object[] }>([
     {
-      title: 'keeps the pause after a failed first backup, with its time',
-      pauses: [{ isUnapproved: true, at: '2026-12-28T08:59:03.277Z' }, UPGRADE_PAUSE],
+      title: 'keep the pause for that unapproved result with its time, and add one for the upgrade',
+      pauses: [{ isUnapproved: true, at: BACKUP_FAILED_AT }, UPGRADE_PAUSE],
     },
     {
-      title: 'keeps that pause after the backup has succeeded',
-      laterEvents: [buildCheck('shop03:1', { app: 'on' })],
+      title: 'keep that pause after the backup has succeeded, because no one has resumed',
+      laterEvents: [buildOldCheck({ backups: { app: 'on' } })],
       pauses: [{ isUnapproved: true }, UPGRADE_PAUSE],
     },
     {
-      title: 'adds no pause for the loss of a strategy whose failure an operator had resumed after',
-      laterEvents: [RESUMED, buildCheck('shop03:1', { app: 'backups-off' })],
+      title:
+        "include none for the loss of that tenant's strategy, if an operator had resumed after its failure",
+      laterEvents: [RESUME_EVENT, buildOldCheck({ backups: { app: 'backups-off' } })],
       pauses: [UPGRADE_PAUSE],
     },
     {
-      title: 'keeps the pause after a cluster became unmanaged',
-      laterEvents: [RESUMED, buildCheck('shop03:1', {}, [])],
+      title: 'include a new one if the cluster became unmanaged after an operator had resumed',
+      laterEvents: [RESUME_EVENT, buildOldCheck({ ocps: [] })],
       pauses: [{ isUnapproved: true, at: LATER }, UPGRADE_PAUSE],
     },
     {
-      title: "keeps an operator's pause",
-      laterEvents: [RESUMED, { at: LATER, actor: 'U0ADA', action: 'pause', type: 'paused' }],
+      title: "keep an operator's own pause",
+      laterEvents: [RESUME_EVENT, { at: LATER, actor: 'U0ADA', action: 'pause', type: 'paused' }],
       pauses: [{ by: 'U0ADA' }, UPGRADE_PAUSE],
     },
     {
-      title: 'does not pause a request that left its first backups to the users',
+      title: 'are none if the request had left its first backups to the users all along',
       spec: { startsFirstBackups: undefined },
       pauses: [],
     },
   ])('$title', async ({ pauses, ...change }) => {
-    const { request } = await convert(REQUESTS.failed, change);
+    const { request } = await convert(BACKUP_REQUESTS.failed, change);
 
     expect(request.paused ?? []).toMatchObject(pauses);
     expect(isPausedAfterDowntime(request)).toBe(false);
   });
+});
 
-  it('warns instead of pausing if no one has approved yet', async () => {
-    const { request } = await convert(REQUESTS.unapproved);
+describe('a request that asked Moveout to start first backups, and awaits approval', () => {
+  it('warns its approvers instead of pausing if no one has approved yet', async () => {
+    const { request } = await convert(BACKUP_REQUESTS.unapproved);
 
     expect(request.paused).toBeUndefined();
     expect(request.spec.migrations).toMatchObject([[{ backups: { needsFirstBackup: true } }]]);
   });
 
-  it('pauses a partly approved request, and offers Resume only after its last approval', async () => {
-    const { request } = await convert(REQUESTS.unapproved, {
+  it('is paused if it has one of two approvals, and offers Resume only after the second', async () => {
+    const { request } = await convert(BACKUP_REQUESTS.unapproved, {
       spec: { requiredApprovals: 2 },
-      laterEvents: [APPROVED],
+      laterEvents: [APPROVAL_EVENT],
     });
-    const approved = applyEvent(request, { ...APPROVED, actor: 'U0LINUS' });
+    const approved = applyEvent(request, { ...APPROVAL_EVENT, actor: 'U0LINUS' });
 
     expect(getAvailableActions(request, undefined)).not.toContain('resume');
     expect(getAvailableActions(approved, undefined)).toContain('resume');
   });
 });
 
-describe('stalls and alerts', () => {
-  it("keeps a backup stall with OCP's reason and its alert", async () => {
-    const { record, request, cursor } = await convert(REQUESTS.stalled);
+describe("a migration that stalled because the target rejected the strategy of shop05's tenant app", () => {
+  it("keeps its alert, and OCP's reason that the storage is not mounted", async () => {
+    const { record, request, cursor } = await convert(BACKUP_REQUESTS.stalled);
 
     expect(getMigration(request, 0).history.stall?.missingBackups).toEqual([
       {
@@ -181,12 +274,28 @@ describe('stalls and alerts', () => {
     expect(cursor).toEqual(record.cursor);
   });
 
-  it.each([
-    { updates: [{ taskId: 7 }], state: { kind: 'task-running', taskId: 7 } },
-    { updates: [{ taskId: 7 }, {}], state: { kind: 'unlisted' } },
-    { updates: [{ obstacle: 'not-ready' }], state: { kind: 'not-ready' } },
-    { updates: [{ obstacle: 'ocp-too-old' }], state: { kind: 'manual', obstacle: 'ocp-too-old' } },
-  ])('converts the updates $updates of a strategy to $state.kind', async ({ updates, state }) => {
+  it.each<{ title: string; updates: object[]; state: object }>([
+    {
+      title: 'awaits the task of a later attempt',
+      updates: [{ taskId: 7 }],
+      state: { kind: 'task-running', taskId: 7 },
+    },
+    {
+      title: 'waits for OCP to list the strategy once a later update no longer names that task',
+      updates: [{ taskId: 7 }, {}],
+      state: { kind: 'unlisted' },
+    },
+    {
+      title: 'notes that OCP did not list the tenant as ready',
+      updates: [{ obstacle: 'not-ready' }],
+      state: { kind: 'not-ready' },
+    },
+    {
+      title: 'leaves the strategy to a user after a permanent obstacle',
+      updates: [{ obstacle: 'ocp-too-old' }],
+      state: { kind: 'manual', obstacle: 'ocp-too-old' },
+    },
+  ])('$title', async ({ updates, state }) => {
     const event = {
       at: LATER,
       actor: 'moveout',
@@ -195,44 +304,28 @@ describe('stalls and alerts', () => {
       cluster: 'shop05:1',
     };
     const laterEvents = updates.map((update) => ({ ...event, strategy: { scope: 'app', ...update } }));
-    const { request } = await convert(REQUESTS.stalled, { laterEvents });
+
+    const { request } = await convert(BACKUP_REQUESTS.stalled, { laterEvents });
 
     expect(getMigration(request, 0).history.backupSetups).toMatchObject({
       'shop05:1': { records: { app: { state } } },
     });
   });
+});
 
-  it('ends a stall on a first backup without an all-clear', async () => {
-    const { record, request, cursor } = await convert(REQUESTS.refused);
+// A first backup no longer stalls or alerts. An alert that stayed in the cursor would end with a false all-clear.
+describe('an alert about a first backup', () => {
+  it('is forgotten, and its stall ends, if the target had refused to start that backup', async () => {
+    const { record, request, cursor } = await convert(BACKUP_REQUESTS.refused);
 
     expect(getMigration(request, 0).stallReason).toBeUndefined();
     expect(cursor).toEqual({ ...record.cursor, alerts: {} });
   });
 
-  it('forgets the alert about a failed first backup, so that it gets no all-clear', async () => {
-    const { record, cursor } = await convert(REQUESTS.failed);
+  it('is forgotten if that backup had failed, so that it gets no false all-clear', async () => {
+    const { record, cursor } = await convert(BACKUP_REQUESTS.failed);
 
     expect(record.cursor).toHaveProperty('alerts.backups');
     expect(cursor).toEqual({ ...record.cursor, alerts: {} });
   });
 });
-
-it.each([
-  {
-    title: 'a linked OBProxy and a retained address',
-    id: OBPROXY_REQUESTS.retainedOpen,
-    keepClusterInfo: true,
-  },
-  { title: 'a linked OBProxy and no retained address', id: OBPROXY_REQUESTS.unretainedOpen },
-  { title: 'an OBProxy that had already moved out', id: OBPROXY_REQUESTS.unlinkedOpen },
-])(
-  'keeps the retention choice and the manual confirmation of a request with $title',
-  async ({ id, keepClusterInfo }) => {
-    const canceled = { at: LATER, actor: 'U0ADA', action: 'cancel', type: 'closed', outcome: 'canceled' };
-    const { request } = await convert(id, { laterEvents: [APPROVED, canceled] });
-
-    expect(request.spec.keepClusterInfo).toBe(keepClusterInfo);
-    expect(request.spec.proxies).toBeUndefined();
-    expect(listKinds(request)).toEqual(['obproxy-takeover']);
-  },
-);
