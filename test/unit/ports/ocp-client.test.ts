@@ -1,4 +1,8 @@
-import { expect, it } from 'vitest';
+/**
+ * Which failed reads a caller may ignore. A failure is lasting if repeating the read would not help. It is reported if it
+ * is lasting, or if OCP gave a reason.
+ */
+import { describe, expect, it } from 'vitest';
 import {
   ignoreLastingFailure,
   ignoreReportedFailure,
@@ -7,19 +11,45 @@ import {
   withOcpTimeout,
 } from '../../../src/ports/ocp-client.ts';
 
-it.each([
-  ['a rejection', new OcpError({}, { outcome: 'rejected' }), true, true],
-  ['an unreadable response', new UnexpectedResponseError('hz', '/', []), true, true],
-  ['a passing fault with a reason', new OcpError({ detail: 'Busy.' }, { outcome: 'unknown' }), false, true],
-  ['a call that was not sent', new OcpError({}, { outcome: 'not-sent', retryAfterMs: 1 }), false, false],
-])('knows whether %s is lasting, and whether OCP reported it', async (_, error, ...expected) => {
-  const read = Promise.reject(error);
-  const results = await Promise.allSettled([ignoreLastingFailure(read), ignoreReportedFailure(read)]);
-  expect(results.map(({ status }) => status === 'fulfilled')).toEqual(expected);
+describe('a failed read', () => {
+  it('is both lasting and reported if OCP rejected it', async () => {
+    const read = Promise.reject(new OcpError({}, { outcome: 'rejected' }));
+
+    await expect(ignoreLastingFailure(read)).resolves.toBeUndefined();
+    await expect(ignoreReportedFailure(read)).resolves.toBeUndefined();
+  });
+
+  it('is both lasting and reported if its response cannot be parsed', async () => {
+    const read = Promise.reject(new UnexpectedResponseError('hz', '/', []));
+
+    await expect(ignoreLastingFailure(read)).resolves.toBeUndefined();
+    await expect(ignoreReportedFailure(read)).resolves.toBeUndefined();
+  });
+
+  it('is reported, but not lasting, if OCP gave a reason for a temporary fault', async () => {
+    const error = new OcpError({ detail: 'Busy.' }, { outcome: 'unknown' });
+    const read = Promise.reject(error);
+
+    await expect(ignoreLastingFailure(read)).rejects.toBe(error);
+    await expect(ignoreReportedFailure(read)).resolves.toBeUndefined();
+  });
+
+  it('is neither lasting nor reported if it was not sent', async () => {
+    const error = new OcpError({}, { outcome: 'not-sent', retryAfterMs: 1 });
+    const read = Promise.reject(error);
+
+    await expect(ignoreLastingFailure(read)).rejects.toBe(error);
+    await expect(ignoreReportedFailure(read)).rejects.toBe(error);
+  });
 });
 
-it('never takes a timeout for a rejection', () =>
-  expect(withOcpTimeout('hz', new Promise(() => {}), 1)).rejects.toMatchObject({
-    outcome: 'unknown',
-    failure: { ocp: 'hz' },
-  }));
+describe('a read that times out', () => {
+  it('names its OCP and has an unknown outcome, so that it is never taken for a rejection', async () => {
+    const hangingRead = new Promise(() => {});
+
+    await expect(withOcpTimeout('hz', hangingRead, 1)).rejects.toMatchObject({
+      outcome: 'unknown',
+      failure: { ocp: 'hz' },
+    });
+  });
+});

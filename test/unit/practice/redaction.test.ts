@@ -1,6 +1,13 @@
-import { expect, it } from 'vitest';
+/** Practice mode copies what real OCPs return, but replaces their passwords and keys. */
+import { describe, expect, it } from 'vitest';
 import { redactSecrets } from '../../../src/practice/redaction.ts';
 
-it('hides a password that contains an asterisk, and keeps it recognizable as masked', () => {
-  expect(redactSecrets({ password: 'ab*cdef', key: 'abc' }, 'x')).toEqual({ password: '***', key: 'x' });
+describe("a secret in a copy of OCP's response", () => {
+  it('is replaced with the given text', () => {
+    expect(redactSecrets({ key: 'abc' }, 'replacement')).toEqual({ key: 'replacement' });
+  });
+
+  it('becomes *** if it has an asterisk, so that it is hidden and still looks masked by OCP', () => {
+    expect(redactSecrets({ password: 'ab*cdef' }, 'replacement')).toEqual({ password: '***' });
+  });
 });
