@@ -1,110 +1,157 @@
-/** How urgent a problem is, and which actions are risky. */
-import { expect, it } from 'vitest';
-import { ACTION_KINDS } from '../../../../src/domain/events/events.ts';
+/**
+ * What an alert advises about a problem, in a request that migrates `payments` from OCP hz to OCP sh.
+ *
+ * The recovery buttons act on one migration, the active one. Among equally urgent stalls, that is the first that Moveout
+ * has started.
+ */
+import { describe, expect, it } from 'vitest';
 import {
   describeProblemClusters,
   listProblemActions,
   mayNeedHandOff,
 } from '../../../../src/domain/status/advice.ts';
-import type { Problem } from '../../../../src/domain/status/problem.ts';
-import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
-import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
-import type { RequestStatus } from '../../../../src/domain/status/status.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
-import { listExamples } from '../../../support/views/example-requests.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { PAYMENTS } from '../../../support/domain/requests.ts';
+import {
+  BATCH_OF_THREE,
+  buildTaskDueAtMinute1,
+  CARDS_KEY,
+  LOYALTY_KEY,
+  PAYMENTS_WITH_STANDBY,
+  REPLICA_KEY,
+} from './status-examples.ts';
 
-const forEachProblem = (judge: (problem: Problem, status: RequestStatus) => unknown) => (script: string) => {
-  const { status } = playScript(script);
-  return status.problems.map((problem) => judge(problem, status));
-};
+describe('the actions that answer a problem', () => {
+  function listActionsByProblem({ status }: RequestBuilder) {
+    return status.problems.map((problem) => ({
+      code: problem.code,
+      actions: listProblemActions(problem, status),
+    }));
+  }
 
-testRule('rates each problem', forEachProblem(getProblemSeverity), [
-  'stall blocked | error',
-  'stall-at other | error',
-  'stall-at both, see in-source | critical',
-  'send move-out source, stall outcome-unknown | critical',
-  'pair: move-out, stall rejected | critical',
-  'pair: moving-out, stall rejected, see missing | critical',
-  'pair: moving-out, see slow missing | warning',
-  'moving-out, see slow | warning',
-  'moving-out, see slow in-both | critical',
-  'moving-out, see idle | critical',
-  'moving-out, see bj-delay missing | warning',
-  'move-out, see bj-delay | critical',
-  'batch: next, move-out, see idle, crash | critical',
-  'see slack-delay | warning',
-  'see unclear-delay | warning',
-  'moving-out, crash | critical',
-  'see full-disk | error',
-  'moving-out, see full-disk | critical',
-  'batch: moving-out, fail-task, next, stall-at none | critical, error',
-  'batch: move-out, see console-task, next, stall-at other | critical, error',
-  'batch: stall blocked, next, stall-at none | critical, error',
-]);
+  it('are the recovery actions for the active stall, none for another stall, and Retry for a blocked migration', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
+    builder.nextMigration().moveOut().rejectOperation();
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS_KEY]: 'none' } });
 
-testRule(
-  'offers each problem its own actions',
-  forEachProblem((...args) => `[${listProblemActions(...args)}]`),
-  [
-    'batch: stall blocked, next, move-out, reject, next, stall-at none | [retry,roll-back,hand-off], [], [retry-blocked]',
-    'reversed: next, next, move-out, reject, see in-both | [hand-off]',
-    'move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded, stall unreachable, see in-source | [hand-off]',
-    'move-out, see console-task | []',
-  ],
-);
+    // The request also offers Pause and Cancel, which answer no problem.
+    expect(listActionsByProblem(builder)).toEqual([
+      { code: 'rejected', actions: ['retry', 'roll-back', 'hand-off'] },
+      { code: 'moved-externally', actions: [] },
+      { code: 'preflight-failed', actions: ['retry-blocked'] },
+    ]);
+  });
 
-testRule(
-  'doubts that a cluster is unmanaged if an OCP may have taken it over',
-  forEachProblem((...args) => describeProblemClusters(...args).map(({ management }) => management.kind)),
-  [
-    'batch: move-out, taking-over, stall unreachable, next, move-out, reject | unknown, unmanaged',
-    'moving-out, operation-succeeded, stall unreachable | unmanaged',
-    'pair: stall-at none | managed, unknown',
-  ],
-);
+  it('are only a hand-off once the stalled cluster, the last of a batch, is seen in two OCPs', () => {
+    const builder = buildRequest(BATCH_OF_THREE)
+      .approve()
+      .nextMigration()
+      .nextMigration()
+      .moveOut()
+      .rejectOperation();
+    builder.observe({ locations: { [CARDS_KEY]: 'both' } });
 
-testRule(
-  'advises a hand-off if the source is empty after a move-out without a target',
-  forEachProblem(mayNeedHandOff),
-  [
-    'no target: moving-out, stall unreachable empty | true',
-    'no target: moving-out, stall unreachable | false',
-    'no target: stall unreachable empty | false',
-    'moving-out, stall unreachable empty | false',
-  ],
-);
+    // Only a user in the consoles can settle which OCP keeps the cluster.
+    expect(listActionsByProblem(builder)).toEqual([{ code: 'rejected', actions: ['hand-off'] }]);
+  });
 
-testRule(
-  'decides whether an action is an override',
-  (kind, script) =>
-    ACTION_KINDS.some((action) => action === kind && isOverride(action, playScript(script).status)),
-  [
-    'roll-back | moving-out, stall unreachable | false',
-    'roll-back | move-out, send takeover target, operation-deferred, stall unreachable | false',
-    'roll-back | move-out, send takeover target, stall outcome-unknown | true',
-    'roll-back | move-out, send takeover target, stall outcome-unknown, choose resend, stall unreachable | true',
-    'roll-back | move-out, taking-over, stall unreachable | true',
-    'roll-back | move-out, taking-over, fail-task | false',
-    'roll-back | move-out, taking-over, fail-task, see sh-silent | true',
-    'roll-back | move-out, reject record-exists, see sh-silent | true',
-    'roll-back | move-out, stall rejected stale, see sh-silent | false',
-    'roll-back | batch: next, move-out, sight bj, reject, see bj-silent | true',
-    'retry | moving-out, fail-task | false',
-    'skip | moving-out, fail-task | true',
-    'resend | send move-out source, stall outcome-unknown | true',
-    'take-over-anyway | move-out, stall hosts-not-deleted | true',
-    'roll-forward | moving-out, fail-task | true',
-    'roll-forward | move-out, choose roll-back, reject | false',
-    'roll-forward | move-out, choose roll-back, send takeover source, stall unreachable | true',
-    'roll-forward | no target: move-out, choose roll-back, reject | true',
-  ],
-);
+  it('are only a hand-off if the source has taken the cluster back, because nothing is left to retry or reverse', () => {
+    const builder = buildRequest().approve().moveOut().chooseRecovery('roll-back');
+    builder.startTask('takeover', { ocp: 'source' }).record({ type: 'operation-succeeded' });
+    builder.stall({ reason: 'unreachable' }).observe({ locations: { [PAYMENTS]: 'source' } });
 
-it('never recommends an override', () => {
-  for (const {
-    title,
-    view: { status },
-  } of listExamples(['single', 'pair']))
-    expect(status.recommendedAction && isOverride(status.recommendedAction, status), title).toBeFalsy();
+    expect(listActionsByProblem(builder)).toEqual([{ code: 'ocp-unreachable', actions: ['hand-off'] }]);
+  });
+
+  it('are none while the migration is only delayed, because Moveout is still waiting for its task', () => {
+    const builder = buildRequest().approve().moveOut();
+    builder.atMinute(2).observe({ consoleTask: { ...buildTaskDueAtMinute1(8), ocp: 'sh' } });
+
+    expect(listActionsByProblem(builder)).toEqual([{ code: 'slow-subtask', actions: [] }]);
+  });
+});
+
+describe('the clusters of a problem', () => {
+  /** Lists the clusters of all problems, each with what the alert says about its management. */
+  function listShownClusters({ status }: RequestBuilder) {
+    return status.problems
+      .flatMap((problem) => describeProblemClusters(problem, status))
+      .map(({ key, management }) => ({ key, management: management.kind }));
+  }
+
+  it('have an unknown manager if the target fell silent during their takeover, unlike those of a rejected one', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve();
+    builder.moveOut().startTask('takeover').stall({ reason: 'unreachable' });
+    builder.nextMigration().moveOut().rejectOperation();
+
+    expect(listShownClusters(builder)).toEqual([
+      { key: PAYMENTS, management: 'unknown' },
+      { key: LOYALTY_KEY, management: 'unmanaged' },
+    ]);
+  });
+
+  it('are unmanaged if the source fell silent after a successful move-out, because no takeover was sent', () => {
+    const builder = buildRequest()
+      .approve()
+      .start()
+      .startTask('move-out')
+      .record({ type: 'operation-succeeded' });
+    builder.stall({ reason: 'unreachable' });
+
+    expect(listShownClusters(builder)).toEqual([{ key: PAYMENTS, management: 'unmanaged' }]);
+  });
+
+  it('show an unknown manager for a standby that someone else moved out, but not for its untouched primary', () => {
+    const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve();
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none' } });
+
+    // Whoever moved it out may have taken it over in an OCP that Moveout cannot see.
+    expect(listShownClusters(builder)).toEqual([
+      { key: PAYMENTS, management: 'managed' },
+      { key: REPLICA_KEY, management: 'unknown' },
+    ]);
+  });
+});
+
+// A source that has released its last cluster lists nothing, and so does one that is restarting. Moveout cannot tell
+// the two apart, so without a target to take the cluster over, it would wait forever.
+describe('the advice to hand a migration off', () => {
+  const emptySource = {
+    reason: 'unreachable',
+    failure: { cause: { code: 'empty-lists', ocp: 'hz' } },
+  } as const;
+
+  function isHandOffAdvised({ status }: RequestBuilder): boolean {
+    expect(status.problems).toHaveLength(1);
+    return status.problems.some((problem) => mayNeedHandOff(problem, status));
+  }
+
+  it('is given if the source lists nothing during a move-out without a target', () => {
+    const builder = buildRequest({ target: undefined })
+      .approve()
+      .start()
+      .startTask('move-out')
+      .stall(emptySource);
+
+    expect(isHandOffAdvised(builder)).toBe(true);
+  });
+
+  it('is not given if the source does not respond, because it can still confirm the move-out later', () => {
+    const builder = buildRequest({ target: undefined }).approve().start().startTask('move-out');
+    builder.stall({ reason: 'unreachable', failure: {} });
+
+    expect(isHandOffAdvised(builder)).toBe(false);
+  });
+
+  it('is not given if the source lists nothing before the move-out was sent', () => {
+    const builder = buildRequest({ target: undefined }).approve().stall(emptySource);
+
+    expect(isHandOffAdvised(builder)).toBe(false);
+  });
+
+  it('is not given if the request has a target, because an operator can then go on to the takeover', () => {
+    const builder = buildRequest({ target: 'sh' }).approve().start().startTask('move-out').stall(emptySource);
+
+    expect(isHandOffAdvised(builder)).toBe(false);
+  });
 });

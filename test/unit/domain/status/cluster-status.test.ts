@@ -1,104 +1,205 @@
-import { expect, it } from 'vitest';
-import { parseClusterKey } from '../../../../src/domain/cluster/cluster.ts';
-import { getClusterLabel, listClusterStatuses } from '../../../../src/domain/status/cluster-status.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { atMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import { labelFields, splitList, testRule } from '../../../support/domain/rule-table.ts';
+/**
+ * What the status says about each cluster, in a request that migrates `payments` from OCP hz to OCP sh. Its database was
+ * RUNNING when the request was made. Phases and managers are the subject of `cluster-management.test.ts`.
+ */
+import { describe, expect, it } from 'vitest';
+import { getClusterLabel } from '../../../../src/domain/status/cluster-status.ts';
+import { buildTask } from '../../../support/domain/clusters.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
+import {
+  BATCH_OF_THREE,
+  CARDS_KEY,
+  LOYALTY_KEY,
+  PAYMENTS_WITH_STANDBY,
+  REPLICA_KEY,
+} from './status-examples.ts';
 
-// Columns: a title, a script for `playScript`, and the status of each cluster, with a standby before its primary.
-// The database was RUNNING at the request, and STOPPED when an operation was sent.
-testRule(
-  'derives the phase, the manager and the database from the latest evidence',
-  (_, script) =>
-    playScript(script)
-      .status.clusters.map(({ phase, management, databaseState }) =>
-        labelFields({ phase, management, databaseState }),
-      )
-      .join('; '),
-  [
-    'the source does not list a queued cluster | see missing | databaseState=RUNNING management=unknown phase=queued',
-    'an outage blocks the start | stall unreachable | databaseState=RUNNING management=managed hz phase=blocked',
-    'someone moves it out before the start | stall-at none | management=unmanaged 10:01 phase=stalled',
-    'someone moves it to a third OCP | stall-at other, see in-bj | databaseState=RUNNING management=elsewhere bj phase=stalled',
-    'only the primary is in two OCPs | pair: stall-at both source | databaseState=RUNNING management=managed hz phase=stalled; databaseState=RUNNING management=managed hz, sh phase=stalled',
-    'two OCPs list it | stall-at both | databaseState=RUNNING management=managed hz, sh phase=stalled',
-    'one of its two OCPs stops responding | stall-at both, see sh-silent | databaseState=RUNNING management=unknown phase=stalled',
-    'the move-out has no response yet | started, send move-out source | databaseState=STOPPED management=unknown phase=moving-out',
-    'the database becomes unavailable during the move-out | moving-out, see unavailable in-bj | databaseState=UNAVAILABLE management=managed hz phase=moving-out',
-    'the move-out task is seen to have succeeded | moving-out, see task-1 | databaseState=STOPPED management=unmanaged phase=moving-out',
-    'the lists do not confirm a successful move-out | moving-out, operation-succeeded, stall listing-mismatch | databaseState=STOPPED management=unmanaged 10:02 phase=stalled',
-    'the move-out task has failed, and the cluster is gone | moving-out, fail-task gone | databaseState=STOPPED management=unmanaged 10:02 phase=stalled',
-    'an outage interrupts the move-out | moving-out, stall unreachable | databaseState=STOPPED management=unknown phase=stalled',
-    'the source lists nothing during the move-out | moving-out, stall unreachable empty, see unavailable | databaseState=UNAVAILABLE management=unknown phase=stalled',
-    'the source is seen with it after an outage | moving-out, stall unreachable, see in-source | databaseState=STOPPED management=managed hz phase=stalled',
-    'only the target is silent during the move-out | moving-out, stall unreachable, see sh-silent | databaseState=STOPPED management=managed hz phase=stalled',
-    'a third OCP that had it is silent | moving-out, sight bj, see gone bj-silent | databaseState=STOPPED management=unknown phase=moving-out',
-    'a third OCP that had it no longer lists it | moving-out, sight bj, see gone sh-silent | databaseState=STOPPED management=unmanaged phase=moving-out',
-    'a third OCP that had it is silent after the move-out | moving-out, confirm, sight bj, see bj-silent | databaseState=STOPPED management=unmanaged 10:02 phase=taking-over',
-    'a third OCP takes it over after the move-out | move-out, see in-bj | databaseState=STOPPED management=elsewhere bj phase=taking-over',
-    'no OCP lists it after the move-out | move-out, stall-at none | databaseState=STOPPED management=unmanaged 10:01 phase=stalled',
-    'the observed task is not that of the takeover | move-out, taking-over, stall unreachable, see task-1 | databaseState=STOPPED management=unmanaged 10:01 phase=stalled',
-    'the takeover has succeeded | move-out, taking-over, operation-succeeded | databaseState=STOPPED management=managed sh phase=taking-over',
-    'the takeover is confirmed | move-out, taking-over, operation-succeeded, confirm | databaseState=STOPPED management=managed sh phase=setting-up-backups',
-    'an outage follows a successful takeover | move-out, taking-over, operation-succeeded, stall unreachable | databaseState=STOPPED management=unknown phase=stalled',
-    'a sighting concerns only the standby | pair: moving-out, sight bj, see gone bj-silent | databaseState=RUNNING management=unmanaged phase=moving-out; databaseState=STOPPED management=managed hz phase=moving-out',
-    'only the last cluster of a batch is missing | reversed: next, next, see missing | databaseState=RUNNING management=managed hz phase=queued; databaseState=RUNNING management=managed hz phase=queued; databaseState=RUNNING management=unknown phase=queued',
-    'an observation concerns only the primary | pair: move-out, see in-bj unavailable missing | databaseState=UNAVAILABLE management=unknown phase=moving-out; databaseState=STOPPED management=unmanaged 10:01 phase=taking-over',
-    'the source stops responding before the start | see in-source hz-silent | databaseState=RUNNING management=unknown phase=queued',
-    'the source has taken it back | move-out, choose roll-back, send takeover source, operation-accepted, operation-succeeded | databaseState=STOPPED management=managed hz phase=rolling-back',
-    'an observation is older than the end of the migration | migrate, check sh, see gone | databaseState=STOPPED management=managed sh phase=migrated',
-    'it has moved out without a target | no target: move-out | databaseState=STOPPED management=unmanaged 10:01 phase=moving-out',
-    'a rollback returns the standby of a primary that never left | pair: move-out, ended rolled-back aborted, check hz, primary, check hz | databaseState=RUNNING management=unwatched hz phase=not-migrated; databaseState=STOPPED management=managed hz phase=rolled-back',
-  ],
-);
+describe("the state of a cluster's database", () => {
+  it('is that of the request until Moveout learns another', () => {
+    const { status } = buildRequest().approve();
 
-// Columns: the excluded clusters, and the label.
-testRule(
-  'labels a:1 by its name only if that is unique, even among the excluded clusters',
-  (excluded) => {
-    const cluster = parseClusterKey('a:1');
-    return getClusterLabel(
-      { migrations: [[cluster]], excluded: splitList(excluded).map(parseClusterKey) },
-      cluster,
-    );
-  },
-  ['b:1 | a', 'b:1, a:2 | a:1'],
-);
+    expect(status.clusters).toMatchObject([{ databaseState: 'RUNNING' }]);
+  });
 
-// Columns: a script, and the kind of management with its OCPs or its start.
-testRule(
-  'says who manages a cluster after its migration, only while it has a follow-up',
-  (script) => playScript(script).status.clusters.map(({ management }) => management),
-  [
-    'migrate | unknown',
-    'migrate, close location-unknown | unwatched sh',
-    'migrate, check bj | managed bj',
-    'migrate, check hz+sh | managed hz, sh',
-    'migrate, check hz+sh, close managed-twice | unwatched hz, sh',
-    'migrate, check sh, check none, check none | unmanaged 10:03',
-    'migrate, check none, close unmanaged | unwatched',
-    'no target: move-out, end-unmanaged | unmanaged 10:01',
-    'settle | unwatched sh',
-    'closed canceled | unwatched hz',
-  ],
-);
+  it('is the one that OCP reported when an operation was sent, but only for the cluster of that operation', () => {
+    const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
+    builder.send('move-out', { cluster: REPLICA_KEY, status: 'STOPPED' });
 
-testRule(
-  'dates a takeover from the first check that shows it, or from its confirmation',
-  (script) =>
-    playScript(`no target: move-out, ended moved-out, ${script}`).status.clusters[0]?.managedAgainAt,
-  [
-    'check none, close credential-import |',
-    'check none, close unmanaged | 10:04',
-    'check none, check sh backups-off, check sh on | 10:04',
-  ],
-);
+    expect(builder.status.clusters).toMatchObject([
+      { key: PAYMENTS, databaseState: 'RUNNING' },
+      { key: REPLICA_KEY, databaseState: 'STOPPED' },
+    ]);
+  });
 
-it('names the credential file, the strategies and the latest check, even if that stored nothing', () => {
-  const { request, status } = playScript('migrate, check sh, check sh on');
-  expect(status.clusters).toMatchObject([
-    { credentialFile: 'a.zip', strategies: [{ scope: 'the cluster' }], checkedAt: atMinute(3).toISOString() },
-  ]);
-  const latest = { checkedAt: atMinute(9).toISOString() };
-  expect(listClusterStatuses(request, { checks: new Map([[PAYMENTS, latest]]) })).toMatchObject([latest]);
+  it('is the observed one, which is newer than that of the operation', () => {
+    const builder = buildRequest().approve().start().startTask('move-out', { status: 'STOPPED' });
+    builder.observe({ databaseStates: { [PAYMENTS]: 'UNAVAILABLE' } });
+
+    expect(builder.status.clusters).toMatchObject([{ databaseState: 'UNAVAILABLE' }]);
+  });
+
+  it("is not affected by an observation of its primary's database", () => {
+    const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
+    builder.startTask('move-out', { cluster: REPLICA_KEY, status: 'STOPPED' }).completeTask();
+    builder.observe({ databaseStates: { [PAYMENTS]: 'UNAVAILABLE' } });
+
+    expect(builder.status.clusters).toMatchObject([
+      { key: PAYMENTS, databaseState: 'UNAVAILABLE' },
+      { key: REPLICA_KEY, databaseState: 'STOPPED' },
+    ]);
+  });
+
+  it('is unknown if someone else has removed the cluster from the source, because they may have deleted it', () => {
+    const { status } = buildRequest()
+      .approve()
+      .stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'none' } });
+
+    expect(status.clusters).toMatchObject([{ databaseState: undefined }]);
+  });
+
+  it('is unknown if a cluster that was not migrated is found in no OCP, because someone may have deleted it', () => {
+    const { status } = buildRequest().approve().end('not-migrated').check({ ocps: [] });
+
+    expect(status.clusters).toMatchObject([{ databaseState: undefined }]);
+  });
+
+  it('stays known if someone else has moved the cluster to a third OCP, which shows that it still exists', () => {
+    const { status } = buildRequest()
+      .approve()
+      .stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'other' } });
+
+    expect(status.clusters).toMatchObject([{ databaseState: 'RUNNING' }]);
+  });
+
+  it("stays known if the cluster is unmanaged because Moveout's own task has just succeeded", () => {
+    const builder = buildRequest().approve().start().startTask('move-out', { taskId: 8, status: 'STOPPED' });
+    builder.observe({ task: buildTask(8, 'succeeded') });
+
+    expect(builder.status.clusters).toMatchObject([{ databaseState: 'STOPPED' }]);
+  });
+
+  it('stays known if a stall finds the cluster in no OCP after Moveout itself has moved it out', () => {
+    const builder = buildRequest()
+      .approve()
+      .start()
+      .startTask('move-out', { status: 'STOPPED' })
+      .completeTask();
+    builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'none' } });
+
+    expect(builder.status.clusters).toMatchObject([{ databaseState: 'STOPPED' }]);
+  });
+
+  it('is that of the last operation once the migration has ended', () => {
+    const builder = buildRequest()
+      .approve()
+      .moveOut()
+      .startTask('takeover', { status: 'STOPPED' })
+      .completeTask();
+    builder.check().end('migrated');
+
+    expect(builder.status.clusters).toMatchObject([{ databaseState: 'STOPPED' }]);
+  });
+});
+
+describe("a cluster's label", () => {
+  const payments = { name: 'payments', obClusterId: 1 };
+  const loyalty = { name: 'loyalty', obClusterId: 1 };
+
+  it('is its bare name if the other clusters of the request, including excluded ones, have other names', () => {
+    expect(getClusterLabel({ migrations: [[payments]], excluded: [loyalty] }, payments)).toBe('payments');
+  });
+
+  it('includes its ID if an excluded cluster has the same name', () => {
+    const excluded = [loyalty, { name: 'payments', obClusterId: 2 }];
+
+    expect(getClusterLabel({ migrations: [[payments]], excluded }, payments)).toBe('payments:1');
+  });
+});
+
+describe('the time at which a cluster is managed again after a move-out without a target', () => {
+  /** Returns a request whose cluster has moved out at minute 1, and was then found in no OCP. */
+  const buildMovedOutRequest = () => buildRequest({ target: undefined }).approve().atMinute(1).migrate();
+
+  it('is unknown if a user has confirmed only the credential import', () => {
+    const { status } = buildMovedOutRequest().atMinute(4).closeFollowUps({ kind: 'credential-import' });
+
+    expect(status.clusters).toMatchObject([{ managedAgainAt: undefined }]);
+  });
+
+  it('is when a user confirmed the takeover, by closing the follow-up about the unmanaged cluster', () => {
+    const { status } = buildMovedOutRequest().atMinute(4).closeFollowUps({ kind: 'unmanaged' }).atMinute(5);
+
+    expect(status.clusters).toMatchObject([{ managedAgainAt: isoAtMinute(4) }]);
+  });
+
+  it('is that of the first check that finds it in an OCP, even if a later one has news about its backups', () => {
+    const builder = buildMovedOutRequest();
+    builder.atMinute(4).check({ ocps: ['sh'], backups: { pay: { kind: 'unsent' } } });
+    builder.atMinute(5).check({ ocps: ['sh'], backups: { pay: { kind: 'on' } } });
+
+    expect(builder.status.clusters).toMatchObject([{ managedAgainAt: isoAtMinute(4) }]);
+  });
+});
+
+describe('the status of a migrated cluster', () => {
+  it('names the credential file that was delivered for it, not that of its standby', () => {
+    const { status } = buildRequest(PAYMENTS_WITH_STANDBY).approve().migrate();
+
+    expect(status.clusters).toMatchObject([
+      { key: PAYMENTS, credentialFile: 'payments-1001.zip' },
+      { key: REPLICA_KEY, credentialFile: 'replica-1001.zip' },
+    ]);
+  });
+
+  it('lists the backup strategies that it had when it was requested', () => {
+    const { status, clusters } = buildRequest().approve().migrate();
+
+    const requestedStrategies = clusters.flatMap(({ backups }) => backups.strategies);
+    expect(requestedStrategies).toHaveLength(1);
+    expect(status.clusters).toMatchObject([{ strategies: requestedStrategies }]);
+  });
+
+  it('has the time of the latest stored check, even if that found it in the same OCP', () => {
+    const builder = buildRequest().approve().atMinute(1).migrate();
+    builder.atMinute(3).check({ backups: { pay: { kind: 'on' } } });
+
+    expect(builder.status.clusters).toMatchObject([{ checkedAt: isoAtMinute(3) }]);
+  });
+
+  it('has the time of its own later check, which found no change and therefore stored no event', () => {
+    const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().atMinute(1).migrate();
+    builder.observeRequest({ checks: new Map([[PAYMENTS, { checkedAt: isoAtMinute(9) }]]) });
+
+    expect(builder.status.clusters).toMatchObject([
+      { key: PAYMENTS, checkedAt: isoAtMinute(9) },
+      { key: REPLICA_KEY, checkedAt: isoAtMinute(1) },
+    ]);
+  });
+});
+
+describe('the clusters that can be requested again', () => {
+  it('are those still in the source: rolled back, canceled or excluded, but not handed off or no longer listed', () => {
+    const notListed = { cause: { code: 'not-listed', ocp: 'hz', cluster: 'gone:1' } } as const;
+    const excluded = [
+      { name: 'busy', obClusterId: 1, reason: {} },
+      { name: 'gone', obClusterId: 1, reason: notListed },
+    ];
+    const builder = buildRequest({ ...BATCH_OF_THREE, excluded }).approve();
+
+    // `payments` is handed off, `loyalty` is rolled back, and `cards` is canceled before its start.
+    builder.moveOut().end('handed-off');
+    builder
+      .nextMigration()
+      .moveOut()
+      .end('rolled-back')
+      .check({ ocps: ['hz'] });
+    builder.cancel();
+
+    expect(builder.status.requestableClusters).toEqual([
+      { key: LOYALTY_KEY, label: 'loyalty' },
+      { key: CARDS_KEY, label: 'cards' },
+      { key: 'busy:1', label: 'busy' },
+    ]);
+  });
 });

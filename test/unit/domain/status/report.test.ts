@@ -1,45 +1,250 @@
+/**
+ * The report that monitoring gets about a request that migrates `payments` from OCP hz to OCP sh. `bj` is a third OCP.
+ *
+ * Its port is unauthenticated, so the tests compare whole entries: no further field may leak. `isAlerting` means that
+ * someone should be paged. A problem is `critical` if a cluster is at risk, an `error` if someone must act, and a
+ * `warning` while it may end by itself.
+ */
+import { describe, expect, it } from 'vitest';
 import { countUnmanagedClusters, createStatusReport } from '../../../../src/domain/status/report.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { isoAtMinute, PAYMENTS, REQUEST_ID } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, buildTaskDueAtMinute1, CARDS_KEY, LOYALTY_KEY } from './status-examples.ts';
 
-const createReport = (script: string) => createStatusReport([playScript(script).status], false);
+const createReport = ({ status }: RequestBuilder) => createStatusReport([status], false);
 
-testRule(
-  'reports the clusters and problems of an open request, and whether to page',
-  (script) =>
-    createReport(script).requests.map(({ clusters, problems, isAlerting }) => [
-      clusters,
-      problems,
-      { isAlerting },
-    ]),
-  [
-    'migrate |',
-    'settle, check none, close unmanaged, crash | payments:1001 10:01 unknown migrated, internal-error payments:1001 error delayed, isAlerting',
-    'settle, crash | payments:1001 10:01 target migrated, internal-error payments:1001 error delayed, isAlerting',
-    'see bj-delay missing | payments:1001 unknown queued, ocp-unreachable payments:1001 warning 10:00 delayed',
-    'moving-out, see slow | payments:1001 source moving-out, slow-subtask payments:1001 warning 10:01 delayed, isAlerting',
-    'stall-at both | payments:1001 both stalled, managed-twice payments:1001 critical 10:01 stalled, isAlerting',
-    'batch: settle, next, stall-at other, next, move-out | payments:1001 10:01 target migrated, loyalty:1001 other stalled, cards:1001 none taking-over 10:05, managed-by-other-ocp loyalty:1001 error 10:03 stalled, isAlerting',
-    'batch: stall blocked | payments:1001 source blocked, loyalty:1001 source queued, cards:1001 source queued, preflight-failed payments:1001 error 10:01 blocked',
-  ],
-);
+/** Lists the clusters and the problems of each reported request, and whether it pages. */
+function listReportedRequests(builder: RequestBuilder) {
+  return createReport(builder).requests.map(({ clusters, problems, isAlerting }) => ({
+    clusters,
+    problems,
+    isAlerting,
+  }));
+}
 
-testRule(
-  'counts the unmanaged clusters that await a takeover, are migrating, or are stalled',
-  (script) => countUnmanagedClusters(createReport(script)),
-  [
-    'batch: move-out, ended handed-off, check none, next, move-out | 1 1 0',
-    'batch: move-out, next, stall-at none, next, stall-at none | 0 1 2',
-    'migrate | 0 0 0',
-  ],
-);
+describe('the report of an open request', () => {
+  it('does not page for a brief outage, and gives no location for a queued cluster that the source does not list', () => {
+    const delay = { failure: { ocp: 'bj' }, since: isoAtMinute(1), isLasting: true };
+    const builder = buildRequest()
+      .approve()
+      .atMinute(2)
+      .observe({ delay, missingClusters: [PAYMENTS] });
 
-testRule('reports the estimated end', (script) => createReport(script).requests[0]?.estimatedEnd, [
-  'batch: move-out, ended migrated | 10:32',
-]);
+    // The outage counts as brief because it has only delayed the migration, and not blocked it yet.
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [{ cluster: PAYMENTS, phase: 'queued', location: 'unknown' }],
+        problems: [
+          {
+            code: 'ocp-unreachable',
+            state: 'delayed',
+            severity: 'warning',
+            since: isoAtMinute(1),
+            clusters: [PAYMENTS],
+          },
+        ],
+        isAlerting: false,
+      },
+    ]);
+  });
 
-testRule(
-  'reports only the kind, cluster and request of an open follow-up, and whether to page',
-  (script) => createReport(script).followUps,
-  ['settle, check sh backups-off | backups-off payments:1001 isAlerting MO-7K3F2A'],
-);
+  it('pages for an overdue subtask, although that is only a warning while the cluster is in the source', () => {
+    const builder = buildRequest().approve().start().atMinute(1).startTask('move-out', { taskId: 8 });
+    builder.atMinute(5).observe({ task: buildTaskDueAtMinute1(8) });
+
+    // The delay counts from the migration's last event, because a retried subtask may keep an earlier start time.
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [{ cluster: PAYMENTS, phase: 'moving-out', location: 'source' }],
+        problems: [
+          {
+            code: 'slow-subtask',
+            state: 'delayed',
+            severity: 'warning',
+            since: isoAtMinute(1),
+            clusters: [PAYMENTS],
+          },
+        ],
+        isAlerting: true,
+      },
+    ]);
+  });
+
+  it('pages with a critical problem if both OCPs manage the cluster', () => {
+    const builder = buildRequest().approve();
+    builder.atMinute(1).stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
+
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [{ cluster: PAYMENTS, phase: 'stalled', location: 'both' }],
+        problems: [
+          {
+            code: 'managed-twice',
+            state: 'stalled',
+            severity: 'critical',
+            since: isoAtMinute(1),
+            clusters: [PAYMENTS],
+          },
+        ],
+        isAlerting: true,
+      },
+    ]);
+  });
+
+  it('gives each cluster its own location and times, and pages for a stall that names only its own cluster', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve();
+    builder.atMinute(1).migrate().closeFollowUps();
+    builder
+      .nextMigration()
+      .atMinute(3)
+      .stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'other' } });
+    builder.nextMigration().atMinute(5).moveOut();
+
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [
+          { cluster: PAYMENTS, phase: 'migrated', location: 'target', endedAt: isoAtMinute(1) },
+          { cluster: LOYALTY_KEY, phase: 'stalled', location: 'other' },
+          { cluster: CARDS_KEY, phase: 'taking-over', location: 'none', unmanagedSince: isoAtMinute(5) },
+        ],
+        problems: [
+          {
+            code: 'managed-by-other-ocp',
+            state: 'stalled',
+            severity: 'error',
+            since: isoAtMinute(3),
+            clusters: [LOYALTY_KEY],
+          },
+        ],
+        isAlerting: true,
+      },
+    ]);
+  });
+
+  it('lists a blocked migration as an error, but does not page while the others can continue', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().atMinute(1).stall({ reason: 'blocked' });
+
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [
+          { cluster: PAYMENTS, phase: 'blocked', location: 'source' },
+          { cluster: LOYALTY_KEY, phase: 'queued', location: 'source' },
+          { cluster: CARDS_KEY, phase: 'queued', location: 'source' },
+        ],
+        problems: [
+          {
+            code: 'preflight-failed',
+            state: 'blocked',
+            severity: 'error',
+            since: isoAtMinute(1),
+            clusters: [PAYMENTS],
+          },
+        ],
+        isAlerting: false,
+      },
+    ]);
+  });
+
+  it('has the estimated end, which allows each remaining migration as long as the first one took', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().atMinute(1).moveOut().atMinute(5).end('migrated');
+
+    const report = createReport(builder.atMinute(30));
+
+    expect(report.requests).toMatchObject([{ estimatedEnd: isoAtMinute(30 + 2 * 4) }]);
+  });
+});
+
+describe('a request that has ended', () => {
+  const internalError = { code: 'internal-error', state: 'delayed', severity: 'error', clusters: [PAYMENTS] };
+
+  it('is left out of the reported requests, even if it has an open follow-up', () => {
+    const builder = buildRequest().approve().migrate();
+
+    expect(createReport(builder).requests).toEqual([]);
+  });
+
+  it('is reported and pages while it has an internal error, with the last known location of its cluster', () => {
+    const builder = buildRequest().approve().atMinute(1).migrate().atMinute(2).closeFollowUps();
+    builder.observeRequest({ hasInternalError: true });
+
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [{ cluster: PAYMENTS, phase: 'migrated', location: 'target', endedAt: isoAtMinute(1) }],
+        problems: [internalError],
+        isAlerting: true,
+      },
+    ]);
+  });
+
+  it('has its cluster reported in an unknown location, not as unmanaged, once a user has closed that follow-up', () => {
+    const builder = buildRequest().approve().atMinute(1).migrate();
+    builder.atMinute(2).check({ ocps: [] }).closeFollowUps();
+    // Without a problem, the request would not be reported at all.
+    builder.observeRequest({ hasInternalError: true });
+
+    expect(listReportedRequests(builder)).toEqual([
+      {
+        clusters: [{ cluster: PAYMENTS, phase: 'migrated', location: 'unknown', endedAt: isoAtMinute(1) }],
+        problems: [internalError],
+        isAlerting: true,
+      },
+    ]);
+  });
+});
+
+describe('the report of an open follow-up', () => {
+  it('pages for backups that are off without approval, and names the cluster and the request but not the tenant', () => {
+    const builder = buildRequest().approve().migrate().closeFollowUps({ kind: 'credential-import' });
+    builder.check({ backups: { pay: { kind: 'unsent' } } });
+
+    expect(createReport(builder).followUps).toEqual([
+      { kind: 'backups-off', cluster: PAYMENTS, request: REQUEST_ID, isAlerting: true },
+    ]);
+  });
+
+  it('pages only for the cluster whose result was not approved, and not for a routine credential import', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().migrate();
+    builder.nextMigration().migrate().check({ ocps: [] });
+
+    expect(createReport(builder).followUps).toMatchObject([
+      { kind: 'unmanaged', cluster: LOYALTY_KEY, isAlerting: true },
+      { kind: 'credential-import', cluster: PAYMENTS, isAlerting: false },
+      { kind: 'credential-import', cluster: LOYALTY_KEY, isAlerting: false },
+    ]);
+  });
+});
+
+describe('the count of unmanaged clusters', () => {
+  it('tells one that awaits its takeover after a hand-off from one that Moveout is still migrating', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().moveOut().end('handed-off').check({ ocps: [] });
+    builder.nextMigration().moveOut();
+
+    expect(countUnmanagedClusters(createReport(builder))).toEqual({
+      'awaiting-takeover': 1,
+      migrating: 1,
+      stalled: 0,
+    });
+  });
+
+  it('tells two whose migrations have stalled from one that Moveout is still migrating', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().moveOut();
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS_KEY]: 'none' } });
+
+    expect(countUnmanagedClusters(createReport(builder))).toEqual({
+      'awaiting-takeover': 0,
+      migrating: 1,
+      stalled: 2,
+    });
+  });
+
+  it('does not include a migrated cluster whose location is only unknown, because it has not been checked yet', () => {
+    const builder = buildRequest().approve().moveOut().takeOver().end('migrated');
+
+    expect(countUnmanagedClusters(createReport(builder))).toEqual({
+      'awaiting-takeover': 0,
+      migrating: 0,
+      stalled: 0,
+    });
+  });
+});

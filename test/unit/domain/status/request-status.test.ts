@@ -1,142 +1,383 @@
-import { expect, it } from 'vitest';
+/**
+ * Where a request stands as a whole. It migrates `payments`, or a batch that begins with it, from OCP hz to OCP sh.
+ *
+ * Most tests compare the four fields that lead the card:
+ *
+ * - `phase` is `needs-attention` if nothing can proceed without an operator.
+ * - `severity` is `critical` if a cluster is at risk and someone must act now, an `error` if a problem stops the request,
+ *   and a `warning` for lesser problems and for follow-ups. Routine ones, such as the credential import, do not count.
+ * - `attentionSince` is when the alerts began. It is set only while the request waits for an operator who did not ask
+ *   for that wait.
+ * - `recommendedAction` is the green button, if one click is both safe and needed.
+ */
+import { describe, expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
-import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
-import { hasBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
-import { createTestCalendar } from '../../../support/domain/calendars.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { testRule } from '../../../support/domain/rule-table.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { GRACE, isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, LOYALTY_KEY, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
-testRule(
-  'derives the phase, the severity, the start of alerts and the recommended action',
-  (script) => {
-    const { phase, severity, attentionSince, recommendedAction } = playScript(script).status;
-    return [phase, severity, attentionSince, recommendedAction];
-  },
-  [
-    'stall blocked | needs-attention, error, 10:01',
-    'batch: stall blocked wrong-password | running, warning, retry-blocked',
-    'batch: stall blocked wrong-password, paused | paused, warning, resume',
-    'batch: stall blocked, next, stall blocked, next, stall blocked | needs-attention, error, 10:05',
-    'batch: moving-out, fail-task, next, stall blocked | needs-attention, error, 10:02, retry',
-    'batch: moving-out, fail-task, see in-source, next, see unconfirmed | needs-attention, error, 10:02',
-    'move-out, send takeover target, reject record-exists | needs-attention, critical, 10:03, roll-back',
-    'batch: moving-out, fail-task, next, stall-at none | needs-attention, critical, 10:04',
-    'move-out, reject record-exists, see sh-silent | needs-attention, critical, 10:02, retry',
-    'batch, canary: settle | paused, none, resume',
-    'batch, canary: migrate | paused, warning, resume',
-    'batch, canary: downtime, settle | paused, none, 10:01',
-    'batch: move-out, paused, ended rolled-back, check hz | paused, none, 10:03, resume',
-    'batch: move-out, ended handed-off, check none | paused, critical, 10:02',
-    'batch: move-out, ended rolled-back, check hz, closed canceled | rolled-back, none',
-    'batch: migrate, closed canceled | incomplete, warning',
-    'ended not-migrated | incomplete, warning',
-    'move-out, taking-over, confirm, ended handed-off, check sh | completed, none',
-    'move-out, ended handed-off, check sh, close hand-off, close credential-import | completed, none',
-    'migrate | completed, warning',
-    'migrate, check sh backups-off | completed, warning',
-    'batch: migrate, check sh backups-off | paused, warning, 10:02',
-    'move-out, ended handed-off, check hz+sh | incomplete, critical',
-  ],
-);
+/** The request pauses after its first successful migration. */
+const BATCH_WITH_CANARY = { ...BATCH_OF_THREE, pauseAfterFirst: true } as const;
+/** Moveout pauses a request with this event when it returns from downtime. */
+const DOWNTIME_PAUSE = { type: 'paused', downSince: isoAtMinute(0) } as const;
+/** A check's finding that the tenant `pay` has no backup strategy. */
+const TENANT_WITHOUT_BACKUPS = { backups: { pay: { kind: 'unsent' } } } as const;
 
-testRule(
-  'keeps every reason for a pause, the most serious first',
-  (script) => {
-    const { request, status } = playScript(`batch, canary: ${script}`);
-    expect(isPausedAfterDowntime(request)).toBe(script.includes('downtime'));
-    return status.pauses.map(({ since, ...pause }) => pause);
-  },
-  [
-    'paused, migrate, next, move-out, ended rolled-back | 1 after-failure, 0 canary, U0GRACE operator',
-    'move-out, ended handed-off, downtime | 10:00 downtime, 0 after-failure',
-    'paused, closed canceled |',
-  ],
-);
+function getLeadingFields({
+  status: { phase, severity, attentionSince, recommendedAction },
+}: RequestBuilder) {
+  return { phase, severity, attentionSince, recommendedAction };
+}
 
-testRule('lists the manual steps', (script) => playScript(script).status.manualSteps, [
-  'leftovers: migrate | retain-hosts orders-1, orders-3',
-  'leftovers: move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | retain-hosts orders-1, orders-2, orders-3, payments-a1 isUncertain',
-  'leftovers, no target: move-out, hosts-deleted payments-a1, ended moved-out | delete-hosts orders-3, payments-a1',
-  'batch: migrate, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended migrated | retain-hosts payments-a1 isUncertain',
-  'leftovers: move-out, ended rolled-back stale | stale-record payments:1001 sh',
-  'batch: move-out, hosts-deleted payments-a1, ended migrated, next, move-out, stall hosts-not-deleted, choose take-over-anyway, ended rolled-back | retain-hosts payments-a1',
-  'ended not-migrated stale |',
-  'neighbors: migrate | migrate-neighbors a:1, b:1',
-  'neighbors: move-out, ended rolled-back |',
-]);
+describe('a request with a blocked migration', () => {
+  it('needs attention from the time of the failure if it has no other migration', () => {
+    const builder = buildRequest().approve().atMinute(1).stall({ reason: 'blocked' }).atMinute(5);
 
-testRule(
-  'says when a request starts or started, and how long it may take',
-  (script) => {
-    const { startsAt, startedAt, estimate, isCanaryPending } = playScript(script).status;
-    return [
-      startsAt && `starts ${startsAt.slice(11, 16)}`,
-      startedAt,
-      estimate?.endsAt,
-      { isCanaryPending, isLowerBound: estimate?.isLowerBound },
-    ];
-  },
-  [
-    'pair, canary, at noon: | starts 12:00, 12:30, isLowerBound',
-    'at noon: stall-at none | 10:45, isLowerBound',
-    'at noon: closed canceled |',
-    'batch, canary: ended not-migrated | 11:00, isCanaryPending isLowerBound',
-    'batch: move-out, ended migrated, paused | 10:01, 10:32, isLowerBound',
-    'batch: move-out, ended migrated, next, stall blocked | 10:01, 10:32, isLowerBound',
-    'batch: move-out, ended migrated, next, move-out, choose roll-back | 10:01, 10:31, isLowerBound',
-    'batch: move-out, choose roll-back, ended rolled-back, resumed, next, move-out, ended migrated | 10:01, 10:31',
-    'batch: next, move-out, ended migrated, previous, started | 10:02, 10:32',
-  ],
-);
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'error', // The cluster is safe in the source.
+      attentionSince: isoAtMinute(1),
+      recommendedAction: undefined, // Moveout repeats the checks by itself.
+    });
+  });
 
-testRule(
-  'names the start on a frozen day as if the request were approved or resumed then',
-  (script, day) => {
-    const context = { calendar: createTestCalendar('', day), now: new Date(day), approvalTtlMs: 0 };
-    return deriveRequestStatus(playScript(script).request, {}, context).startsAt;
-  },
-  ['two approvals: | 2026-12-05 | 12-06T00:00', 'paused | 2026-11-05 | 11-06T00:00', 'paused | 2026-12-05 |'],
-);
+  it('keeps running with a warning and without alerts while its other migrations can proceed', () => {
+    const builder = buildRequest(BATCH_OF_THREE)
+      .approve()
+      .stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
 
-testRule(
-  'offers a new request for the clusters that are still in the source',
-  (script) => playScript(script).status.requestableClusters,
-  [
-    'batch, excluded: move-out, ended handed-off, next, move-out, ended rolled-back, check hz, closed canceled | loyalty:1001 loyalty, cards:1001 cards, busy:1 busy',
-  ],
-);
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'running',
+      severity: 'warning',
+      attentionSince: undefined,
+      recommendedAction: 'retry-blocked', // Only a user can enter another password.
+    });
+  });
 
-testRule(
-  'lists the clusters that are not yet in their new OCP, and those without backups',
-  (script) => {
-    const { status } = playScript(script);
-    return [
-      listMisplacedClusters(status).map(({ key }) => `misplaced ${key}`),
-      status.clusters.map(({ key }) => key).filter((key) => hasBackupsOff(status, key)),
-    ];
-  },
-  [
-    'batch: migrate, check none | misplaced payments:1001',
-    'moving-out, ended handed-off, check hz | misplaced payments:1001',
-    'moving-out, ended handed-off, check sh |',
-    'move-out, ended rolled-back, check hz backups-off | payments:1001',
-    'migrate, check sh backups-off, close backups-off pay | payments:1001',
-  ],
-);
+  it('recommends Resume rather than Retry while it is paused, because nothing starts during a pause', () => {
+    const builder = buildRequest(BATCH_OF_THREE)
+      .approve()
+      .stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
+    builder.pause();
 
-testRule(
-  'shows the progress in clusters, and the task of any migration',
-  (script) => {
-    const { progress, isAwaitingAcceptance, hasTask, steps } = playScript(script).status;
-    return [progress, { isAwaitingAcceptance, hasTask }, steps.flat().map(({ subtask }) => subtask)];
-  },
-  [
-    'pair: ended migrated | 2 2',
-    'batch: next, send move-out source | 0 3, isAwaitingAcceptance',
-    'batch: next, moving-out, see task-2 | 0 3, hasTask, FAILED 2 3',
-  ],
-);
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'warning', // The blocked migration is not what stops the request.
+      attentionSince: undefined, // An operator has asked for the pause.
+      recommendedAction: 'resume',
+    });
+  });
 
-it('counts only the approvals that are still missing', () => {
-  expect(playScript('three approvals:').status.approval?.missing).toBe(2);
+  it('needs attention only from the time at which the last of its migrations is blocked too', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().atMinute(1).stall({ reason: 'blocked' });
+    builder.nextMigration().atMinute(3).stall({ reason: 'blocked' });
+    builder.nextMigration().atMinute(5).stall({ reason: 'blocked' });
+
+    expect(getLeadingFields(builder.atMinute(9))).toEqual({
+      phase: 'needs-attention',
+      severity: 'error', // All clusters are safe in the source.
+      attentionSince: isoAtMinute(5),
+      recommendedAction: undefined, // Moveout repeats the checks by itself.
+    });
+  });
+});
+
+describe('a request with a stalled migration', () => {
+  it('alerts from a failed move-out on and recommends its retry, even if another migration is blocked later', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().start().startTask('move-out');
+    builder.atMinute(2).stall({ reason: 'task-failed' });
+    builder.nextMigration().atMinute(4).stall({ reason: 'blocked' });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'error', // The source still manages the cluster.
+      attentionSince: isoAtMinute(2),
+      recommendedAction: 'retry',
+    });
+  });
+
+  it("recommends nothing while another migration's observation awaits confirmation, because all actions are denied", () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().start().startTask('move-out');
+    builder
+      .atMinute(2)
+      .stall({ reason: 'task-failed' })
+      .observe({ locations: { [PAYMENTS]: 'source' } });
+    builder.nextMigration().atMinute(4).observe({ isUnconfirmed: true });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'error', // The source still manages the cluster.
+      attentionSince: isoAtMinute(2),
+      recommendedAction: undefined,
+    });
+  });
+
+  it('follows a later stall instead of a failed task, if that stall has left a cluster unmanaged', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().start().startTask('move-out');
+    builder.atMinute(2).stall({ reason: 'task-failed' });
+    builder
+      .nextMigration()
+      .atMinute(4)
+      .stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'critical',
+      attentionSince: isoAtMinute(4),
+      recommendedAction: undefined, // Only an operator can judge why someone has moved the cluster out.
+    });
+  });
+
+  it('recommends a rollback if the target rejects the takeover because it already has a record of the cluster', () => {
+    const builder = buildRequest().approve().moveOut().send('takeover');
+    builder.atMinute(3).rejectOperation({ kind: 'record-exists' });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'critical', // The cluster is unmanaged.
+      attentionSince: isoAtMinute(3),
+      recommendedAction: 'roll-back',
+    });
+  });
+
+  it('recommends a retry if the target with that record falls silent, because a rollback is then an override', () => {
+    const builder = buildRequest().approve().moveOut();
+    builder
+      .atMinute(2)
+      .rejectOperation({ kind: 'record-exists' })
+      .observe({ inconclusiveOcps: ['sh'] });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'needs-attention',
+      severity: 'critical', // The cluster is unmanaged.
+      attentionSince: isoAtMinute(2),
+      recommendedAction: 'retry',
+    });
+  });
+});
+
+describe('a paused request', () => {
+  it('recommends Resume after a successful canary, without alerts, because the requester asked for that pause', () => {
+    const builder = buildRequest(BATCH_WITH_CANARY).approve().migrate().closeFollowUps();
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'none',
+      attentionSince: undefined,
+      recommendedAction: 'resume',
+    });
+  });
+
+  it('has a warning while no check has confirmed where its canary is', () => {
+    const builder = buildRequest(BATCH_WITH_CANARY).approve().moveOut().takeOver().end('migrated');
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'warning',
+      attentionSince: undefined, // The requester has asked for the pause.
+      recommendedAction: 'resume',
+    });
+  });
+
+  it('alerts from a pause after downtime on, even if the canary then pauses it too', () => {
+    const builder = buildRequest(BATCH_WITH_CANARY).approve().atMinute(1).recordLifecycle(DOWNTIME_PAUSE);
+    builder.atMinute(2).migrate().closeFollowUps();
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'none', // There is no problem and no follow-up.
+      attentionSince: isoAtMinute(1),
+      recommendedAction: undefined, // Only a user can tell whether the request is still wanted.
+    });
+  });
+
+  it('alerts from the end of a rollback on, even if an operator had already paused it', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().moveOut().atMinute(2).pause();
+    builder
+      .atMinute(3)
+      .end('rolled-back')
+      .atMinute(4)
+      .check({ ocps: ['hz'] });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'none', // The cluster is safely back in the source.
+      attentionSince: isoAtMinute(3),
+      recommendedAction: 'resume',
+    });
+  });
+
+  it('alerts from a hand-off on, and is critical while the cluster that was handed off is unmanaged', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().moveOut();
+    builder.atMinute(2).end('handed-off').atMinute(3).check({ ocps: [] });
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'critical',
+      attentionSince: isoAtMinute(2),
+      recommendedAction: undefined, // Resume would look like the remedy for the unmanaged cluster.
+    });
+  });
+
+  it("alerts from the moment that a check finds a migrated cluster's backups off, which pauses it", () => {
+    const builder = buildRequest(BATCH_OF_THREE)
+      .approve()
+      .migrate()
+      .atMinute(2)
+      .check(TENANT_WITHOUT_BACKUPS);
+
+    expect(getLeadingFields(builder)).toEqual({
+      phase: 'paused',
+      severity: 'warning', // The target manages the cluster.
+      attentionSince: isoAtMinute(2),
+      recommendedAction: undefined, // Only a user can tell whether the next cluster would lose its backups too.
+    });
+  });
+});
+
+describe('the reasons for a pause', () => {
+  it('are all kept, the most serious first: a rollback, then the canary, then an operator', () => {
+    const builder = buildRequest(BATCH_WITH_CANARY).approve().atMinute(1).pause();
+    builder.atMinute(2).migrate();
+    builder.nextMigration().moveOut().atMinute(3).end('rolled-back');
+
+    expect(builder.status.pauses).toEqual([
+      { reason: 'after-failure', migrationIndex: 1, since: isoAtMinute(3) },
+      { reason: 'canary', migrationIndex: 0, since: isoAtMinute(2) },
+      { reason: 'operator', by: GRACE, since: isoAtMinute(1) },
+    ]);
+    expect(isPausedAfterDowntime(builder.request)).toBe(false);
+  });
+
+  it('begin with downtime, which is more serious than an earlier hand-off', () => {
+    const builder = buildRequest(BATCH_WITH_CANARY).approve().moveOut().atMinute(2).end('handed-off');
+    builder.atMinute(9).recordLifecycle({ type: 'paused', downSince: isoAtMinute(3) });
+
+    expect(builder.status.pauses).toEqual([
+      { reason: 'downtime', downSince: isoAtMinute(3), since: isoAtMinute(9) },
+      { reason: 'after-failure', migrationIndex: 0, since: isoAtMinute(2) },
+    ]);
+    expect(isPausedAfterDowntime(builder.request)).toBe(true);
+  });
+
+  it('are gone once the request is canceled, because nothing is left to resume', () => {
+    const { status, request } = buildRequest(BATCH_WITH_CANARY).approve().pause().cancel();
+
+    expect(status.pauses).toEqual([]);
+    expect(isPausedAfterDowntime(request)).toBe(false);
+  });
+});
+
+// A request that has ended waits for no one, so it has neither an `attentionSince` nor a recommended action.
+describe('a request that has ended', () => {
+  it('is rolled back, without a warning, if one cluster is back in the source and the others were canceled', () => {
+    const builder = buildRequest(BATCH_OF_THREE)
+      .approve()
+      .moveOut()
+      .end('rolled-back')
+      .check({ ocps: ['hz'] })
+      .cancel();
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'rolled-back', severity: 'none' });
+  });
+
+  it('is incomplete, which is a warning, if it was canceled after one of its three clusters was migrated', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().migrate().cancel();
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'incomplete', severity: 'warning' });
+  });
+
+  it('is incomplete, which is a warning, if Moveout has given up its only migration', () => {
+    const builder = buildRequest().approve().end('not-migrated');
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'incomplete', severity: 'warning' });
+  });
+
+  it('is completed if a cluster that was handed off is found in the target, with only routine follow-ups left', () => {
+    const builder = buildRequest().approve().moveOut().startTask('takeover').completeTask();
+    builder.end('handed-off').check({ ocps: ['sh'] });
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'completed', severity: 'none' });
+  });
+
+  it('stays completed once the follow-ups are closed for a cluster that was handed off and found in the target', () => {
+    const builder = buildRequest()
+      .approve()
+      .moveOut()
+      .end('handed-off')
+      .check({ ocps: ['sh'] })
+      .closeFollowUps();
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'completed', severity: 'none' });
+  });
+
+  it('is incomplete and critical if a cluster that was handed off is found in both OCPs', () => {
+    const builder = buildRequest()
+      .approve()
+      .moveOut()
+      .end('handed-off')
+      .check({ ocps: ['hz', 'sh'] });
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'incomplete', severity: 'critical' });
+  });
+
+  it('is completed with a warning while no check has confirmed where its migrated cluster is', () => {
+    const builder = buildRequest().approve().moveOut().takeOver().end('migrated');
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'completed', severity: 'warning' });
+  });
+
+  it("is completed with a warning while a tenant's backups are off in the target", () => {
+    const builder = buildRequest().approve().migrate().check(TENANT_WITHOUT_BACKUPS);
+
+    expect(getLeadingFields(builder)).toEqual({ phase: 'completed', severity: 'warning' });
+  });
+});
+
+describe('the progress of a request', () => {
+  it('counts clusters, so a migration of a primary with its standby counts twice', () => {
+    const { status } = buildRequest(PAYMENTS_WITH_STANDBY).approve().end('migrated');
+
+    expect(status.progress).toEqual({ done: 2, total: 2 });
+  });
+
+  it('counts only the clusters that have reached their destination, not one that is on its way', () => {
+    const { status } = buildRequest(BATCH_OF_THREE).approve().migrate().nextMigration().moveOut();
+
+    expect(status.progress).toEqual({ done: 1, total: 3 });
+  });
+
+  it('shows no operation and no task if someone has migrated the clusters in the consoles', () => {
+    const { status } = buildRequest(PAYMENTS_WITH_STANDBY).approve().end('migrated');
+
+    expect(status).toMatchObject({ isAwaitingAcceptance: false, hasTask: false });
+  });
+
+  it("awaits OCP's acceptance, and has no task yet, while the second migration's move-out has no response", () => {
+    const { status } = buildRequest(BATCH_OF_THREE).approve().nextMigration().send('move-out');
+
+    expect(status).toMatchObject({
+      isAwaitingAcceptance: true,
+      hasTask: false,
+      progress: { done: 0, total: 3 },
+    });
+  });
+
+  it("has a task once OCP has accepted the second migration's move-out, although the first has none", () => {
+    const { status } = buildRequest(BATCH_OF_THREE).approve().nextMigration().start().startTask('move-out');
+
+    expect(status).toMatchObject({
+      isAwaitingAcceptance: false,
+      hasTask: true,
+      progress: { done: 0, total: 3 },
+    });
+  });
+});
+
+describe('a request that awaits approval', () => {
+  it('counts only the approvals that are still missing: two of three after the first', () => {
+    const { status } = buildRequest({ requiredApprovals: 3 }).approve();
+
+    expect(status.approval?.missing).toBe(2);
+  });
 });

@@ -1,12 +1,15 @@
-/** Properties of the status, over random walks through the model checker's environment. */
+/**
+ * Properties that every status must have. They are checked after each step of random walks through the model checker's
+ * world, in which Moveout migrates `payments` from OCP hz to OCP sh while OCPs fail and users interfere. A second migration
+ * stays queued, and the request may be paused or canceled.
+ */
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { decideAction } from '../../../../src/domain/actions/decision.ts';
 import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
-import type { EventBody } from '../../../../src/domain/events/events.ts';
+import type { LifecycleEvent } from '../../../../src/domain/events/events.ts';
 import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
 import type { MigrationObservation } from '../../../../src/domain/status/observations.ts';
-import { deriveRequestStatus } from '../../../../src/domain/status/request-status.ts';
 import type { RequestStatus } from '../../../../src/domain/status/status.ts';
 import {
   createInitialState,
@@ -17,23 +20,20 @@ import {
   normalizeState,
   observeDebounced,
 } from '../../../guarantees/model-check/model.ts';
-import {
-  atMinute,
-  buildClusterSpec,
-  foldEventBodies,
-  inFirstMigration,
-  UNRESTRICTED_SCHEDULE,
-} from '../../../support/domain/requests.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { atMinute, buildClusterSpec, GRACE } from '../../../support/domain/requests.ts';
 
-const PRIMARY = buildClusterSpec();
-const STANDBY = buildClusterSpec({ id: 2, obClusterId: 1002, type: 'STANDBY' });
-const QUEUED = buildClusterSpec({ id: 3, name: 'loyalty' });
+const WALK_PRIMARY = buildClusterSpec();
+const WALK_STANDBY = buildClusterSpec({ id: 2, obClusterId: 1002, type: 'STANDBY' });
+const WALK_QUEUED = buildClusterSpec({ id: 3, name: 'loyalty' });
 const OPERATOR = { id: 'U0LINUS', isAdmin: false };
-const CONTEXT = { ...UNRESTRICTED_SCHEDULE, now: atMinute(500), approvalTtlMs: 86_400_000 };
+/** Later than the events of any walk, which are a minute apart. */
+const AFTER_ALL_EVENTS = atMinute(500);
 
+/** How often each kind of fault may happen in one walk. */
 const budget = fc.nat(2);
 const walks = fc.record({
-  clusterSpecs: fc.constantFrom([PRIMARY], [STANDBY, PRIMARY]),
+  clusterSpecs: fc.constantFrom([WALK_PRIMARY], [WALK_STANDBY, WALK_PRIMARY]),
   target: fc.constantFrom('sh', 'sh', undefined),
   faults: fc.record({
     consoleActions: budget,
@@ -44,7 +44,7 @@ const walks = fc.record({
   }),
   /** Each number picks one of the possible transitions. */
   choices: fc.array(fc.nat(999), { minLength: 20, maxLength: 60 }),
-  interruption: fc.constantFrom<EventBody[]>(
+  interruptions: fc.constantFrom<LifecycleEvent[]>(
     [],
     [{ type: 'paused' }],
     [{ type: 'closed', outcome: 'canceled' }],
@@ -59,7 +59,7 @@ interface StatusSample {
 }
 
 /** Takes one transition. Moveout gets two turns in three, so that walks reach the takeover. */
-function step(state: ModelState, choice: number): ModelState {
+function takeStep(state: ModelState, choice: number): ModelState {
   const own = [...generateReconcilerTransitions(state)];
   const candidates =
     own.length > 0 && choice % 3 !== 0
@@ -71,87 +71,98 @@ function step(state: ModelState, choice: number): ModelState {
 }
 
 /** Yields the status after each step, as long as the first migration is open and therefore observed. */
-function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk): Generator<StatusSample> {
-  const spec = { target, migrations: [[...clusterSpecs], [QUEUED]] };
+function* takeWalk({ clusterSpecs, target, faults, choices, interruptions }: Walk): Generator<StatusSample> {
+  const spec = { target, migrations: [[...clusterSpecs], [WALK_QUEUED]] };
   const initial = createInitialState(clusterSpecs.map(getClusterKey), target ? 'target' : 'none', faults);
   let state: ModelState = { ...initial, events: [] };
   for (const choice of choices) {
     const previous = state;
-    state = step(state, choice);
+    state = takeStep(state, choice);
     if (state === previous) continue;
-    const events = inFirstMigration(...(state.events ?? []));
-    const request = foldEventBodies([{ type: 'approved' }, ...events, ...interruption], spec);
+
+    const builder = buildRequest(spec, { eventIntervalMs: 60_000 })
+      .approve()
+      .record(...(state.events ?? []));
+    for (const interruption of interruptions) builder.recordLifecycle(interruption, GRACE);
     const { locations, isUnconfirmed } = observeDebounced(state);
     const observation = state.migration.outcome === undefined ? { locations, isUnconfirmed } : {};
-    yield {
-      request,
-      observation,
-      status: deriveRequestStatus(request, { migrations: [observation] }, CONTEXT),
-    };
+    const status = builder.observe(observation).deriveStatus({ now: AFTER_ALL_EVENTS });
+    yield { request: builder.request, observation, status };
+
     if (state.migration.outcome !== undefined) return;
   }
 }
 
 /** The tests share one random seed, so that each walk is taken only once. */
 const seed = Date.now();
-const snapshotsByWalk = new Map<string, readonly StatusSample[]>();
+const samplesByWalk = new Map<string, readonly StatusSample[]>();
 
-function listSnapshots(walk: Walk): readonly StatusSample[] {
+function listSamples(walk: Walk): readonly StatusSample[] {
   const key = JSON.stringify(walk);
-  const snapshots = snapshotsByWalk.get(key) ?? [...takeWalk(walk)];
-  snapshotsByWalk.set(key, snapshots);
-  return snapshots;
+  const samples = samplesByWalk.get(key) ?? [...takeWalk(walk)];
+  samplesByWalk.set(key, samples);
+  return samples;
 }
 
-/** Checks every snapshot of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously. */
-function assertAlways(check: (snapshot: StatusSample) => number): void {
+/** Checks every sample of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously. */
+function assertAlways(check: (sample: StatusSample) => number): void {
   let caseCount = 0;
   const property = fc.property(walks, (walk) => {
-    for (const snapshot of listSnapshots(walk)) caseCount += check(snapshot);
+    for (const sample of listSamples(walk)) caseCount += check(sample);
   });
   fc.assert(property, { numRuns: 60, seed });
   expect(caseCount).toBeGreaterThan(0);
 }
 
-it('never says that an OCP manages a cluster when the last observation says otherwise', () => {
-  const ocpsByLocation = { source: ['hz'], target: ['sh'], both: ['hz', 'sh'], other: [], none: [] };
-  assertAlways(({ observation, status }) => {
-    // Nothing observes a migration that was canceled before it started.
-    const observed = status.clusters.flatMap(({ key, phase, management }) => {
-      const location = observation.locations?.[key] ?? 'unknown';
-      return location === 'unknown' || phase === 'not-migrated' ? [] : [{ location, management }];
-    });
-    for (const { location, management } of observed)
-      if (management.kind === 'managed')
-        expect(ocpsByLocation[location]).toEqual(expect.arrayContaining([...management.ocps]));
-    return observed.filter(({ location }) => location === 'none').length;
-  });
-});
-
-it('never recommends an action that an operator would be denied', () => {
-  assertAlways(({ request, observation, status }) => {
-    const { recommendedAction: kind, actions } = status;
-    if (kind === undefined) return 0;
-    const { versionToken = 'not offered' } = actions.find((action) => action.kind === kind) ?? {};
-    const { locations = {}, isUnconfirmed = false } = observation;
-    const current = { locations, isUnconfirmed, clusters: request.migrations[0]?.clusters ?? [] };
-    expect(
-      decideAction(request, { kind, versionToken }, OPERATOR, new Map([[0, current]])),
-    ).not.toHaveProperty('denial');
-    return 1;
-  });
-});
-
 function isPlainJson(value: unknown): boolean {
   if (Array.isArray(value)) return value.every((item) => item !== undefined && isPlainJson(item));
-  if (typeof value === 'object' && value !== null)
+  if (typeof value === 'object' && value !== null) {
     return Object.getPrototypeOf(value) === Object.prototype && Object.values(value).every(isPlainJson);
+  }
   return Number.isFinite(value) || ['string', 'boolean', 'undefined'].includes(typeof value);
 }
 
-it('is plain JSON', () => {
-  assertAlways(({ status }) => {
-    expect(isPlainJson(status)).toBe(true);
-    return 1;
+describe('the status after any step of a migration', () => {
+  it('never says that an OCP manages a cluster when the last observation says otherwise', () => {
+    const ocpsByLocation = { source: ['hz'], target: ['sh'], both: ['hz', 'sh'], other: [], none: [] };
+
+    assertAlways(({ observation, status }) => {
+      // Nothing observes a migration that was canceled before it started.
+      const observed = status.clusters.flatMap(({ key, phase, management }) => {
+        const location = observation.locations?.[key] ?? 'unknown';
+        return location === 'unknown' || phase === 'not-migrated' ? [] : [{ location, management }];
+      });
+
+      for (const { location, management } of observed) {
+        const claimedOcps = management.kind === 'managed' ? management.ocps : [];
+        expect(ocpsByLocation[location]).toEqual(expect.arrayContaining([...claimedOcps]));
+      }
+
+      // The case that matters most is a cluster that was seen in no OCP.
+      return observed.filter(({ location }) => location === 'none').length;
+    });
+  });
+
+  it('never recommends an action that an operator would be denied', () => {
+    assertAlways(({ request, observation, status }) => {
+      const { recommendedAction: kind, actions } = status;
+      if (kind === undefined) return 0;
+
+      // The operator clicks the recommended button, and the OCPs still report what the status was derived from.
+      const { versionToken = 'not offered' } = actions.find((action) => action.kind === kind) ?? {};
+      const { locations = {}, isUnconfirmed = false } = observation;
+      const current = { locations, isUnconfirmed, clusters: request.migrations[0]?.clusters ?? [] };
+      const decision = decideAction(request, { kind, versionToken }, OPERATOR, new Map([[0, current]]));
+
+      expect(decision).not.toHaveProperty('denial');
+      return 1;
+    });
+  });
+
+  it('is plain JSON, without a Date, a Map or a NaN that serializing it would change', () => {
+    assertAlways(({ status }) => {
+      expect(isPlainJson(status)).toBe(true);
+      return 1;
+    });
   });
 });

@@ -1,0 +1,132 @@
+/**
+ * The advice for the time after the migration of `payments` from OCP hz to OCP sh. Its host `payments-a1` is approved
+ * for deletion.
+ *
+ * `retain-hosts` names the hosts that both OCPs list, which no one should delete now. `delete-hosts` names those that
+ * someone should delete from the source before a takeover. Names are sorted.
+ */
+import { describe, expect, it } from 'vitest';
+import type { Failure } from '../../../../src/domain/failure/failure.ts';
+import { buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE } from './status-examples.ts';
+
+/** `payments` with three more hosts, none of which is approved for deletion outright. */
+const WITH_RETAINED_HOSTS = {
+  migrations: [
+    [
+      buildClusterSpec({
+        retainedHosts: [
+          { ...buildExampleHost(1), name: 'kept' },
+          { ...buildExampleHost(2), name: 'offline', deleteIfOnline: true },
+          { ...buildExampleHost(3), name: 'use-unknown', isUseUnknown: true },
+        ],
+      }),
+    ],
+  ],
+};
+
+describe('the advice about hosts that stay in the source', () => {
+  it('names the retained hosts, except an offline one that the host deletion no longer found', () => {
+    const { status } = buildRequest(WITH_RETAINED_HOSTS).approve().migrate();
+
+    expect(status.manualSteps).toEqual([
+      { kind: 'retain-hosts', hosts: ['kept', 'use-unknown'], isUncertain: false },
+    ]);
+  });
+
+  it("names every host as uncertain after Take Over Anyway, because Moveout no longer reads the source's inventory", () => {
+    const builder = buildRequest(WITH_RETAINED_HOSTS).approve().moveOut({ deletesHosts: false });
+    builder.stall({ reason: 'hosts-not-deleted', hosts: ['payments-a1'] }).chooseRecovery('take-over-anyway');
+    builder.end('migrated');
+
+    expect(builder.status.manualSteps).toEqual([
+      { kind: 'retain-hosts', hosts: ['kept', 'offline', 'payments-a1', 'use-unknown'], isUncertain: true },
+    ]);
+  });
+
+  it('is uncertain even if only the second migration needed Take Over Anyway', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().migrate();
+    builder.nextMigration().moveOut({ deletesHosts: false });
+    builder.stall({ reason: 'hosts-not-deleted', hosts: ['loyalty-a1'] }).chooseRecovery('take-over-anyway');
+    builder.end('migrated');
+
+    expect(builder.status.manualSteps).toEqual([
+      { kind: 'retain-hosts', hosts: ['loyalty-a1'], isUncertain: true },
+    ]);
+  });
+
+  it('ignores the hosts and the Take Over Anyway of a migration that was then rolled back', () => {
+    const builder = buildRequest(BATCH_OF_THREE).approve().moveOut({ deletesHosts: false });
+    builder
+      .record({ type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: ['payments-a1'] })
+      .end('migrated');
+    builder.nextMigration().moveOut({ deletesHosts: false });
+    builder.stall({ reason: 'hosts-not-deleted', hosts: ['loyalty-a1'] }).chooseRecovery('take-over-anyway');
+    builder.end('rolled-back');
+
+    expect(builder.status.manualSteps).toEqual([
+      { kind: 'retain-hosts', hosts: ['payments-a1'], isUncertain: false },
+    ]);
+  });
+
+  it('is to delete them if there is no target, but only those that remained or whose use Moveout could not check', () => {
+    const builder = buildRequest({ ...WITH_RETAINED_HOSTS, target: undefined })
+      .approve()
+      .moveOut({ deletesHosts: false });
+    builder
+      .record({ type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: ['payments-a1'] })
+      .end('moved-out');
+
+    expect(builder.status.manualSteps).toEqual([
+      { kind: 'delete-hosts', hosts: ['payments-a1', 'use-unknown'] },
+    ]);
+  });
+});
+
+describe('the advice about a stale record in the target', () => {
+  const staleRecord: Failure = {
+    kind: 'record-exists',
+    cause: { code: 'stale-record', ocp: 'sh', cluster: PAYMENTS, status: 'taking-over', proxies: [] },
+  };
+
+  it('is the only advice after a rollback that has left one, because the hosts are back with their cluster', () => {
+    const { status } = buildRequest(WITH_RETAINED_HOSTS).approve().moveOut().end('rolled-back', staleRecord);
+
+    expect(status.manualSteps).toEqual([{ kind: 'stale-record', ocp: 'sh', cluster: PAYMENTS }]);
+  });
+
+  it('is not given if the record kept the migration from starting, because its result already names that reason', () => {
+    const { status } = buildRequest().approve().end('not-migrated', staleRecord);
+
+    expect(status.manualSteps).toEqual([]);
+  });
+});
+
+describe('the advice to migrate the other clusters on a shared host', () => {
+  const paymentsWithNeighbors = buildClusterSpec({
+    warnings: [
+      { code: 'shared-host', neighbor: 'search:1' },
+      { code: 'shared-host', neighbor: 'billing:1' },
+      { code: 'shared-host', neighbor: 'search:1' },
+    ],
+  });
+
+  it('names each neighbor of a migrated cluster once, in alphabetical order', () => {
+    const { status } = buildRequest({ migrations: [[paymentsWithNeighbors]] })
+      .approve()
+      .migrate();
+
+    expect(status.manualSteps).toEqual([{ kind: 'migrate-neighbors', neighbors: ['billing:1', 'search:1'] }]);
+  });
+
+  it('is not given after a rollback, because the cluster is in the same OCP as its neighbors again', () => {
+    const { status } = buildRequest({ migrations: [[paymentsWithNeighbors]] })
+      .approve()
+      .moveOut()
+      .end('rolled-back');
+
+    expect(status.manualSteps).toEqual([]);
+  });
+});

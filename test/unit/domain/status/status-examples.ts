@@ -1,0 +1,46 @@
+/** The example requests and tasks that the tests of the status share. */
+import type { ClusterSpec } from '../../../../src/domain/cluster/cluster-spec.ts';
+import type { Task } from '../../../../src/domain/cluster/task.ts';
+import type { RequestSpec } from '../../../../src/domain/events/events.ts';
+import { buildExampleHost, buildTask } from '../../../support/domain/clusters.ts';
+import { buildClusterSpec, isoAtMinute } from '../../../support/domain/requests.ts';
+
+export const LOYALTY_KEY = 'loyalty:1001';
+export const CARDS_KEY = 'cards:1001';
+export const REPLICA_KEY = 'replica:1001';
+
+/** Builds a cluster with one host to delete, such as `loyalty-a1`. */
+function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): ClusterSpec {
+  return buildClusterSpec({
+    id,
+    name,
+    type,
+    hostsToDelete: [{ ...buildExampleHost(id), name: `${name}-a1` }],
+  });
+}
+
+/** Three migrations, in the order `payments`, `loyalty` and `cards`. */
+export const BATCH_OF_THREE: Partial<RequestSpec> = {
+  migrations: [
+    [buildClusterSpec()],
+    [buildClusterWithOwnHost(2, 'loyalty')],
+    [buildClusterWithOwnHost(3, 'cards')],
+  ],
+};
+
+/** One migration of the primary `payments` and its standby `replica`, which moves out first. */
+export const PAYMENTS_WITH_STANDBY: Partial<RequestSpec> = {
+  migrations: [[buildClusterWithOwnHost(2, 'replica', 'STANDBY'), buildClusterSpec()]],
+};
+
+/** Builds a running task whose subtask `install` began at minute 0 and may take one minute. */
+export function buildTaskDueAtMinute1(id: number): Task {
+  const subtask = {
+    id: 1,
+    name: 'install',
+    status: 'RUNNING',
+    startTime: isoAtMinute(0),
+    timeoutSeconds: 60,
+  };
+  return buildTask(id, 'running', { subtasks: [subtask] });
+}
