@@ -5,12 +5,14 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decideAction } from '../../../../src/domain/actions/decision.ts';
-import { getClusterKey } from '../../../../src/domain/cluster/cluster.ts';
-import type { LifecycleEvent } from '../../../../src/domain/events/events.ts';
-import type { MigrationRequest } from '../../../../src/domain/request/request.ts';
-import type { MigrationObservation } from '../../../../src/domain/status/observations.ts';
-import type { RequestStatus } from '../../../../src/domain/status/status.ts';
+import { decideAction } from '../../../src/domain/actions/decision.ts';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import type { LifecycleEvent } from '../../../src/domain/events/events.ts';
+import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { MigrationObservation } from '../../../src/domain/status/observations.ts';
+import type { RequestStatus } from '../../../src/domain/status/status.ts';
+import { buildRequest } from '../../support/domain/request-builder.ts';
+import { atMinute, buildClusterSpec, GRACE } from '../../support/domain/requests.ts';
 import {
   createInitialState,
   generateEnvironmentTransitions,
@@ -19,9 +21,7 @@ import {
   type ModelState,
   normalizeState,
   observeDebounced,
-} from '../../../guarantees/model-check/model.ts';
-import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { atMinute, buildClusterSpec, GRACE } from '../../../support/domain/requests.ts';
+} from './model.ts';
 
 const WALK_PRIMARY = buildClusterSpec();
 const WALK_STANDBY = buildClusterSpec({ id: 2, obClusterId: 1002, type: 'STANDBY' });
