@@ -30,10 +30,10 @@ import {
   buildExample,
   type ExampleName,
   type ExampleRequest,
-  FOLLOW_UP_SCENARIOS,
   listExamples,
   type Size,
 } from '../support/views/example-requests.ts';
+import { FOLLOW_UP_SCENARIOS } from '../support/views/state-scenarios.ts';
 import { OVERVIEW_SAMPLES } from './overviews.ts';
 import { nameSamples, type Sample } from './sample.ts';
 

@@ -1,13 +1,13 @@
 /** The compiler checks that every phase, pause, problem and follow-up has a scenario. This checks that each leads there. */
 import { expect, it } from 'vitest';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
+import { listExamples } from '../support/views/example-requests.ts';
 import {
   FOLLOW_UP_SCENARIOS,
-  listExamples,
   PAUSE_SCENARIOS,
   PHASE_SCENARIOS,
   PROBLEM_SCENARIOS,
-} from '../support/views/example-requests.ts';
+} from '../support/views/state-scenarios.ts';
 
 /** Lists the states that a request is in, by the names that their examples have. */
 const listStates = ({ phase, pause, problems, followUps }: RequestStatus) => [

@@ -1,0 +1,392 @@
+/** Scenarios for the variants and combinations of states that change what a message says. */
+
+import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
+import type { RequestSpec } from '../../../src/domain/events/events.ts';
+import { buildClusterSpec, GRACE, PAYMENTS } from '../domain/requests.ts';
+import type { ExampleBuilder } from './example-builder.ts';
+import {
+  abortMoveOut,
+  awaitProxyMoveOut,
+  BACKUPS_OFF,
+  BACKUPS_ON,
+  beginRollback,
+  blockOnOtherTask,
+  buildOtherTaskFailure,
+  buildThreeHostCluster,
+  CLUSTERS_FIRST,
+  cancelIfOpen,
+  EXCLUDED_SEARCH,
+  type ExampleScenario,
+  type ExampleSteps,
+  FIRST_BACKUP_NEEDED,
+  failMoveOut,
+  failSubtask,
+  failTakeover,
+  handOffMigration,
+  migrateAll,
+  moveProxyOut,
+  POINTS_STRATEGY,
+  PROXY_FIRST,
+  rejectStorage,
+  rejectTakeover,
+  rollBackTakeover,
+  stallOnBackups,
+  startMoveOut,
+  startTakeover,
+  TARGET_TIMEOUT,
+  THREE_PROXIES,
+  WITHOUT_TARGET,
+  withFinding,
+} from './example-steps.ts';
+import { PAUSE_SCENARIOS } from './state-scenarios.ts';
+
+const stallOnEmptySource = (builder: ExampleBuilder) =>
+  builder
+    .begin()
+    .start()
+    .send('move-out')
+    .stall({ reason: 'unreachable', failure: { cause: { code: 'empty-lists', ocp: 'hz' }, ocp: 'hz' } });
+
+/** Keeps all of its hosts, and needs every kind of work on its backups. */
+const UNUSUAL_CLUSTER = buildClusterSpec({
+  status: 'UNAVAILABLE',
+  hostsToDelete: [],
+  retainedHosts: buildThreeHostCluster('payments', 1).hostsToDelete.map((host, index) =>
+    index === 0 ? { ...host, isOffline: true, deleteIfOnline: true } : host,
+  ),
+  backups: {
+    strategies: [
+      { ...POINTS_STRATEGY, scope: 'app' },
+      { ...POINTS_STRATEGY, scope: 'web' },
+      { scope: 'crm' },
+    ],
+    recreated: ['app', 'web'],
+    needsFirstBackup: true,
+  },
+});
+const UNUSUAL_SPEC: Partial<RequestSpec> = {
+  migrations: [[UNUSUAL_CLUSTER]],
+  approvers: [],
+  requiredApprovals: 2,
+  exportedInConsole: true,
+  keepClusterInfo: true,
+  hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_800 }] },
+};
+
+export const OTHER_SCENARIOS = {
+  'obproxy-approval': {
+    proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
+    steps: (builder) => builder,
+  },
+  'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
+  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], steps: rollBackTakeover },
+  'obproxy-wait-paused': {
+    proxies: [PROXY_FIRST],
+    steps: (builder) => awaitProxyMoveOut(builder).pause(),
+  },
+  'obproxy-wait-canceled': {
+    proxies: [PROXY_FIRST],
+    steps: (builder) => cancelIfOpen(awaitProxyMoveOut(builder)),
+  },
+  'obproxy-out-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancelIfOpen(moveProxyOut(builder)) },
+  'obproxy-out-stalled': {
+    proxies: [PROXY_FIRST],
+    steps: (builder) => failSubtask(moveProxyOut(builder).start().startTask('move-out'), {}),
+  },
+  'obproxy-out-overnight': {
+    proxies: [{ serves: ['search:1090'] }],
+    steps: (builder) =>
+      moveProxyOut(builder)
+        .migrateRest()
+        .waitMinutes(12 * 60),
+  },
+  'obproxy-out-unwatched': {
+    proxies: [PROXY_FIRST],
+    spec: WITHOUT_TARGET,
+    steps: (builder) => moveProxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
+  },
+  'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
+  'backups-task-failed': (builder) =>
+    stallOnBackups(builder, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
+  'backups-task-left-nothing': (builder) =>
+    stallOnBackups(builder, { pay: { kind: 'task-failed', taskId: 77, isListed: false } }),
+  'backups-task-failed-and-accepted': withFinding({
+    backups: { points: { kind: 'task-failed', taskId: 77, isListed: true } },
+  }),
+  'backups-paused': (builder) => stallOnBackups(builder, { pay: { kind: 'paused' } }),
+  'backups-unreadable': (builder) => stallOnBackups(builder, { pay: { kind: 'unreadable' } }),
+  'backups-no-response': (builder) => stallOnBackups(builder, { pay: { kind: 'no-response' } }),
+  'backups-need-console': (builder) =>
+    stallOnBackups(builder, {
+      pay: { kind: 'manual', obstacle: 'storage-key-missing' },
+      [CLUSTER_SCOPE]: { kind: 'unsent' },
+    }),
+  'backups-with-many-reasons': (builder) =>
+    stallOnBackups(builder, {
+      pay: rejectStorage('pay'),
+      web: { kind: 'not-ready' },
+      app: { kind: 'unlisted' },
+      crm: rejectStorage('crm'),
+      [CLUSTER_SCOPE]: { kind: 'held-back' },
+    }),
+  'canary-without-schedules': {
+    ...PAUSE_SCENARIOS['pause-canary'],
+    steps: (builder) =>
+      builder
+        .willFind({ backups: { points: { kind: 'paused-as-before' } } })
+        .approve()
+        .migrate(),
+  },
+  'canary-without-target': {
+    needsQueue: true,
+    spec: { ...WITHOUT_TARGET, pauseAfterFirst: true },
+    steps: (builder) => builder.approve().migrate(),
+  },
+  'routine-follow-ups-in-both-ocps': {
+    needsQueue: true,
+    steps: (builder) => rollBackTakeover(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
+  },
+  unusual: { spec: UNUSUAL_SPEC, steps: (builder) => builder },
+  'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, steps: (builder) => builder },
+  'unusual-completed': {
+    spec: UNUSUAL_SPEC,
+    steps: (builder) => builder.approve('U0LINUS').approve().migrate(),
+  },
+  'two-nights': {
+    needsQueue: true,
+    spec: {
+      start: { kind: 'off-peak' },
+      hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_360 }] },
+    },
+    steps: (builder) =>
+      builder
+        .approve()
+        .migrate()
+        .nextMigration()
+        .record({ type: 'scheduled', until: '2026-11-02T22:00:00.000Z' }),
+  },
+  'two-blocked': {
+    needsQueue: true,
+    steps: (builder) =>
+      blockOnOtherTask(builder).nextMigration().stall({ reason: 'unreachable', failure: TARGET_TIMEOUT }),
+  },
+  'hosts-retained': {
+    spec: WITHOUT_TARGET,
+    steps: (builder) =>
+      startMoveOut(builder)
+        .completeTask()
+        .record({ type: 'hosts-retained', hosts: builder.hostNames.slice(1), reason: { code: 'in-use' } })
+        .record({
+          type: 'hosts-retained',
+          hosts: builder.hostNames.slice(0, 1),
+          reason: { code: 'unknown', unreadableOcps: ['bj'] },
+        }),
+  },
+  'step-skipped': (builder) =>
+    failMoveOut(builder).record({
+      type: 'recovery-chosen',
+      action: 'skip',
+      skip: [7],
+      locations: {},
+      clusters: builder.clusterKeys,
+    }),
+  'last-move-out-rejected': (builder) =>
+    (builder.clusterKeys.length > 1 ? startMoveOut(builder).completeTask() : builder.begin().start())
+      .send('move-out', { cluster: `${builder.clusterKeys.at(-1)}` })
+      .record({ type: 'operation-rejected', failure: {} }),
+  'source-down-during-rollback': (builder) =>
+    beginRollback(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
+  'managed-twice-while-running': {
+    needsQueue: true,
+    steps: (builder) =>
+      builder
+        .begin()
+        .migrate()
+        .recheck({ ocps: ['hz', 'sh'] }),
+  },
+  'obproxy-still-listed': {
+    steps: (builder) => builder.approve().migrate(),
+    spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
+  },
+  'paused-before-canary': {
+    needsQueue: true,
+    spec: { pauseAfterFirst: true },
+    steps: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
+  },
+  'stalled-with-pause-requested': (builder) => failTakeover(builder).pause(),
+  'canceled-after-approval': (builder) => cancelIfOpen(builder.approve()),
+  'expired-after-approval': (builder) =>
+    builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
+  'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
+  'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
+  'source-emptied': stallOnEmptySource,
+  'source-emptied-without-target': { spec: WITHOUT_TARGET, steps: stallOnEmptySource },
+  'busy-after-takeover': (builder) =>
+    startTakeover(builder)
+      .record({ type: 'operation-succeeded' })
+      .stall({
+        reason: 'listing-mismatch',
+        failure: {
+          cause: { code: 'cluster-busy', ocp: 'sh', cluster: PAYMENTS, status: 'OPERATING' },
+          ocp: 'sh',
+        },
+      })
+      .observe({ locations: builder.locateAll('target') }),
+  'awaiting-second-approval': {
+    spec: {
+      requiredApprovals: 2,
+      approvers: [GRACE, 'U0LINUS'],
+      excluded: [EXCLUDED_SEARCH],
+      pauseAfterFirst: true,
+    },
+    steps: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
+  },
+  'awaiting-approval-without-target': { spec: WITHOUT_TARGET, steps: (builder) => builder },
+  'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { ocp: 'source' }),
+  'running-with-pause-requested': {
+    needsQueue: true,
+    steps: (builder) => startTakeover(builder).pause(),
+  },
+  'running-after-cancel': { needsQueue: true, steps: (builder) => cancelIfOpen(startTakeover(builder)) },
+  'running-with-blocked': {
+    needsQueue: true,
+    steps: (builder) => blockOnOtherTask(builder).nextMigration().start().startTask('move-out'),
+  },
+  'brief-outage': (builder) =>
+    startTakeover(builder).observe({
+      delay: { failure: TARGET_TIMEOUT, since: builder.now, isStorage: false, isLasting: true },
+    }),
+  'brief-outage-before-start': (builder) =>
+    builder.begin().observe({ delay: { failure: TARGET_TIMEOUT, since: builder.now, isLasting: true } }),
+  'blocked-by-password': (builder) =>
+    builder.begin().stall({
+      reason: 'blocked',
+      failure: { detail: 'Access denied.', kind: 'wrong-password', ocp: 'sh' },
+    }),
+  'source-down-during-move-out': (builder) =>
+    startMoveOut(builder).stall({ reason: 'unreachable', failure: { ...TARGET_TIMEOUT, ocp: 'hz' } }),
+  'paused-after-hand-off': {
+    needsQueue: true,
+    steps: (builder) => handOffMigration(failTakeover(builder)),
+  },
+  'all-failed-with-long-errors': (builder) => {
+    builder.approve();
+    while (builder.clusters.length > 0)
+      builder
+        .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
+        .nextMigration();
+    return builder;
+  },
+  'target-down-after-failed-takeover': (builder) =>
+    failTakeover(builder).observe({ inconclusiveOcps: ['sh'] }),
+  'target-down-with-old-record': (builder) =>
+    rejectTakeover(builder, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
+  'stalled-after-hand-off': {
+    needsQueue: true,
+    steps: (builder) =>
+      failSubtask(
+        handOffMigration(failTakeover(builder)).resume().nextMigration().start().startTask('move-out'),
+        {},
+      ),
+  },
+  'failed-again': (builder) =>
+    failSubtask(failTakeover(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
+      detail: 'No space left on device.',
+    }),
+  'rollback-failed-without-target': {
+    spec: WITHOUT_TARGET,
+    steps: (builder) =>
+      failSubtask(
+        failMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
+        { detail: 'Connection refused.' },
+        { name: 'Uninstall agent', isOffline: true },
+      ),
+  },
+  'takeover-outcome-unknown': (builder) =>
+    builder.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
+  'managed-twice-during-rollback': (builder) =>
+    startTakeover(builder)
+      .stall({ reason: 'unreachable' })
+      .chooseRecovery('roll-back')
+      .stall({ reason: 'managed-twice', locations: builder.locateAll('both') }),
+  'move-out-unanswered': (builder) =>
+    builder
+      .begin()
+      .start()
+      .send('move-out')
+      .stall({ reason: 'outcome-unknown' })
+      .observe({ locations: builder.locateAll('source') }),
+  'stalled-with-follow-ups': {
+    needsQueue: true,
+    steps: (builder) =>
+      failSubtask(
+        builder.willFind(BACKUPS_OFF).begin().migrate().nextMigration().start().startTask('move-out'),
+        { detail: 'Connection refused.' },
+        { isOffline: true },
+      ),
+  },
+  // The second stall is more urgent, but the buttons act on the migration that Moveout has started.
+  'two-stalled': {
+    needsQueue: true,
+    steps: (builder) =>
+      failMoveOut(builder)
+        .nextMigration()
+        .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
+  },
+  'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
+  'move-out-aborted': abortMoveOut,
+  'handed-off': (builder) => cancelIfOpen(handOffMigration(failTakeover(builder))),
+  'handed-off-and-taken-over': (builder) =>
+    cancelIfOpen(handOffMigration(failTakeover(builder)))
+      .waitMinutes(30)
+      .recheck(BACKUPS_OFF),
+  'completed-with-follow-ups': {
+    spec: { excluded: [EXCLUDED_SEARCH] },
+    steps: (builder) =>
+      builder
+        .approve()
+        .willFind(BACKUPS_OFF)
+        .migrate()
+        .nextMigration()
+        .willFind(FIRST_BACKUP_NEEDED)
+        .migrateRest(),
+  },
+  'old-record-identified': (builder) =>
+    rejectTakeover(builder, {
+      kind: 'record-exists',
+      cause: {
+        code: 'stale-record',
+        ocp: 'sh',
+        cluster: 'payments:1001',
+        status: 'taking-over',
+        proxies: [],
+      },
+    }),
+  'preflight-failed-after-console-move': (builder) =>
+    builder
+      .begin()
+      .stall({ reason: 'moved-externally', locations: { [builder.clusterKeys[0] ?? '']: 'none' } })
+      .chooseRecovery('retry')
+      .stall({ reason: 'blocked', failure: buildOtherTaskFailure(builder.clusterKeys.at(-1)) }),
+  'strategies-not-recreated': (builder) =>
+    builder
+      .begin()
+      .moveOut()
+      .takeOver()
+      .record({
+        type: 'strategies-read',
+        cluster: `${builder.clusterKeys[0]}`,
+        strategies: [{ scope: 'crm' }, POINTS_STRATEGY],
+      })
+      .check({
+        backups: { crm: { kind: 'unreadable' }, points: { kind: 'manual', obstacle: 'storage-key-missing' } },
+      })
+      .end('migrated'),
+  'unmanaged-later': (builder) => migrateAll(builder).waitMinutes(60).recheck({ ocps: [] }),
+  'closed-with-backups-off': (builder) =>
+    migrateAll(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
+  'closed-without-target': {
+    spec: WITHOUT_TARGET,
+    steps: (builder) => migrateAll(builder).waitMinutes(30).closeFollowUps(),
+  },
+} as const satisfies Record<string, ExampleScenario | ExampleSteps>;
