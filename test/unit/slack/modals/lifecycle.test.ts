@@ -123,27 +123,24 @@ describe('a submission', () => {
 
 describe('a submission that is too slow for the ack', () => {
   it.each<{ timing: string; ackDelayMs: number | 'never' }>([
-    { timing: 'at once', ackDelayMs: 0 },
-    { timing: 'after 0.6 seconds', ackDelayMs: 600 },
-    { timing: 'after 2.5 seconds', ackDelayMs: 2_500 },
-    { timing: 'at no time', ackDelayMs: 'never' },
-  ])(
-    'ends with its confirmation, not the placeholder, if Slack applies the ack $timing',
-    async ({ ackDelayMs }) => {
-      const { slack, shown, update, args } = await createSubmission({ ackDelayMs });
-      // The first check whether Slack has applied the ack fails, which says nothing about the ack.
-      update.mockRejectedValueOnce(new Error('Timed out.'));
+    { timing: 'applies the ack at once', ackDelayMs: 0 },
+    { timing: 'applies the ack after 0.6 seconds', ackDelayMs: 600 },
+    { timing: 'applies the ack after 2.5 seconds', ackDelayMs: 2_500 },
+    { timing: 'never applies the ack', ackDelayMs: 'never' },
+  ])('ends with its confirmation, not the placeholder, if Slack $timing', async ({ ackDelayMs }) => {
+    const { slack, shown, update, args } = await createSubmission({ ackDelayMs });
+    // The first check whether Slack has applied the ack fails, which says nothing about the ack.
+    update.mockRejectedValueOnce(new Error('Timed out.'));
 
-      await Promise.all([
-        handleModalSubmission(slack, args, respondSlowly(undefined)),
-        vi.advanceTimersByTimeAsync(10_000),
-      ]);
+    await Promise.all([
+      handleModalSubmission(slack, args, respondSlowly(undefined)),
+      vi.advanceTimersByTimeAsync(10_000),
+    ]);
 
-      // The confirmation links to the channel.
-      expect(JSON.stringify(shown.at(-1))).toContain(slack.channel);
-      expect(slack.modalSessions.get('V1')).toBeUndefined();
-    },
-  );
+    // The confirmation links to the channel.
+    expect(JSON.stringify(shown.at(-1))).toContain(slack.channel);
+    expect(slack.modalSessions.get('V1')).toBeUndefined();
+  });
 
   it('shows its rejection at both ends of a form that is long enough to scroll, in place of earlier notices', async () => {
     const { slack, shown, args } = await createSubmission();

@@ -1,6 +1,7 @@
 /**
- * When a thread gets an alert, a reminder or an all-clear. Ada has requested five migrations from OCP hz to OCP sh,
- * unless a test has another `size`, and Grace has approved them. Grace also makes every later decision.
+ * When a thread gets an alert, a reminder or an all-clear. Ada has requested migrations from OCP hz to OCP sh. There are
+ * five, unless a test has another `size`: `single` is one cluster, and `pair` a primary with its standby. Grace has
+ * approved them, and makes every later decision.
  *
  * Each line of a script is `step, step => result`. The steps happen, the thread is updated, and the result is compared.
  * Only the stored cursor survives between two lines, as in a restart.
@@ -12,6 +13,7 @@
  * - `hz down`, `sh down`, `task fails` and `no response` stall a migration. One that has not started is blocked instead.
  * - `retry`, `hand off` and `resume` are decisions. In `problem clears` and `give up`, Moveout acts by itself.
  * - `backups off`, `backups unknown`, `managed twice`, `unmanaged` and `fixed` are what a check finds after a migration.
+ * - From `watchdog starts` on, two minutes without progress on an unmanaged cluster cause an alert.
  * - `restart` makes Moveout forget what it has only observed, such as a full disk.
  *
  * A result has these marks for each message:
@@ -107,7 +109,7 @@ describe('a new alert', () => {
 describe('a reminder', () => {
   testThreadScripts(listNewAlerts, [
     {
-      // After a decision, the same failure is a new alert. In the last but one line, the old alert is still open.
+      // After a decision, the same failure is a new alert. In the next-to-last line, the old alert is still open.
       title: 'follows a stall after 15 minutes and then hourly, and the count starts over after a decision',
       script: `move out, sh down => 🚨 @operators #channel
                14 min => nothing
@@ -145,7 +147,8 @@ describe('a reminder', () => {
                resume, 60 min => nothing`,
     },
     {
-      title: 'or an all-clear is due at once when the clock was set back, because early is better than never',
+      title:
+        'is due at once, as is an all-clear, when the clock was set back, because early is better than never',
       script: `move out, sh down => 🚨 @operators #channel
                -8 h => 🚨 @operators @admin
                -50 min => 🚨 @operators @admin

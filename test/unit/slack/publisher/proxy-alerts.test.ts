@@ -4,7 +4,7 @@
  */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
-import { PROXY, PROXY_IN_NO_OCP } from '../../../support/domain/proxies.ts';
+import { PROXY, PROXY_IN_NO_OCP, PROXY_IN_TARGET } from '../../../support/domain/proxies.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 import { ExampleBuilder } from '../../../support/views/example-builder.ts';
 import { createSnapshotView, MemoryThread, THREAD_ADMIN } from '../../../support/views/memory-thread.ts';
@@ -50,7 +50,7 @@ function countMoveOutMessages(): number {
 }
 
 describe('the request to move an OBProxy out', () => {
-  it('asks only the requester for a move-out, and reminds no one, even in the morning', async () => {
+  it('mentions only the requester, and gets no reminder, even in the morning', async () => {
     expect(await publish()).toEqual([MOVE_OUT]);
 
     // The request was made at 21:00, so this is past the daily reminder at 09:00.
@@ -58,7 +58,7 @@ describe('the request to move an OBProxy out', () => {
     expect(await publish()).toEqual([]);
   });
 
-  it('edits the request for a move-out without a mention once the OBProxy is gone', async () => {
+  it('is edited, without a mention, once the OBProxy is gone', async () => {
     await publish();
     builder.record({ type: 'proxies-left' });
 
@@ -75,15 +75,18 @@ describe('the request to move an OBProxy out', () => {
       cause: 'the end of the window',
       interrupt: () => builder.record({ type: 'scheduled', until: '2026-11-03T22:00:00.000Z' }),
     },
-  ])('withdraws the request for a move-out after $cause', async ({ interrupt }) => {
-    await publish();
-    interrupt();
+  ])(
+    'is withdrawn in a new reply after $cause, because an edit would notify no one',
+    async ({ interrupt }) => {
+      await publish();
+      interrupt();
 
-    expect(await publish()).toContainEqual(WITHDRAWAL);
-    expect(countMoveOutMessages()).toBe(0);
-  });
+      expect(await publish()).toContainEqual(WITHDRAWAL);
+      expect(countMoveOutMessages()).toBe(0);
+    },
+  );
 
-  it('withdraws the old request and asks anew after a pause, even if the thread was not updated during it', async () => {
+  it('is withdrawn and made anew after a pause, even if the thread was not updated during it', async () => {
     await publish();
     askForMoveOut(builder.pause().resume());
 
@@ -138,7 +141,7 @@ describe('an OBProxy that is in no OCP', () => {
     { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
     { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
   ])(
-    'alerts without claiming that no OCP has it if $cause, so that a takeover could have gone unseen',
+    'causes an alert that does not claim as much if $cause, because a takeover could have gone unseen',
     async ({ proxy, check }) => {
       builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
       builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();
@@ -147,4 +150,39 @@ describe('an OBProxy that is in no OCP', () => {
       expect(thread.posts.map(({ text }) => text).join()).not.toContain('is in no OCP');
     },
   );
+});
+
+describe('two OBProxies that must both move out first', () => {
+  beforeEach(async () => {
+    const proxies = ['obproxy_pay', 'obproxy_web'].map((name) => ({ ...PROXY, name }));
+    builder = askForMoveOut(new ExampleBuilder({ ...EXAMPLE_SPEC, proxies }).approve());
+    thread = new MemoryThread();
+    await thread.sync(builder);
+  });
+
+  /** Lists the OBProxies in the first line of the replies with this topic. */
+  function listNamedProxies(kind: 'proxy-withdrawal' | 'all-clear'): string[] {
+    const replies = thread.posts.filter(({ topic }) => topic?.kind === kind);
+    return replies.flatMap(({ text }) => text.split('\n')[0]?.match(/obproxy_\w+/g) ?? []);
+  }
+
+  it('have the request for a move-out withdrawn only for the one that is still in the source', async () => {
+    builder.recordLifecycle({ type: 'proxy-checked', proxy: 'obproxy_pay', check: PROXY_IN_NO_OCP }).pause();
+
+    await publish();
+
+    expect(listNamedProxies('proxy-withdrawal')).toEqual(['obproxy_web']);
+  });
+
+  it("get an all-clear only for the one that was taken over, if a user has closed the other's follow-up", async () => {
+    seeProxiesGone(builder).migrate();
+    await publish();
+
+    const followUps = builder.status.followUps.filter(({ proxy }) => proxy === 'obproxy_pay');
+    builder.recordLifecycle({ type: 'follow-ups-closed', followUps, reason: 'It is retired.' }, GRACE);
+    builder.recordLifecycle({ type: 'proxy-checked', proxy: 'obproxy_web', check: PROXY_IN_TARGET });
+    await publish();
+
+    expect(listNamedProxies('all-clear')).toEqual(['obproxy_web']);
+  });
 });
