@@ -1,5 +1,10 @@
-/** Reading clusters and hosts. Unreadable data must throw, or a preflight check could pass by mistake. */
-import { expect, it } from 'vitest';
+/**
+ * Reading clusters and hosts. A list tolerates one odd record, but the cluster that may move out must be complete, or a
+ * preflight check could pass by mistake.
+ *
+ * By default, the stub OCP has the cluster `shop` with the ID 5, and no servers, hosts or OBProxies.
+ */
+import { describe, expect, it } from 'vitest';
 import {
   captureOcpError,
   denyAccess,
@@ -17,246 +22,441 @@ const SERVERS = '/api/v2/ob/clusters/5/servers';
 const HOSTS = '/api/v2/compute/hosts';
 const PROXIES = '/api/v2/obproxy/clusters';
 const ARBITRATION = '/api/v2/arbitration/services';
+
 const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'STOPPED' };
 const CRM = { ...SHOP, id: 6, name: 'crm' };
-const MOVED_OUT = {
+const RETAINED_RECORD = {
   id: 7,
   name: 'old',
   status: 'MOVED_OUT',
   type: null,
   rootServers: [{ address: 'stale' }],
 };
-const services = [{ type: 'OB_CLUSTER', name: 'shop:1001' }];
+/** How a host says that it runs `shop`. */
+const SHOP_SERVICE = { type: 'OB_CLUSTER', name: 'shop:1001' };
 
-const connect = (routes?: StubRoutes) =>
-  stubOcp({ [CLUSTERS]: [SHOP], [HOSTS]: [], [SERVERS]: [], [PROXIES]: [], ...routes });
-const shopWith = (fields: object) => ({ [CLUSTERS]: [MOVED_OUT, CRM, { ...SHOP, ...fields }] });
-const page = (totalElements: number, ...records: object[]) => replyWithPage(records, { totalElements });
-const proxy = (name: string, obClusterId: unknown) => ({
-  name,
-  obLinks: [
-    { clusterName: 'crm', obClusterId: 1001 },
-    { clusterName: 'shop', obClusterId },
-  ],
-});
+function connect(routes?: StubRoutes) {
+  return stubOcp({ [CLUSTERS]: [SHOP], [HOSTS]: [], [SERVERS]: [], [PROXIES]: [], ...routes });
+}
 
-it('lists the clusters of every page, with unknown values for what is unreadable', async () => {
-  const zones = [{ servers: [{}] }, { servers: [{ ip: 'a' }, { ip: 'b' }] }];
-  const rootServers = [{ address: 'b:2882' }, { address: '[2001:db8::1]:2882' }];
-  const odd = {
-    id: 8,
-    name: 'odd',
-    status: '<!channel>',
-    zones: 4,
-    rootServers: 4,
-    tenants: 4,
-    obproxyClusters: 4,
-    obVersion: 4,
-    standbyClusters: [{ name: 'odd' }, { obClusterId: 2 }],
-  };
-  const { ocp, requests } = await connect({
-    [CLUSTERS]: replyInTurn(
-      page(3, { ...SHOP, zones, rootServers, tenants: [{ name: 'pay' }] }),
-      page(3, odd, MOVED_OUT),
-    ),
-  });
-  expect(await ocp.listClusters()).toMatchObject([
-    { ...SHOP, addresses: ['a', 'b', '2001:db8::1'], listedTenants: ['pay'] },
-    { status: 'UNKNOWN', standbys: [], listedTenants: undefined },
-    { status: 'MOVED_OUT', addresses: [] },
-  ]);
-  expect(requests[1]).toContain('?page=2&size=2000');
-});
+/** Returns the route of a cluster list in which `shop` has these fields, and comes after two other clusters. */
+function listShopWith(fields: object): StubRoutes {
+  return { [CLUSTERS]: [RETAINED_RECORD, CRM, { ...SHOP, ...fields }] };
+}
 
-it.each<[string, StubReply]>([
-  ['ends too early', page(2)],
-  ['exceeds its total', page(1, SHOP, CRM)],
-  ['repeats a record', page(2, SHOP)],
-  ['shrinks between pages', replyInTurn(page(3, SHOP), page(2, CRM))],
-  ['has no total', { contents: [], page: {} }],
-  ['has a cluster without a name', [{ id: 5 }]],
-])('throws for a list that %s', async (_, reply) => {
-  const { ocp } = await connect({ [CLUSTERS]: reply });
-  await expect(ocp.listClusters()).rejects.toMatchObject({ outcome: 'unknown' });
-});
-
-it.each([
-  ['obClusterId', shopWith({ obClusterId: null })],
-  ['type', shopWith({ type: '' })],
-  ['standbyClusters', shopWith({ standbyClusters: ['shop:2'] })],
-  ['standbyClusters', shopWith({ standbyClusters: [CRM, { name: 'shop' }] })],
-  ['standbyClusters', shopWith({ standbyClusters: [{ obClusterId: 2 }] })],
-  ['innerIpAddress', { [HOSTS]: [{ id: 1, services }] }],
-  [
-    HOSTS,
-    {
-      [SERVERS]: [
-        { ip: 'a', hostId: 1 },
-        { ip: 'b', hostId: 2 },
-      ],
-      [HOSTS]: [{ id: 1, innerIpAddress: 'a' }],
-    },
-  ],
-])('lists a cluster with incomplete %s, but refuses to fetch it', async (field, routes) => {
+async function fetchShop(routes: StubRoutes) {
   const { ocp } = await connect(routes);
-  await ocp.listClusters();
-  await expect(ocp.fetchCluster(5)).rejects.toThrow(field);
+  return ocp.fetchCluster(SHOP.id);
+}
+
+describe('the cluster list', () => {
+  async function listClusters(reply: StubReply) {
+    const { ocp } = await connect({ [CLUSTERS]: reply });
+    return ocp.listClusters();
+  }
+
+  it("is read to its last page, in OCP's largest page size", async () => {
+    const { ocp, requests } = await connect({
+      [CLUSTERS]: replyInTurn(
+        replyWithPage([SHOP], { totalElements: 2 }),
+        replyWithPage([CRM], { totalElements: 2 }),
+      ),
+    });
+
+    expect(await ocp.listClusters()).toMatchObject([SHOP, CRM]);
+    expect(requests).toEqual([`GET ${CLUSTERS}?page=1&size=2000`, `GET ${CLUSTERS}?page=2&size=2000`]);
+  });
+
+  it('has each address of the readable zones and the root servers once, without ports', async () => {
+    const zones = [{ servers: [{}] }, { servers: [{ ip: 'a' }, { ip: 'b' }] }];
+    const rootServers = [{ address: 'b:2882' }, { address: '[2001:db8::1]:2882' }];
+
+    expect(await listClusters([{ ...SHOP, zones, rootServers }])).toMatchObject([
+      { addresses: ['a', 'b', '2001:db8::1'] },
+    ]);
+  });
+
+  it("has the names of a cluster's tenants", async () => {
+    expect(await listClusters([{ ...SHOP, tenants: [{ name: 'pay' }] }])).toMatchObject([
+      { listedTenants: ['pay'] },
+    ]);
+  });
+
+  it('keeps a cluster whose fields are unreadable or could be Slack markup, with unknown values', async () => {
+    const wrongTypes = { zones: 4, rootServers: 4, tenants: 4, obproxyClusters: 4, obVersion: 4 };
+
+    expect(await listClusters([{ id: 8, name: 'odd', status: '<!channel>', ...wrongTypes }])).toMatchObject([
+      { name: 'odd', status: 'UNKNOWN', listedTenants: undefined },
+    ]);
+  });
+
+  it('leaves out a standby that lacks its name or its OceanBase ID', async () => {
+    const standbyClusters = [{ name: 'copy' }, { obClusterId: 2 }];
+
+    expect(await listClusters([{ ...SHOP, standbyClusters }])).toMatchObject([{ standbys: [] }]);
+  });
+
+  it('ignores the stale addresses of a cluster that has moved out', async () => {
+    expect(await listClusters([RETAINED_RECORD])).toMatchObject([{ status: 'MOVED_OUT', addresses: [] }]);
+  });
+
+  // The stub gives the same reply for every page, unless it replies in turn.
+  it.each<{ flaw: string; reply: StubReply }>([
+    { flaw: 'ends before its total', reply: replyWithPage([], { totalElements: 2 }) },
+    { flaw: 'exceeds its total', reply: replyWithPage([SHOP, CRM], { totalElements: 1 }) },
+    { flaw: 'repeats a record on its second page', reply: replyWithPage([SHOP], { totalElements: 2 }) },
+    {
+      flaw: 'shrinks between pages',
+      reply: replyInTurn(
+        replyWithPage([SHOP], { totalElements: 3 }),
+        replyWithPage([CRM], { totalElements: 2 }),
+      ),
+    },
+    { flaw: 'has no total', reply: { contents: [], page: {} } },
+    { flaw: 'has a cluster without a name', reply: [{ id: 5 }] },
+  ])('fails if it $flaw, because a missing cluster would seem to have left', async ({ reply }) => {
+    await expect(listClusters(reply)).rejects.toMatchObject({ outcome: 'unknown' });
+  });
 });
 
-it.each<[string, StubRoutes, object]>([
-  [
-    'the hosts that its servers name by ID, or that name it',
+describe('an incomplete cluster', () => {
+  it.each<{ flaw: string; routes: StubRoutes; culprit: string }>([
+    { flaw: 'has no OceanBase ID', routes: listShopWith({ obClusterId: null }), culprit: 'obClusterId' },
+    { flaw: 'has no type', routes: listShopWith({ type: '' }), culprit: 'type' },
     {
-      [SERVERS]: [
-        { ip: 'a', hostId: 2, zoneName: 'z1', sqlPort: 3881 },
-        { ip: 'b', zoneName: 'z2' },
-        { ip: 'c', zoneName: 'z1' },
-      ],
+      flaw: 'lists its standbys in an unknown format',
+      routes: listShopWith({ standbyClusters: ['shop:2'] }),
+      culprit: 'standbyClusters',
+    },
+    {
+      flaw: 'has a second standby with only a name',
+      routes: listShopWith({ standbyClusters: [CRM, { name: 'shop' }] }),
+      culprit: 'standbyClusters',
+    },
+    {
+      flaw: 'has a standby with only an OceanBase ID',
+      routes: listShopWith({ standbyClusters: [{ obClusterId: 2 }] }),
+      culprit: 'standbyClusters',
+    },
+    {
+      flaw: 'has a host without an address',
+      routes: { [HOSTS]: [{ id: 1, services: [SHOP_SERVICE] }] },
+      culprit: 'innerIpAddress',
+    },
+    {
+      flaw: 'has a server whose host is not listed',
+      routes: {
+        [SERVERS]: [
+          { ip: 'a', hostId: 1 },
+          { ip: 'b', hostId: 2 },
+        ],
+        [HOSTS]: [{ id: 1, innerIpAddress: 'a' }],
+      },
+      culprit: HOSTS,
+    },
+  ])('that $flaw is listed, but fetching it fails and names $culprit', async ({ routes, culprit }) => {
+    const { ocp } = await connect(routes);
+
+    expect(await ocp.listClusters()).toContainEqual(expect.objectContaining({ name: 'shop' }));
+    await expect(ocp.fetchCluster(SHOP.id)).rejects.toThrow(culprit);
+  });
+
+  it('may lack its type and its hosts while it moves out, because the task removes them', async () => {
+    const shop = await fetchShop({
+      ...listShopWith({ status: 'MOVINGOUT', type: null }),
+      [SERVERS]: [{ ip: 'a', hostId: 1 }],
+      [HOSTS]: [],
+    });
+
+    expect(shop).toMatchObject({ hosts: [] });
+  });
+
+  it('keeps its identity after it has moved out, and its servers are not read', async () => {
+    const shop = await fetchShop({ ...listShopWith({ status: 'MOVED_OUT' }), [SERVERS]: denyAccess });
+
+    expect(shop).toMatchObject({ obClusterId: 1001, type: 'PRIMARY', hosts: [] });
+  });
+});
+
+describe('a cluster that is not there', () => {
+  it('is not found if OCP does not list it', async () => {
+    expect(await fetchShop({ [CLUSTERS]: [CRM] })).toBeUndefined();
+  });
+
+  it('is not found if it has gone between the list and the read of its servers', async () => {
+    expect(
+      await fetchShop({ [SERVERS]: replyWithError(400, 'OBE11001', 'No such cluster.') }),
+    ).toBeUndefined();
+  });
+});
+
+describe("a cluster's hosts", () => {
+  it('include the one whose ID a server names, but not another one with the same address', async () => {
+    const shop = await fetchShop({
+      [SERVERS]: [{ ip: 'a', hostId: 2, zoneName: 'z1', sqlPort: 3881 }],
       [HOSTS]: [
         { id: 1, innerIpAddress: 'a' },
         { id: 2, innerIpAddress: 'a', sshPort: 2222, services: null },
-        { id: 3, innerIpAddress: 'b', sshPort: '', name: '', services },
-        {
-          id: 4,
-          innerIpAddress: 'c',
-          services: [
-            { type: 'OB_PROXY', name: 'shop:1001' },
-            { type: 'OB_CLUSTER', name: 'shop:10011' },
-          ],
-        },
-        { id: 5 },
       ],
-    },
-    {
+    });
+
+    expect(shop?.hosts).toMatchObject([
+      { id: 2, zone: 'z1', sqlPort: 3881, sshPort: 2222, services: [{ type: 'UNKNOWN' }] },
+    ]);
+  });
+
+  it("include one that lists the cluster as a service, with its address as its name and OCP's default ports", async () => {
+    const shop = await fetchShop({
+      [SERVERS]: [
+        { ip: 'a', zoneName: 'z1' },
+        { ip: 'b', zoneName: 'z2' },
+      ],
+      [HOSTS]: [{ id: 3, innerIpAddress: 'b', sshPort: '', name: '', services: [SHOP_SERVICE] }],
+    });
+
+    expect(shop?.hosts).toMatchObject([
+      { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, status: 'UNKNOWN' },
+    ]);
+  });
+
+  it("exclude one that only has a server's address and similar services, and one without any details", async () => {
+    const similarServices = [
+      { type: 'OB_PROXY', name: 'shop:1001' },
+      { type: 'OB_CLUSTER', name: 'shop:10011' },
+    ];
+
+    const shop = await fetchShop({
+      [SERVERS]: [{ ip: 'c', zoneName: 'z1' }],
+      [HOSTS]: [{ id: 4, innerIpAddress: 'c', services: similarServices }, { id: 5 }],
+    });
+
+    expect(shop?.hosts).toEqual([]);
+  });
+});
+
+describe("a cluster's details", () => {
+  it("include its servers' zones, and their addresses zone by zone", async () => {
+    const servers = [
+      { ip: 'a', zoneName: 'z1' },
+      { ip: 'b', zoneName: 'z2' },
+      { ip: 'c', zoneName: 'z1' },
+    ];
+
+    expect(await fetchShop({ [SERVERS]: servers })).toMatchObject({
       zones: ['z1', 'z2'],
       addresses: ['a', 'c', 'b'],
-      hosts: [
-        { id: 2, zone: 'z1', sqlPort: 3881, sshPort: 2222, services: [{ type: 'UNKNOWN' }] },
-        { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, status: 'UNKNOWN' },
-      ],
-    },
-  ],
-  [
-    'missing hosts and fields during a move-out',
-    { ...shopWith({ status: 'MOVINGOUT', type: null }), [SERVERS]: [{ ip: 'a', hostId: 1 }] },
-    { hosts: [] },
-  ],
-  [
-    'no hosts after a move-out',
-    { ...shopWith({ status: 'MOVED_OUT' }), [SERVERS]: denyAccess },
-    { obClusterId: 1001, type: 'PRIMARY', hosts: [] },
-  ],
-  [
-    'the standbys that have not moved out',
-    shopWith({ standbyClusters: [{ id: 7 }, { id: 6 }, { name: 'far', obClusterId: 2 }] }),
-    { standbys: [{ name: 'crm' }, { name: 'far' }] },
-  ],
-  [
-    'shared storage',
-    shopWith({ startupParameters: { ob_startup_mode: 'shared_storage' } }),
-    { usesSharedStorage: true },
-  ],
-  ['an arbitration service', shopWith({ arbitrationServiceInfo: {} }), { hasArbitration: true }],
-  ['an arbitration group', shopWith({ arbitrationServiceGroup: 'g' }), { hasArbitration: true }],
-  ['active arbitration', shopWith({ obArbitrationStatus: 'ACTIVE' }), { hasArbitration: true }],
-  [
-    'inactive arbitration',
-    shopWith({ obArbitrationStatus: 'INACTIVE', arbitrationServiceInfo: null }),
-    { hasArbitration: false },
-  ],
-  [
-    'the OBProxies that it names',
-    shopWith({ obproxyClusters: [{ name: 'edge' }] }),
-    { proxyClusters: ['edge'] },
-  ],
-  [
-    'the OBProxies that link to it',
-    { ...shopWith({ obproxyClusters: [] }), [PROXIES]: [proxy('other', 7), proxy('edge', '1001')] },
-    { proxyClusters: ['edge'] },
-  ],
-  [
-    'unknown OBProxies if one omits its links',
-    { [PROXIES]: [proxy('other', 7), { id: '' }, { id: '' }] },
-    { proxyClusters: undefined },
-  ],
-  ['unknown OBProxies if their list fails', { [PROXIES]: dropConnection }, { proxyClusters: undefined }],
-])('fetches a cluster with %s', async (_, routes, expected) => {
-  const { ocp } = await connect(routes);
-  expect(await ocp.fetchCluster(5)).toMatchObject(expected);
+    });
+  });
+
+  it('include its standbys in this and other OCPs, except one that has moved out', async () => {
+    const standbyClusters = [{ id: RETAINED_RECORD.id }, { id: CRM.id }, { name: 'far', obClusterId: 2 }];
+
+    expect(await fetchShop(listShopWith({ standbyClusters }))).toMatchObject({
+      standbys: [{ name: 'crm' }, { name: 'far' }],
+    });
+  });
+
+  it('say that it uses shared storage if it was started in that mode', async () => {
+    const routes = listShopWith({ startupParameters: { ob_startup_mode: 'shared_storage' } });
+
+    expect(await fetchShop(routes)).toMatchObject({ usesSharedStorage: true });
+  });
+
+  it.each([
+    { sign: 'an arbitration service', fields: { arbitrationServiceInfo: {} } },
+    { sign: 'an arbitration group', fields: { arbitrationServiceGroup: 'g' } },
+    { sign: 'an active arbitration status', fields: { obArbitrationStatus: 'ACTIVE' } },
+  ])('say that it has arbitration if OCP reports $sign', async ({ fields }) => {
+    expect(await fetchShop(listShopWith(fields))).toMatchObject({ hasArbitration: true });
+  });
+
+  it('say that it has no arbitration if the status is inactive and the service is null', async () => {
+    const routes = listShopWith({ obArbitrationStatus: 'INACTIVE', arbitrationServiceInfo: null });
+
+    expect(await fetchShop(routes)).toMatchObject({ hasArbitration: false });
+  });
 });
 
-it.each([HOSTS, PROXIES])('never takes the first page of %s for the whole list', async (path) => {
-  const { ocp } = await connect({ [path]: page(2, { id: 1 }) });
-  await expect(ocp.fetchResources()).rejects.toThrow(path);
+describe("a cluster's OBProxies", () => {
+  /** Each of its links matches `shop:1001` only by half. */
+  const unrelatedProxy = {
+    name: 'other',
+    obLinks: [
+      { clusterName: 'crm', obClusterId: 1001 },
+      { clusterName: 'shop', obClusterId: 7 },
+    ],
+  };
+
+  it('are those that its record names', async () => {
+    const routes = listShopWith({ obproxyClusters: [{ name: 'edge' }] });
+
+    expect(await fetchShop(routes)).toMatchObject({ proxyClusters: ['edge'] });
+  });
+
+  it('are otherwise those that link to its name and ID, even if the ID is a string', async () => {
+    const edge = {
+      name: 'edge',
+      obLinks: [...unrelatedProxy.obLinks, { clusterName: 'shop', obClusterId: '1001' }],
+    };
+
+    const shop = await fetchShop({
+      ...listShopWith({ obproxyClusters: [] }),
+      [PROXIES]: [unrelatedProxy, edge],
+    });
+
+    expect(shop).toMatchObject({ proxyClusters: ['edge'] });
+  });
+
+  it('are unknown if any OBProxy omits its links', async () => {
+    const shop = await fetchShop({ [PROXIES]: [unrelatedProxy, { id: '' }, { id: '' }] });
+
+    expect(shop).toMatchObject({ proxyClusters: undefined });
+  });
+
+  it('are unknown if the OBProxy list fails', async () => {
+    expect(await fetchShop({ [PROXIES]: dropConnection })).toMatchObject({ proxyClusters: undefined });
+  });
 });
 
-it('reads hosts afresh for the decommissioning verdict and the takeover', async () => {
-  const { ocp } = await connect({ [HOSTS]: replyInTurn([], denyAccess), '/api/v2/compute/hostTypes': [] });
-  await ocp.recent?.listHosts();
-  for (const read of [ocp.fetchResources, ocp.fetchHostOptions]) await captureOcpError(read());
-});
-
-it('does not find a cluster that is not listed, or has gone since', async () => {
-  const { ocp } = await connect({ [SERVERS]: replyWithError(400, 'OBE11001', 'Gone.') });
-  for (const id of [5, 6]) expect(await ocp.fetchCluster(id)).toBeUndefined();
-});
-
-it.each(['listClusters', 'listHosts'] as const)(
-  'shares %s within a scope, and for two seconds among recent reads',
-  async (method) => {
+// A scope is any object that a caller passes to reads that belong together. `ocp.recent` accepts slightly old lists.
+describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method) => {
+  it('serves all reads in one scope from one request, however late they come', async () => {
     const { ocp, requests, clock } = await connect();
     const scope = {};
-    const counts = [];
-    for (const elapsedMs of [0, 1_999, 1]) {
-      clock.nowMs += elapsedMs;
-      await Promise.all([ocp[method](scope), ocp.recent?.[method](scope)]);
-      counts.push(requests.length);
-      await Promise.all([ocp[method](), ocp[method]({}), ocp.recent?.[method]()]);
-    }
-    expect([...counts, requests.length]).toEqual([1, 4, 6, 9]);
-  },
-);
 
-it('reads only the servers again for a cluster in the same scope', async () => {
-  const { ocp, requests } = await connect();
-  const scope = {};
-  await ocp.fetchCluster(5, scope);
-  await ocp.fetchCluster(5, scope);
-  expect(requests.slice(4)).toEqual([`GET ${SERVERS}`]);
+    await Promise.all([ocp[method](scope), ocp.recent?.[method](scope)]);
+    clock.nowMs += 60_000;
+    await Promise.all([ocp[method](scope), ocp.recent?.[method](scope)]);
+
+    expect(requests).toHaveLength(1);
+  });
+
+  it('shares nothing between two scopes', async () => {
+    const { ocp, requests } = await connect();
+
+    await ocp[method]({});
+    await ocp[method]({});
+
+    expect(requests).toHaveLength(2);
+  });
+
+  it('never serves an ordinary read without a scope', async () => {
+    const { ocp, requests } = await connect();
+
+    await ocp.recent?.[method]();
+    await ocp[method]();
+    await ocp[method]();
+
+    expect(requests).toHaveLength(3);
+  });
+
+  it('serves recent reads without a scope for two seconds', async () => {
+    const { ocp, requests, clock } = await connect();
+    await ocp.recent?.[method]();
+
+    clock.nowMs += 1_999;
+    await ocp.recent?.[method]();
+    expect(requests).toHaveLength(1);
+
+    clock.nowMs += 1;
+    await ocp.recent?.[method]();
+    expect(requests).toHaveLength(2);
+  });
 });
 
-it('counts the resources whose details are unreadable', async () => {
-  const { ocp } = await connect({
-    [PROXIES]: [{ obLinks: [{}] }],
-    [HOSTS]: [
-      { id: 1, services: 'none' },
-      { id: 2, innerIpAddress: 'a', status: 'AVAILABLE' },
-      { id: 3, status: 'AVAILABLE', services: [{}, ...services] },
+describe('the cached lists', () => {
+  it('leave only the servers to read when a cluster is fetched again in the same scope', async () => {
+    const { ocp, requests } = await connect();
+    const scope = {};
+    await ocp.fetchCluster(SHOP.id, scope);
+    expect(requests).toHaveLength([CLUSTERS, SERVERS, HOSTS, PROXIES].length);
+
+    await ocp.fetchCluster(SHOP.id, scope);
+
+    expect(requests.slice(4)).toEqual([`GET ${SERVERS}`]);
+  });
+
+  it.each([
+    { purpose: 'the decommissioning verdict', method: 'fetchResources' },
+    { purpose: 'a takeover', method: 'fetchHostOptions' },
+  ] as const)('are not used for $purpose, which reads the hosts afresh', async ({ method }) => {
+    const { ocp } = await connect({ [HOSTS]: replyInTurn([], denyAccess), '/api/v2/compute/hostTypes': [] });
+    await ocp.recent?.listHosts();
+
+    const error = await captureOcpError(ocp[method]());
+
+    expect(error.failure.kind).toBe('permission-denied');
+  });
+});
+
+// They decide whether an OCP can be decommissioned, so nothing may be overlooked.
+describe("an OCP's remaining resources", () => {
+  async function fetchResources(routes: StubRoutes) {
+    const { ocp } = await connect(routes);
+    return ocp.fetchResources();
+  }
+
+  it('include an OBProxy whose links are unreadable', async () => {
+    expect(await fetchResources({ [PROXIES]: [{ obLinks: [{}] }] })).toMatchObject({
+      proxies: [{ areLinksUnknown: true }],
+    });
+  });
+
+  it('include a host whose details are unreadable, named after its ID and with unknown services', async () => {
+    expect(await fetchResources({ [HOSTS]: [{ id: 1, services: 'none' }] })).toMatchObject({
+      hosts: [{ name: 'host-1', services: [{ type: 'UNKNOWN' }] }],
+    });
+  });
+
+  it('include an unreadable service next to a readable one', async () => {
+    const host = { id: 3, status: 'AVAILABLE', services: [{}, SHOP_SERVICE] };
+
+    expect(await fetchResources({ [HOSTS]: [host] })).toMatchObject({
+      hosts: [{ services: [{ type: 'UNKNOWN' }, SHOP_SERVICE] }],
+    });
+  });
+
+  it('count a host without a service list as idle only if its status is AVAILABLE', async () => {
+    const hosts = [
+      { id: 2, status: 'AVAILABLE' },
       { id: 4, status: 'OFFLINE' },
-    ],
-    [ARBITRATION]: replyInTurn(
-      { contents: [{ svrIp: 'a', svrPort: 2882 }, {}] },
-      replyWithError(500, 1, 'No.'),
-    ),
-  });
-  expect(await ocp.fetchResources()).toMatchObject({
-    proxies: [{ areLinksUnknown: true }],
-    hosts: [
-      { name: 'host-1', services: [{ type: 'UNKNOWN' }] },
-      { address: 'a', services: [] },
-      { services: [{ type: 'UNKNOWN' }, ...services] },
-      { services: [{ type: 'UNKNOWN' }] },
-    ],
-    arbitration: ['a:2882', 'unknown'],
-  });
-  expect((await ocp.listHosts())[1]).toMatchObject({ id: 2, address: 'a' });
-  expect(await ocp.fetchResources()).toHaveProperty('arbitration', undefined);
-});
+    ];
 
-it.each([PROXIES, ARBITRATION])(
-  'throws instead of reporting no resources if %s fails without a reason',
-  async (path) => {
-    const { ocp } = await connect({ [path]: replyWithError(500, 0, '') });
-    await captureOcpError(ocp.fetchResources());
-  },
-);
+    expect(await fetchResources({ [HOSTS]: hosts })).toMatchObject({
+      hosts: [{ services: [] }, { services: [{ type: 'UNKNOWN' }] }],
+    });
+  });
+
+  it("have each host's inner address, as the host list does", async () => {
+    const { ocp } = await connect({ [HOSTS]: [{ id: 2, innerIpAddress: 'a' }] });
+
+    expect(await ocp.fetchResources()).toMatchObject({ hosts: [{ id: 2, address: 'a' }] });
+    expect(await ocp.listHosts()).toMatchObject([{ id: 2, address: 'a' }]);
+  });
+
+  it('include every arbitration service, even one whose address is unreadable', async () => {
+    const services = { contents: [{ svrIp: 'a', svrPort: 2882 }, {}] };
+
+    expect(await fetchResources({ [ARBITRATION]: services })).toMatchObject({
+      arbitration: ['a:2882', 'unknown'],
+    });
+  });
+
+  it('leave the arbitration services unknown if OCP refuses that list with a reason', async () => {
+    const resources = await fetchResources({ [ARBITRATION]: replyWithError(500, 1, 'No.') });
+
+    expect(resources).toHaveProperty('arbitration', undefined);
+  });
+
+  it.each([HOSTS, PROXIES])('are not reported if %s has only one of its two records', async (path) => {
+    const firstPageAgain = replyWithPage([{ id: 1 }], { totalElements: 2 });
+
+    await expect(fetchResources({ [path]: firstPageAgain })).rejects.toThrow(path);
+  });
+
+  it.each([PROXIES, ARBITRATION])('are not reported if %s fails without a reason', async (path) => {
+    const error = await captureOcpError(fetchResources({ [path]: replyWithError(500, 0, '') }));
+
+    expect(error.outcome).toBe('unknown');
+  });
+});

@@ -1,5 +1,6 @@
-/** The credential export, whose response may echo the encryption key. */
-import { expect, it } from 'vitest';
+/** The export of a cluster's credentials. OCP encrypts them with a key, which its response may echo. */
+import { describe, expect, it } from 'vitest';
+import type { OcpError } from '../../../../src/ports/ocp-client.ts';
 import {
   captureOcpError,
   dropConnection,
@@ -7,44 +8,85 @@ import {
   replyWithError,
   replyWithJson,
   replyWithText,
+  type StubHandler,
   stubOcp,
 } from '../../../support/ocp/stub-server.ts';
 
 const KEY = 'Correct-horse-7';
+/** Its name is unsafe both in a URL and as a file name. */
 const SHOP = { ocp: 'hz', id: 5, name: 'shop/a&b', obClusterId: 1001 };
+/** The configured endpoint. Its leading `//` must not be taken for a host name. */
 const credentialExport = { path: '//own/{clusterId}?name={clusterName}&id={obClusterId}' };
 
-it('sends the key in the body, and returns the file under a safe name', async () => {
-  const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
-  expect(await ocp.exportCredentials(SHOP, KEY)).toEqual({
-    name: 'shop_a_b-1001-credentials.osf',
-    bytes: Buffer.from('cipher<'),
+describe('an export through the configured endpoint', () => {
+  it('fills the cluster into the path, sorts the query for the signature, and sends the key in the body', async () => {
+    const { ocp, requests, requestBodies } = await stubOcp(replyWithText(200, 'cipher'), {
+      credentialExport,
+    });
+
+    await ocp.exportCredentials(SHOP, KEY);
+
+    expect(requests).toEqual(['POST //own/5?id=1001&name=shop%2Fa%26b']);
+    expect(requestBodies).toEqual([{ secret: KEY }]);
   });
-  expect(requests).toEqual(['POST //own/5?id=1001&name=shop%2Fa%26b']);
-  expect(ocp.needsManualExport).toBe(false);
-  expect(requestBodies).toEqual([{ secret: KEY }]);
+
+  it('returns the file unchanged, under a safe name', async () => {
+    // Only a `<` at the beginning would make it a web page.
+    const { ocp } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
+
+    expect(await ocp.exportCredentials(SHOP, KEY)).toEqual({
+      name: 'shop_a_b-1001-credentials.osf',
+      bytes: Buffer.from('cipher<'),
+    });
+  });
+
+  it('makes a manual export unnecessary', async () => {
+    const { ocp } = await stubOcp({}, { credentialExport });
+
+    expect(ocp.needsManualExport).toBe(false);
+  });
 });
 
-it.each([
-  ['an error that echoes the key', 'rejected', replyWithError(500, KEY, KEY)],
-  ['a JSON envelope', 'rejected', replyWithData({})],
-  ['JSON null', 'rejected', replyWithJson(200, null)],
-  ['an empty body', 'rejected', replyWithText(200, '')],
-  ['a web page', 'rejected', replyWithText(200)],
-  ['a file that contains the key', 'rejected', replyWithText(200, `secret=${KEY}`)],
-  ['a redirect', 'rejected', replyWithText(302, 'Found')],
-  ["a gateway's error", 'unknown', replyWithText(500)],
-  ['a rate limit', 'not-sent', replyWithError(429, 0, KEY)],
-  ['a dropped connection', 'unknown', dropConnection],
-])('reports %s as %s, without retrying or revealing the key', async (_, outcome, handler) => {
-  const { ocp, requests, loggedCalls } = await stubOcp(handler, { credentialExport });
-  const error = await captureOcpError(ocp.exportCredentials(SHOP, KEY));
-  expect([error.outcome, requests.length]).toEqual([outcome, 1]);
-  expect(JSON.stringify([error, String(error.cause), loggedCalls])).not.toContain(KEY);
+// The outcome is `rejected` if trying again cannot help, `not-sent` if OCP did nothing, and otherwise `unknown`.
+describe('an export that returns no encrypted file', () => {
+  it.each<{ response: string; reply: StubHandler; outcome: OcpError['outcome'] }>([
+    {
+      response: "OCP's error that echoes the key",
+      reply: replyWithError(500, KEY, KEY),
+      outcome: 'rejected',
+    },
+    { response: 'a JSON envelope', reply: replyWithData({}), outcome: 'rejected' },
+    { response: 'JSON null', reply: replyWithJson(200, null), outcome: 'rejected' },
+    { response: 'an empty body', reply: replyWithText(200, ''), outcome: 'rejected' },
+    { response: 'a web page', reply: replyWithText(200), outcome: 'rejected' },
+    {
+      response: 'a file that contains the key',
+      reply: replyWithText(200, `secret=${KEY}`),
+      outcome: 'rejected',
+    },
+    { response: 'a redirect', reply: replyWithText(302, 'Found'), outcome: 'rejected' },
+    { response: "a gateway's error page", reply: replyWithText(500), outcome: 'unknown' },
+    { response: 'a dropped connection', reply: dropConnection, outcome: 'unknown' },
+    { response: 'a rate limit', reply: replyWithError(429, 0, KEY), outcome: 'not-sent' },
+  ])(
+    'fails as $outcome after $response, without retrying or revealing the key',
+    async ({ reply, outcome }) => {
+      const { ocp, requests, loggedCalls } = await stubOcp(reply, { credentialExport });
+
+      const error = await captureOcpError(ocp.exportCredentials(SHOP, KEY));
+
+      expect(error.outcome).toBe(outcome);
+      expect(requests).toHaveLength(1);
+      expect(JSON.stringify([error, String(error.cause), loggedCalls])).not.toContain(KEY);
+    },
+  );
 });
 
-it('refers to the console if no export endpoint is configured', async () => {
-  const { ocp } = await stubOcp(dropConnection);
-  expect(ocp.needsManualExport).toBe(true);
-  await expect(ocp.exportCredentials(SHOP, KEY)).rejects.toMatchObject({ outcome: 'rejected' });
+describe('an OCP without a configured endpoint', () => {
+  it('needs a manual export in its console, and rejects an automatic one', async () => {
+    const { ocp } = await stubOcp(dropConnection, { credentialExport: 'console' });
+
+    expect(ocp.needsManualExport).toBe(true);
+    await expect(ocp.exportCredentials(SHOP, KEY)).rejects.toMatchObject({ outcome: 'rejected' });
+  });
 });

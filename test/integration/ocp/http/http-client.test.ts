@@ -1,102 +1,195 @@
-/** The HTTP client's backoffs and its log. */
-import { expect, it } from 'vitest';
+/** The HTTP client's backoffs and its log. A stub server plays OCP hz, and the client's clock is `clock.nowMs`. */
+import { describe, expect, it } from 'vitest';
+import type { OcpCallLogEntry } from '../../../../src/ocp/http/call-log.ts';
 import {
+  captureOcpError,
   denyAccess,
   replyInTurn,
+  replyWithData,
   replyWithError,
   type StubReply,
   stubOcp,
 } from '../../../support/ocp/stub-server.ts';
 
-const login = { kind: 'user', username: 'moveout', password: 'Hunter-22' } as const;
+describe('a backoff', () => {
+  interface Case {
+    cause: string;
+    status: number;
+    /** OCP's error code, or 0 for none. */
+    code: string | number;
+    backoffMs: number;
+    error: object;
+  }
 
-it.each([
-  [429, 0, 10_000, { outcome: 'not-sent', retryAfterMs: 10_000 }],
-  [401, 0, 300_000, { outcome: 'rejected' }],
-  [400, 'IAM10003', 300_000, { outcome: 'rejected' }],
-])(
-  'holds back every call after HTTP %i with code %s for %i ms, each time',
-  async (status, code, backoffMs, error) => {
+  // OCP counts requests in windows of 10 seconds, and locks an account after a few failed logins.
+  it.each<Case>([
+    {
+      cause: 'a rate limit',
+      status: 429,
+      code: 0,
+      backoffMs: 10_000,
+      error: { outcome: 'not-sent', retryAfterMs: 10_000 },
+    },
+    {
+      cause: 'a password that is rejected with HTTP 401',
+      status: 401,
+      code: 0,
+      backoffMs: 5 * 60_000,
+      error: { outcome: 'rejected' },
+    },
+    {
+      cause: 'a password that is rejected with an error code',
+      status: 400,
+      code: 'IAM10003',
+      backoffMs: 5 * 60_000,
+      error: { outcome: 'rejected' },
+    },
+  ])('holds back every call for $backoffMs ms after $cause, each time', async (testCase) => {
+    const { status, code, backoffMs, error } = testCase;
     const { ocp, requests, clock } = await stubOcp(
-      (...call): void => {
+      (response, request): void => {
+        // The response takes time, and the backoff counts from its arrival.
         clock.nowMs += 500;
-        replyWithError(status, code, 'No.')(...call);
+        replyWithError(status, code, 'No.')(response, request);
       },
-      { login },
+      { login: { kind: 'user', username: 'moveout', password: 'Hunter-22' } },
     );
-    for (const count of [1, 2]) {
-      await expect(ocp.fetchTask(7)).rejects.toMatchObject(error);
-      expect(requests).toHaveLength(count);
-      clock.nowMs += backoffMs - 1;
-      await expect(ocp.retryTask(7)).rejects.toMatchObject(error);
-      expect(requests).toHaveLength(count);
-      clock.nowMs += 1;
-    }
-  },
-);
+    await expect(ocp.fetchTask(7)).rejects.toMatchObject(error);
+    expect(requests).toHaveLength(1);
 
-it('logs writes, and a failing read only when its own result changes', async () => {
-  const otherDenial = replyWithError(403, 'IAM10017', 'No.');
-  const replies = replyInTurn(
-    {},
-    {},
-    [{}],
-    denyAccess,
-    otherDenial,
-    replyWithError(403, 'IAM10017', 'In other words.'),
-    [],
-    otherDenial,
-    [],
-    otherDenial,
-    [],
-    denyAccess,
-  );
-  const { ocp, loggedCalls } = await stubOcp(replies, { login });
-  for (const clusterId of [1, 1, 1, 1, 1, 1, 1, 1, 2, 1])
-    await Promise.allSettled([ocp.listTasks(clusterId)]);
-  await ocp.deleteHosts([1]);
-  await Promise.allSettled([1, 2].map(ocp.fetchTask));
-  expect(loggedCalls.map(({ level }) => level).join(' ')).toBe(
-    'error debug error info info debug debug info debug debug info info info',
-  );
+    // Until the last millisecond, even another call fails in the same way without being sent.
+    clock.nowMs += backoffMs - 1;
+    await expect(ocp.retryTask(7)).rejects.toMatchObject(error);
+    expect(requests).toHaveLength(1);
+
+    clock.nowMs += 1;
+    await expect(ocp.fetchTask(7)).rejects.toMatchObject(error);
+    expect(requests).toHaveLength(2);
+
+    // That call has started a second backoff.
+    clock.nowMs += backoffMs - 1;
+    await expect(ocp.retryTask(7)).rejects.toMatchObject(error);
+    expect(requests).toHaveLength(2);
+  });
 });
 
-it.each<[string, StubReply, object]>([
-  [
-    'a rejection',
-    replyWithError(400, 'OBE11101', 'Not Hunter-22'),
-    { status: 400, code: 'OBE11101', error: 'OCP hz reported: "Not ***."' },
-  ],
-  [
-    'a rejection with HTTP 200',
-    { result: { valid: false, messages: ['Not Hunter-22'] } },
-    { error: 'Not ***.' },
-  ],
-  [
-    'a response that does not parse',
-    { result: ['Hunter-22'], servers: [{}, {}, 'Hunter-22'] },
-    {
-      level: 'error',
-      error: expect.not.stringContaining('Hunter'),
-      fields: 'data.result (array), data.servers[].ip (missing), data.servers[] (string)',
-    },
-  ],
-])('logs %s in one line, without secrets', async (_, reply, expected) => {
+// Moveout polls, so a read that keeps failing in the same way must not flood the log.
+describe("the level of a call's log entry", () => {
+  const emptyList: StubReply = [];
+  const listLevels = (calls: readonly OcpCallLogEntry[]) => calls.map(({ level }) => level);
+
+  /** Repeats one read, once for each reply, and returns the level at which each call was logged. */
+  async function logRepeatedRead(...replies: StubReply[]) {
+    const { ocp, loggedCalls } = await stubOcp(replyInTurn(...replies));
+    for (const _reply of replies) await Promise.allSettled([ocp.listTasks(1)]);
+    return listLevels(loggedCalls);
+  }
+
+  it('is debug for a successful read', async () => {
+    expect(await logRepeatedRead(emptyList)).toEqual(['debug']);
+  });
+
+  it('is info for a successful write', async () => {
+    const { ocp, loggedCalls } = await stubOcp(replyWithData(null));
+
+    await ocp.deleteHosts([1]);
+
+    expect(listLevels(loggedCalls)).toEqual(['info']);
+  });
+
+  it('is error for a response that does not parse, and debug when it comes again', async () => {
+    const noList = {};
+
+    expect(await logRepeatedRead(noList, noList)).toEqual(['error', 'debug']);
+  });
+
+  it('is error again when other fields do not parse', async () => {
+    const noList = {};
+    const taskWithoutId = [{}];
+
+    expect(await logRepeatedRead(noList, taskWithoutId)).toEqual(['error', 'error']);
+  });
+
+  it('is info for a rejected read, and debug when its code comes again, even in other words', async () => {
+    const levels = await logRepeatedRead(
+      replyWithError(403, 'IAM10017', 'No.'),
+      replyWithError(403, 'IAM10017', 'In other words.'),
+    );
+
+    expect(levels).toEqual(['info', 'debug']);
+  });
+
+  it('is info again when a read is rejected with another code', async () => {
+    const levels = await logRepeatedRead(
+      replyWithError(403, 'IAM11000', 'No.'),
+      replyWithError(403, 'IAM10017', 'No.'),
+    );
+
+    expect(levels).toEqual(['info', 'info']);
+  });
+
+  it('is info again when a rejection returns after a success', async () => {
+    expect(await logRepeatedRead(denyAccess, emptyList, denyAccess)).toEqual(['info', 'debug', 'info']);
+  });
+
+  it("stays debug for a repeated rejection if only another cluster's read has succeeded since", async () => {
+    const { ocp, loggedCalls } = await stubOcp(replyInTurn(denyAccess, emptyList, denyAccess));
+
+    await captureOcpError(ocp.listTasks(1));
+    await ocp.listTasks(2);
+    await captureOcpError(ocp.listTasks(1));
+
+    expect(listLevels(loggedCalls)).toEqual(['info', 'debug', 'debug']);
+  });
+
+  it('is info for the first rejection of each task, although the code is the same', async () => {
+    const { ocp, loggedCalls } = await stubOcp(denyAccess);
+
+    await captureOcpError(ocp.fetchTask(1));
+    await captureOcpError(ocp.fetchTask(2));
+
+    expect(listLevels(loggedCalls)).toEqual(['info', 'info']);
+  });
+});
+
+describe('the one log entry of a failed precheck, whose request has the password Hunter-22', () => {
   const path = '/api/v2/ob/clusters/takeOverPreCheck';
-  const { ocp, loggedCalls } = await stubOcp({ [path]: reply });
-  await Promise.allSettled([
-    ocp.precheckTakeover({ address: 'a', port: 2881, rootSysPassword: 'Hunter-22' }),
-  ]);
-  expect(loggedCalls).toEqual([
-    {
-      level: 'info',
-      ocp: 'hz',
-      method: 'POST',
-      path,
-      status: 200,
-      ms: 0,
-      traceId: '5f0d2c1b7a9e4c33',
-      ...expected,
-    },
-  ]);
+  /** The clock stands still, so a call takes 0 ms. The stub server puts this trace ID in every response. */
+  const commonFields = { ocp: 'hz', method: 'POST', path, ms: 0, traceId: '5f0d2c1b7a9e4c33' };
+
+  async function logPrecheck(reply: StubReply) {
+    const { ocp, loggedCalls } = await stubOcp({ [path]: reply });
+    await Promise.allSettled([
+      ocp.precheckTakeover({ address: 'a', port: 2881, rootSysPassword: 'Hunter-22' }),
+    ]);
+    return loggedCalls;
+  }
+
+  it("has a rejection's code and its masked reason", async () => {
+    const entries = await logPrecheck(replyWithError(400, 'OBE11101', 'Not Hunter-22'));
+
+    expect(entries).toEqual([
+      { ...commonFields, level: 'info', status: 400, code: 'OBE11101', error: 'OCP hz reported: "Not ***."' },
+    ]);
+  });
+
+  it('has the masked objection that came with HTTP 200', async () => {
+    const entries = await logPrecheck({ result: { valid: false, messages: ['Not Hunter-22'] } });
+
+    expect(entries).toEqual([{ ...commonFields, level: 'info', status: 200, error: 'Not ***.' }]);
+  });
+
+  it('names each field that does not parse once, with the type that came but without the value', async () => {
+    const entries = await logPrecheck({ result: ['Hunter-22'], servers: [{}, {}, 'Hunter-22'] });
+
+    expect(entries).toEqual([
+      {
+        ...commonFields,
+        level: 'error',
+        status: 200,
+        error: expect.not.stringContaining('Hunter'),
+        fields: 'data.result (array), data.servers[].ip (missing), data.servers[] (string)',
+      },
+    ]);
+  });
 });

@@ -1,5 +1,11 @@
-/** What a response says about the outcome of a call, and what users are told. */
-import { expect, it } from 'vitest';
+/**
+ * What a response says about the outcome of a call, and what users are told. A stub server plays OCP hz.
+ *
+ * The outcome is `rejected` if OCP has certainly refused the call, and `unknown` if it may have been executed or may work
+ * next time. `fetchTask` stands for any read, and `retryTask` for any write.
+ */
+import { describe, expect, it } from 'vitest';
+import type { OcpConnection } from '../../../../src/ocp/http/connection.ts';
 import {
   captureOcpError,
   replyInTurn,
@@ -11,127 +17,270 @@ import {
   stubOcp,
 } from '../../../support/ocp/stub-server.ts';
 
-const USER = { kind: 'user', username: 'ops', password: 'p4ss  "wörd"/+&' } as const;
-const ACCESS_KEY = { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' } as const;
+const PASSWORD_LOGIN = { kind: 'user', username: 'ops', password: 'p4ss  "wörd"/+&' } as const;
+const KEY_LOGIN = { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' } as const;
+/** What OCP sends if an error has no code. */
+const NO_CODE = 0;
 
-it.each<[string, string, string, StubHandler]>([
-  ['a client error', 'rejected', 'rejected', replyWithError(409, 0, '')],
-  ['a rejected access key, which OCP never locks', 'rejected', 'rejected', replyWithError(401, 0, '')],
-  ['a bare server error', 'unknown', 'unknown', replyWithError(500, 0, '')],
-  ['a server error with a reason', 'unknown', 'rejected', replyWithError(500, 0, 'A backup runs.')],
-  [
-    'a server error with only a sub-error',
-    'unknown',
-    'rejected',
-    replyWithJson(500, { successful: false, error: { subErrors: [{ message: 'No.' }] } }),
-  ],
-  ['a server error with an ambiguous code', 'unknown', 'rejected', replyWithError(500, 'OBE11101', '')],
-  ['a server error with a definite code', 'rejected', 'rejected', replyWithError(500, 11252, '')],
-  ['a failure with HTTP 200', 'rejected', 'rejected', replyWithJson(200, { successful: false })],
-  [
-    'a server error with HTTP 200',
-    'unknown',
-    'unknown',
-    replyWithJson(200, { successful: false, status: 500 }),
-  ],
-  ['a success with HTTP 500', 'unknown', 'unknown', replyWithJson(500, { successful: true })],
-  ['JSON without an envelope', 'unknown', 'unknown', replyWithJson(200, { id: 7 })],
-  ['more than 16 MiB', 'unknown', 'unknown', replyWithData('x'.repeat(17_000_000))],
-  ['a redirect', 'unknown', 'unknown', (response) => response.writeHead(302, { location: '/login' }).end()],
-  ['a web page', 'unknown', 'unknown', replyWithText(200)],
-  ["a gateway's 403", 'unknown', 'unknown', replyWithText(403)],
-  ["a gateway's 404", 'unknown', 'unknown', replyWithText(404)],
-  ["a gateway's 429", 'unknown', 'unknown', replyWithText(429)],
-])('after %s, a read is %s and a write is %s, and each is sent once', async (_, read, write, handler) => {
-  const { ocp, requests } = await stubOcp(handler);
-  await expect(ocp.fetchTask(7)).rejects.toMatchObject({ outcome: read });
-  await expect(ocp.retryTask(7)).rejects.toMatchObject({
-    outcome: write,
-    message: expect.not.stringContaining('secret page'),
-  });
-  expect(requests).toHaveLength(2);
-});
+function replyWithWebPage(status: number): StubHandler {
+  return replyWithText(status, '\n<html>secret page</html>');
+}
 
-it.each([
-  [404, 0],
-  [500, 'TSK10001'],
-])('takes HTTP %i with code %s for a missing task', async (status, code) => {
-  const { ocp } = await stubOcp(replyWithError(status, code, 'No.'));
-  expect(await ocp.fetchTask(7)).toBeUndefined();
-});
+describe('the outcome of a failed call', () => {
+  interface Case {
+    response: string;
+    reply: StubHandler;
+  }
 
-it('takes a web page for a missing endpoint only if other endpoints work, and this one never has', async () => {
-  const { ocp } = await stubOcp(
-    replyInTurn({ id: 7 }, replyWithText(200, 'OK'), replyWithText(403), replyWithText(200)),
-  );
-  await ocp.fetchTask(7);
-  for (const outcome of ['unknown', 'unknown', 'rejected'])
-    await expect(ocp.listClusters()).rejects.toMatchObject({ outcome });
-  await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
-  await expect(ocp.fetchTask(18)).rejects.toThrow(/OCP_HZ_URL.*console/);
-});
+  /** Makes one read and one write. Also checks that neither is repeated, and that no web page is quoted. */
+  async function fetchOutcomes(reply: StubHandler) {
+    const { ocp, requests } = await stubOcp(reply);
+    const readError = await captureOcpError(ocp.fetchTask(7));
+    const writeError = await captureOcpError(ocp.retryTask(7));
 
-it.each([
-  [
-    'with its sub-errors first, and without duplicates',
+    expect(requests).toHaveLength(2);
+    expect(writeError.message).not.toContain('secret page');
+    return { read: readError.outcome, write: writeError.outcome };
+  }
+
+  it.each<Case>([
+    { response: 'a client error', reply: replyWithError(409, NO_CODE, '') },
     {
+      response: 'a rejected access key, which needs no backoff since OCP never locks it',
+      reply: replyWithError(401, NO_CODE, ''),
+    },
+    {
+      response: 'a server error whose code has only one meaning (a metadata cluster)',
+      reply: replyWithError(500, 11252, ''),
+    },
+    { response: 'a failure with HTTP 200', reply: replyWithJson(200, { successful: false }) },
+  ])('is "rejected" after $response, because OCP has clearly refused', async ({ reply }) => {
+    expect(await fetchOutcomes(reply)).toEqual({ read: 'rejected', write: 'rejected' });
+  });
+
+  // Any reason shows that OCP did not execute a write, but a read may just have hit a passing fault.
+  it.each<Case>([
+    { response: 'a message', reply: replyWithError(500, NO_CODE, 'A backup runs.') },
+    {
+      response: 'a sub-error',
+      reply: replyWithJson(500, { successful: false, error: { subErrors: [{ message: 'No.' }] } }),
+    },
+    { response: 'an ambiguous code ("cannot connect")', reply: replyWithError(500, 'OBE11101', '') },
+  ])('is "rejected" only for a write if a server error gives $response as its reason', async ({ reply }) => {
+    expect(await fetchOutcomes(reply)).toEqual({ read: 'unknown', write: 'rejected' });
+  });
+
+  it.each<Case>([
+    { response: 'a server error without a reason', reply: replyWithError(500, NO_CODE, '') },
+    {
+      response: 'a server error without a reason that comes with HTTP 200',
+      reply: replyWithJson(200, { successful: false, status: 500 }),
+    },
+    { response: 'a success with HTTP 500', reply: replyWithJson(500, { successful: true }) },
+    { response: "JSON without OCP's envelope", reply: replyWithJson(200, { id: 7 }) },
+    { response: 'a response above the limit of 16 MiB', reply: replyWithData('x'.repeat(17_000_000)) },
+    { response: 'a redirect', reply: (response) => response.writeHead(302, { location: '/login' }).end() },
+    { response: 'a web page', reply: replyWithWebPage(200) },
+    { response: "a gateway's 403 page", reply: replyWithWebPage(403) },
+    { response: "a gateway's 404 page", reply: replyWithWebPage(404) },
+    { response: "a gateway's 429 page", reply: replyWithWebPage(429) },
+  ])('is "unknown" after $response, which does not show what OCP did', async ({ reply }) => {
+    expect(await fetchOutcomes(reply)).toEqual({ read: 'unknown', write: 'unknown' });
+  });
+});
+
+describe('a task that does not exist', () => {
+  it('is recognized by HTTP 404', async () => {
+    const { ocp } = await stubOcp(replyWithError(404, NO_CODE, 'No.'));
+
+    expect(await ocp.fetchTask(7)).toBeUndefined();
+  });
+
+  it('is recognized by OCP\'s code for "not found", even with HTTP 500', async () => {
+    const { ocp } = await stubOcp(replyWithError(500, 'TSK10001', 'No.'));
+
+    expect(await ocp.fetchTask(7)).toBeUndefined();
+  });
+});
+
+// OCP serves its console page, with HTTP 200, for an API path that its version does not have.
+describe('a web page instead of API data', () => {
+  /** Connects a client that has read task 7, and gets `reply` from then on. */
+  async function connectAfterSuccess(reply: StubHandler) {
+    const { ocp } = await stubOcp(replyInTurn({ id: 7 }, reply));
+    await ocp.fetchTask(7);
+    return ocp;
+  }
+
+  it('counts as a rejected read if another endpoint has worked, and this one never has', async () => {
+    const ocp = await connectAfterSuccess(replyWithWebPage(200));
+
+    await expect(ocp.listClusters()).rejects.toMatchObject({ outcome: 'rejected' });
+  });
+
+  it('does not count as a rejected read if it is only plain text', async () => {
+    const ocp = await connectAfterSuccess(replyWithText(200, 'OK'));
+
+    await expect(ocp.listClusters()).rejects.toMatchObject({ outcome: 'unknown' });
+  });
+
+  it("does not count as a rejected read if it is a gateway's error page", async () => {
+    const ocp = await connectAfterSuccess(replyWithWebPage(403));
+
+    await expect(ocp.listClusters()).rejects.toMatchObject({ outcome: 'unknown' });
+  });
+
+  it('never counts as a rejected write, which a gateway may have forwarded', async () => {
+    const ocp = await connectAfterSuccess(replyWithWebPage(200));
+
+    await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
+  });
+
+  it('is blamed on the URL setting if the same endpoint has worked for another ID', async () => {
+    const ocp = await connectAfterSuccess(replyWithWebPage(200));
+
+    await expect(ocp.fetchTask(18)).rejects.toThrow(/OCP_HZ_URL.*console/);
+  });
+
+  it('is judged in the same way after a rejection, which also shows that an endpoint works', async () => {
+    const { ocp } = await stubOcp(replyInTurn(replyWithError(400, 1, 'No.'), replyWithWebPage(200)));
+    await captureOcpError(ocp.fetchSubtaskFailure(1, 2));
+
+    const sameEndpointError = await captureOcpError(ocp.fetchSubtaskFailure(3, 4));
+    const otherEndpointError = await captureOcpError(ocp.fetchTask(1));
+
+    expect(sameEndpointError.outcome).toBe('unknown');
+    expect(otherEndpointError.outcome).toBe('rejected');
+  });
+});
+
+describe('the version, which is the only response without an envelope', () => {
+  it.each([
+    { response: 'a web page', reply: replyWithWebPage(200) },
+    { response: "a gateway's JSON error", reply: replyWithJson(403, {}) },
+  ])('is not read from $response, and the error names the URL setting', async ({ reply }) => {
+    const { ocp } = await stubOcp(reply);
+
+    await expect(ocp.fetchVersion()).rejects.toThrow('OCP_HZ_URL');
+  });
+});
+
+describe('a rejection', () => {
+  async function fetchFailure(error: object | null) {
+    const { ocp } = await stubOcp(replyWithJson(400, { successful: false, error }));
+    return (await captureOcpError(ocp.retryTask(7))).failure;
+  }
+
+  it('is quoted in one line, with its sub-errors first and without duplicates', async () => {
+    const failure = await fetchFailure({
       code: 'COM10001',
       message: 'No',
       subErrors: [{ message: 'Host  h3 has\n no IDC。 ' }, null, { message: 'No.' }],
+    });
+
+    // The kind is a guess from the word "IDC".
+    expect(failure).toEqual({
+      ocp: 'hz',
+      code: 'COM10001',
+      detail: 'Host h3 has no IDC。 No.',
+      kind: 'idc-mismatch',
+      certainty: 'probable',
+    });
+  });
+
+  it('is quoted up to the last whole character within 400 UTF-16 units', async () => {
+    const failure = await fetchFailure({ message: `x${'😀'.repeat(300)}` });
+
+    // An emoji has two units, so the 200th would be cut in half.
+    expect(failure).toEqual({ ocp: 'hz', detail: `x${'😀'.repeat(199)}….` });
+  });
+
+  it('loses a code that could be Slack markup', async () => {
+    expect(await fetchFailure({ code: '<!channel>', message: 'No.' })).toEqual({ ocp: 'hz', detail: 'No.' });
+  });
+
+  it('is described by its HTTP status if it has no reason', async () => {
+    expect(await fetchFailure(null)).toEqual({ ocp: 'hz', message: expect.stringContaining('HTTP 400') });
+  });
+});
+
+describe('the message for a rejection by OCP eu-west-1, which always quotes its reason', () => {
+  interface Case {
+    title: string;
+    code: string;
+    login: OcpConnection['login'];
+    advice: RegExp;
+  }
+
+  // IAM10000, IAM10003 and IAM10004 are all codes for a rejected login.
+  it.each<Case>([
+    {
+      title: 'names the setting, the lockout and the backoff for a password, but not its unmatched quotes',
+      code: 'IAM10003',
+      login: { ...PASSWORD_LOGIN, password: `'p4ssw0rd"` },
+      advice: /OCP_EU_WEST_1_PASSWORD.*locked(?!.*quote).*5 minutes/,
     },
-    { code: 'COM10001', detail: 'Host h3 has no IDC。 No.', kind: 'idc-mismatch', certainty: 'probable' },
-  ],
-  [
-    'up to the last whole character that fits',
-    { code: '<!channel>', message: `x${'😀'.repeat(300)}` },
-    { detail: `x${'😀'.repeat(199)}….` },
-  ],
-  ['by its status if it has no reason', null, { message: expect.stringContaining('HTTP 400') }],
-])('quotes a rejection %s', async (_, error, expected) => {
-  const { ocp } = await stubOcp(replyWithJson(400, { successful: false, error }));
-  await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', ...expected });
+    {
+      title: 'points out that a rejected password is enclosed in quotes',
+      code: 'IAM10004',
+      login: { ...PASSWORD_LOGIN, password: "'p4ssw0rd'" },
+      advice: /quotes/,
+    },
+    {
+      title: 'names the settings and the clocks for a rejected access key, but no backoff',
+      code: 'IAM10000',
+      login: KEY_LOGIN,
+      advice: /ACCESS_KEY_ID.*clocks(?!.*minutes)/,
+    },
+    {
+      title: 'suggests a username instead of the access key if OCP cannot decrypt a request',
+      code: 'COM30000',
+      login: KEY_LOGIN,
+      advice: /USERNAME.*ACCESS_KEY_ID/,
+    },
+    {
+      title: 'ends with that reason if OCP cannot decrypt a request although a username is used',
+      code: 'COM30000',
+      login: PASSWORD_LOGIN,
+      advice: /Because\."$/,
+    },
+    {
+      title: 'names the call for which a permission is missing',
+      code: 'IAM11000',
+      login: PASSWORD_LOGIN,
+      advice: /GET \/api\/v2\/ob\/clusters/,
+    },
+  ])('$title', async ({ code, login, advice }) => {
+    const { ocp } = await stubOcp(replyWithError(400, code, 'Because.'), { name: 'eu-west-1', login });
+
+    const { message } = await captureOcpError(ocp.listClusters());
+
+    expect(message).toContain('Because.');
+    expect(message).toMatch(advice);
+  });
 });
 
-it.each([
-  ['IAM10003', 'OCP_EU_WEST_1_PASSWORD.*locked(?!.*quote).*5 minutes', { ...USER, password: `'p4ssw0rd"` }],
-  ['IAM10004', 'quotes', { ...USER, password: "'p4ssw0rd'" }],
-  ['IAM10000', 'ACCESS_KEY_ID.*clocks(?!.*minutes)', ACCESS_KEY],
-  ['COM30000', 'USERNAME.*ACCESS_KEY_ID', ACCESS_KEY],
-  ['COM30000', 'Because..$', USER],
-  ['IAM11000', 'GET /api/v2/ob/clusters', USER],
-])("gives OCP's reason for %s, and advice that matches %s", async (code, advice, login) => {
-  const { ocp } = await stubOcp(replyWithError(400, code, 'Because.'), { name: 'eu-west-1', login });
-  const { message } = await captureOcpError(ocp.listClusters());
-  expect(message).toContain('Because.');
-  expect(message).toMatch(new RegExp(advice));
-});
+describe('a login that OCP echoes', () => {
+  it.each([
+    { part: 'the password', login: PASSWORD_LOGIN, secret: PASSWORD_LOGIN.password },
+    {
+      part: 'the Basic authorization header',
+      login: PASSWORD_LOGIN,
+      secret: Buffer.from(`ops:${PASSWORD_LOGIN.password}`).toString('base64'),
+    },
+    { part: "the access key's ID", login: KEY_LOGIN, secret: KEY_LOGIN.id },
+    { part: "the access key's secret", login: KEY_LOGIN, secret: KEY_LOGIN.secret },
+  ])(
+    'has $part masked in every field of the error and the log, even if URL-encoded',
+    async ({ login, secret }) => {
+      const error = { code: secret, message: secret, subErrors: [{ message: encodeURIComponent(secret) }] };
+      const reply = replyWithJson(400, { successful: false, error, traceId: secret });
+      const { ocp, loggedCalls } = await stubOcp(reply, { login });
 
-it.each([
-  [USER, USER.password],
-  [USER, Buffer.from(`ops:${USER.password}`).toString('base64')],
-  [ACCESS_KEY, ACCESS_KEY.id],
-  [ACCESS_KEY, ACCESS_KEY.secret],
-])('masks a login that OCP echoes (%#)', async (login, secret) => {
-  const error = { code: secret, message: secret, subErrors: [{ message: encodeURIComponent(secret) }] };
-  const { ocp, loggedCalls } = await stubOcp(
-    replyWithJson(400, { successful: false, error, traceId: secret }),
-    { login },
+      const { failure } = await captureOcpError(ocp.retryTask(7));
+
+      expect(failure).toEqual({ ocp: 'hz', detail: '***.' });
+      expect(loggedCalls).toMatchObject([{ code: '***', traceId: '***' }]);
+    },
   );
-  await expect(ocp.retryTask(7)).rejects.toHaveProperty('failure', { ocp: 'hz', detail: '***.' });
-  expect(loggedCalls).toMatchObject([{ code: '***', traceId: '***' }]);
 });
-
-it('knows that an endpoint exists once it has rejected a call, whatever the IDs', async () => {
-  const { ocp } = await stubOcp(replyInTurn(replyWithError(400, 1, 'No.'), replyWithText(200)));
-  await captureOcpError(ocp.fetchSubtaskFailure(1, 2));
-  await expect(ocp.fetchSubtaskFailure(3, 4)).rejects.toMatchObject({ outcome: 'unknown' });
-  await expect(ocp.fetchTask(1)).rejects.toMatchObject({ outcome: 'rejected' });
-});
-
-it.each([replyWithText(200), replyWithJson(403, {})])(
-  'names the URL setting if a gateway answers for the version (%#)',
-  async (handler) => {
-    const { ocp } = await stubOcp(handler);
-    await expect(ocp.fetchVersion()).rejects.toThrow('OCP_HZ_URL');
-  },
-);
