@@ -1,4 +1,7 @@
-/** How the data of 4.0.0 is converted in any storage backend. */
+/**
+ * How the data of Moveout 4.0.0, in format 4, is converted to format 5 in any storage backend. Opening the request store
+ * converts it. The `version` file says `4` before that, `4 to 5` meanwhile, and `5` afterward.
+ */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -38,6 +41,7 @@ async function saveFiles(backend: StorageBackend, files: Files): Promise<void> {
   for (const [path, text] of Object.entries(files)) await backend.write(path, Buffer.from(text, 'latin1'));
 }
 
+/** Returns a backend that throws right after it has completed this many writes. */
 function crashAfterWrites(backend: StorageBackend, count: number): StorageBackend {
   let remaining = count;
   return {
@@ -52,6 +56,10 @@ function crashAfterWrites(backend: StorageBackend, count: number): StorageBacken
 
 /** Defines the tests for the empty directories or databases that `createLocation` returns. */
 export function describeConversionContract(createLocation: () => Promise<string>): void {
+  /**
+   * Stores the old files, signed only if there is a key. `raw` accesses their bytes, and `backend` checks and adds
+   * signatures as Moveout does.
+   */
   async function createOldStorage(key: string | undefined) {
     const fixture = createFilesystemBackend(BACKUP_DIRECTORY, () => false);
     // Reading without a key removes the signatures.
@@ -66,17 +74,28 @@ export function describeConversionContract(createLocation: () => Promise<string>
     { name: 'signed', key: KEY },
     { name: 'unsigned', key: undefined },
   ])('$name data of 4.0.0', ({ key }) => {
+    it('is converted by rewriting only the version file and the requests', async () => {
+      const { raw, original, backend } = await createOldStorage(key);
+
+      await openRequestStore(backend);
+
+      const texts = Object.values(await loadFiles(raw));
+      const changedTexts = texts.filter((text) => !Object.values(original).includes(text));
+      const convertedRequest = expect.stringMatching(/^{"format":5,/);
+      expect(changedTexts).toEqual(['5', ...REQUEST_IDS.map(() => convertedRequest)]);
+    });
+
     it('is converted to the same files after a crash at any write', async () => {
       const { raw, original, backend } = await createOldStorage(key);
       await openRequestStore(backend);
       const converted = await loadFiles(raw);
-      const changed = Object.values(converted).filter((text) => !Object.values(original).includes(text));
-      expect(changed).toEqual(['5', ...Array(REQUEST_COUNT).fill(expect.stringMatching(/^{"format":5,/))]);
 
       // The `version` file is written before and after the requests.
       for (let count = 1; count <= REQUEST_COUNT + 2; count++) {
         await saveFiles(raw, original);
         await expect(openRequestStore(crashAfterWrites(backend, count))).rejects.toThrow('crashed');
+
+        // From the first write on, 4.0.0 refuses the data, while this version can read all of it.
         expect(String(await raw.read('version'))).not.toBe('4');
         expect(await verifyRequests(backend)).toEqual(INTACT);
 
@@ -87,7 +106,8 @@ export function describeConversionContract(createLocation: () => Promise<string>
 
     it('can be verified without the lease, but not converted', async () => {
       const { location, raw, original } = await createOldStorage(key);
-      const backend = withSignatures((await openTestStorage(location)).backend, key);
+      const standby = await openTestStorage(location);
+      const backend = withSignatures(standby.backend, key);
 
       expect(await verifyRequests(backend)).toEqual(INTACT);
       await expect(openRequestStore(backend)).rejects.toThrow();
@@ -95,54 +115,71 @@ export function describeConversionContract(createLocation: () => Promise<string>
     });
   });
 
-  it.each([{ version: '4' }, { version: '4 to 5' }])(
-    'refuses to convert signed data without a key, and changes nothing (version $version)',
-    async ({ version }) => {
-      const { raw, original } = await createOldStorage(KEY);
-      await raw.write('version', version);
+  describe('the conversion', () => {
+    it.each([
+      { step: 'begin', version: '4' },
+      { step: 'continue', version: '4 to 5' },
+    ])(
+      'does not $step on signed data without a key, which would remove the signatures',
+      async ({ version }) => {
+        const { raw, original } = await createOldStorage(KEY);
+        await raw.write('version', version);
 
-      await expect(openRequestStore(withSignatures(raw))).rejects.toThrow(SetupError);
-      expect(await loadFiles(raw)).toEqual({ ...original, version });
-    },
-  );
+        await expect(openRequestStore(withSignatures(raw))).rejects.toThrow(SetupError);
 
-  it('converts unsigned data although one file cannot be read', async () => {
-    const { raw } = await createOldStorage(undefined);
-    const read: StorageBackend['read'] = (path) =>
-      path === STALLED_PATH ? Promise.reject(new Error('permission denied')) : raw.read(path);
+        expect(await loadFiles(raw)).toEqual({ ...original, version });
+      },
+    );
 
-    await openRequestStore(withSignatures({ ...raw, read }));
-    expect(String(await raw.read('version'))).toBe('5');
-  });
+    it('completes on unsigned data although one file cannot be read', async () => {
+      const { raw } = await createOldStorage(undefined);
+      const read: StorageBackend['read'] = (path) =>
+        path === STALLED_PATH ? Promise.reject(new Error('permission denied')) : raw.read(path);
 
-  it('converts data whose key is lost once it is signed with a new one', async () => {
-    const { raw } = await createOldStorage(KEY);
-    const backend = withSignatures(raw, 'new key');
-    await signAllRecords(raw, 'new key');
+      await openRequestStore(withSignatures({ ...raw, read }));
 
-    await openRequestStore(backend);
-    expect(JSON.parse(String(await backend.read(STALLED_PATH)))).toMatchObject({ format: 5 });
-    expect(await verifyRequests(backend)).toEqual(INTACT);
-  });
-
-  it.each([
-    { name: 'forged', key: KEY, damage: (text: string) => text.replaceAll('U0GRACE', 'U0LINUS') },
-    { name: 'stripped of its signature', key: KEY, damage: (text: string) => text.replace(/\n.*/, '') },
-    { name: 'truncated', key: undefined, damage: (text: string) => text.slice(0, 100) },
-    { name: 'invalid', key: undefined, damage: (text: string) => text.replace('backups-off', 'other') },
-  ])('does not touch a record that is $name, and reads it once it is restored', async ({ key, damage }) => {
-    const { raw, backend } = await createOldStorage(key);
-    const text = String(await raw.read(STALLED_PATH));
-    await raw.write(STALLED_PATH, damage(text));
-
-    const store = await openRequestStore(backend);
-    expect(String(await raw.read(STALLED_PATH))).toBe(damage(text));
-    expect(await verifyRequests(backend)).toEqual({
-      requests: REQUEST_COUNT - 1,
-      problems: [expect.stringContaining(STALLED_PATH)],
+      expect(String(await raw.read('version'))).toBe('5');
     });
 
-    await raw.write(STALLED_PATH, text);
-    expect(await store.read(BACKUP_REQUESTS.stalled)).toBeDefined();
+    it('works on data whose key is lost, once that is signed with a new one', async () => {
+      const { raw } = await createOldStorage(KEY);
+      const backend = withSignatures(raw, 'new key');
+      await signAllRecords(raw, 'new key');
+
+      await openRequestStore(backend);
+
+      expect(JSON.parse(String(await backend.read(STALLED_PATH)))).toMatchObject({ format: 5 });
+      expect(await verifyRequests(backend)).toEqual(INTACT);
+    });
+
+    it.each<{ flaw: string; key: string | undefined; damage(text: string): string }>([
+      { flaw: 'has a forged approver', key: KEY, damage: (text) => text.replaceAll('U0GRACE', 'U0LINUS') },
+      { flaw: 'has lost its signature line', key: KEY, damage: (text) => text.replace(/\n.*/, '') },
+      { flaw: 'is cut off', key: undefined, damage: (text) => text.slice(0, 100) },
+      {
+        flaw: 'has an invalid value',
+        key: undefined,
+        damage: (text) => text.replace('backups-off', 'other'),
+      },
+    ])(
+      'does not touch a record that $flaw, which can be read once it is restored',
+      async ({ key, damage }) => {
+        const { raw, backend } = await createOldStorage(key);
+        const text = String(await raw.read(STALLED_PATH));
+        await raw.write(STALLED_PATH, damage(text));
+
+        const store = await openRequestStore(backend);
+
+        expect(String(await raw.read(STALLED_PATH))).toBe(damage(text));
+        expect(await verifyRequests(backend)).toEqual({
+          requests: REQUEST_COUNT - 1,
+          problems: [expect.stringContaining(STALLED_PATH)],
+        });
+
+        // The restored record is still in format 4.
+        await raw.write(STALLED_PATH, text);
+        expect(await store.read(BACKUP_REQUESTS.stalled)).toBeDefined();
+      },
+    );
   });
 }

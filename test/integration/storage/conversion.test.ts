@@ -1,4 +1,6 @@
+/** Runs the conversion contract, which has the tests, in a data directory. */
+import { describe } from 'vitest';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { describeConversionContract } from './conversion-contract.ts';
 
-describeConversionContract(createTempDir);
+describe('in a data directory', () => describeConversionContract(createTempDir));

@@ -1,5 +1,10 @@
-/** The request store under crashes, disk errors and manual edits. */
-import { assert, beforeEach, expect, it, vi } from 'vitest';
+/**
+ * The request store under crashes, disk errors and manual edits.
+ *
+ * Every test starts with two requests. A, for `payments`, was made at minute 0 and is active. B, for `orders`, was made at
+ * minute 1, canceled at minute 2, and archived. C and D are unused IDs. A request's `seq` is the number of its events.
+ */
+import { assert, beforeEach, describe, expect, it, vi } from 'vitest';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
 import type { RequestStore, StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError, withWriteVerification } from '../../../src/storage/backends/backend.ts';
@@ -7,241 +12,468 @@ import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
 import {
   appendToRequest,
-  atMinute,
   buildApprovedEvent,
   buildCanceledEvent,
   buildRequestedEvent,
+  isoAtMinute,
 } from '../../support/domain/requests.ts';
 import { createMemoryBackend } from '../../support/storage/memory-backend.ts';
 
-const [A, B, C, D] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC', 'MO-DDDDDD'] as const;
-const ACTIVE = 'active/MO-AAAAAA.json';
-const ARCHIVED = 'archive/2026-11-02T10-02-00-000Z-MO-BBBBBB.json';
-const OUTAGE = new StorageUnavailableError('The disk does not answer.');
-const DENIED = new StorageError('Permission denied.');
-const UNKNOWN = new WriteOutcomeUnknownError(OUTAGE);
-const [onDamaged, onEvents] = [vi.fn(), vi.fn()];
+const A = 'MO-AAAAAA';
+const B = 'MO-BBBBBB';
+const C = 'MO-CCCCCC';
+const D = 'MO-DDDDDD';
+const FILE_OF_A = `active/${A}.json`;
+/** An archived file's name begins with the time at which its request ended. */
+const FILE_OF_B = `archive/2026-11-02T10-02-00-000Z-${B}.json`;
+/** A limit that no list in these tests reaches. */
+const HIGH_LIMIT = 9;
+
+const OUTAGE_ERROR = new StorageUnavailableError('The disk does not answer.');
+const PERMISSION_ERROR = new StorageError('Permission denied.');
+const UNKNOWN_OUTCOME_ERROR = new WriteOutcomeUnknownError(OUTAGE_ERROR);
+
+const onDamaged = vi.fn();
+/** Feeds the audit log. */
+const onEvents = vi.fn();
 let disk: StorageBackend;
 let store: RequestStore;
 
-async function restart() {
-  store = await openRequestStore(withWriteVerification(disk), onDamaged, onEvents);
-}
-const open = (id: string, name: string, minute = 0) =>
-  store.open(id, { ...buildRequestedEvent({ name }), at: atMinute(minute).toISOString() });
-const cancel = (id: string, minute = 2) =>
-  appendToRequest(store, id, [{ ...buildCanceledEvent(), at: atMinute(minute).toISOString() }]);
-const toIds = (requests: readonly { id: string }[]) => requests.map(({ id }) => id);
-const readText = async (path: string) => String(await disk.read(path));
-
-// Request A is active, and request B is archived.
 beforeEach(async () => {
   onDamaged.mockClear();
   disk = createMemoryBackend();
   await restart();
-  await open(A, 'payments');
-  await open(B, 'orders', 1);
-  await cancel(B);
+  await open(A, 'payments', { minute: 0 });
+  await open(B, 'orders', { minute: 1 });
+  await cancel(B, { minute: 2 });
   await store.archive(B);
 });
 
-it('lists active requests oldest first, and ended ones newest first, by cluster and up to the limit', async () => {
-  await open(C, 'cart', -1);
-  await open(D, 'orders', 1);
-  expect(toIds(await store.listActive())).toEqual([C, A, D]);
-  await cancel(A, 3);
-  await store.archive(A);
-  await cancel(C, 1);
-  expect(toIds(await store.listEnded(9))).toEqual([A, B, C]);
-  expect(toIds(await store.listEnded(2))).toEqual([A, B]);
-  expect(toIds(await store.listEnded(1))).toEqual([A]);
-  for (const limit of [1, 9]) expect(toIds(await store.listEnded(limit, 'ORDERS'))).toEqual([B]);
+async function restart(): Promise<void> {
+  store = await openRequestStore(withWriteVerification(disk), onDamaged, onEvents);
+}
+
+function open(id: string, cluster: string, { minute = 0 } = {}) {
+  return store.open(id, { ...buildRequestedEvent({ name: cluster }), at: isoAtMinute(minute) });
+}
+
+function cancel(id: string, { minute = 2 } = {}) {
+  return appendToRequest(store, id, [{ ...buildCanceledEvent(), at: isoAtMinute(minute) }]);
+}
+
+async function readRequest(id: string) {
+  const stored = await store.read(id);
+  assert(stored);
+  return stored.request;
+}
+
+const toIds = (requests: readonly { id: string }[]) => requests.map(({ id }) => id);
+const readText = async (path: string) => String(await disk.read(path));
+
+describe('the list of active requests', () => {
+  it('has the oldest first', async () => {
+    await open(C, 'cart', { minute: -1 });
+    await open(D, 'search', { minute: 1 });
+
+    expect(toIds(await store.listActive())).toEqual([C, A, D]);
+  });
 });
 
-it('gives a cluster to only one of two simultaneous requests, and never reuses an ID', async () => {
-  expect(await Promise.all([open(C, 'cart'), open(D, 'cart')])).toMatchObject([
-    { opened: { id: C } },
-    { busy: { id: C } },
-  ]);
-  await expect(open(B, 'search')).rejects.toThrow(B);
-  expect(await store.read('BBB')).toBeUndefined();
+describe('the list of ended requests', () => {
+  // C ends at minute 1 but is not archived, B at minute 2, and A at minute 3. D is still open.
+  beforeEach(async () => {
+    await open(C, 'cart', { minute: -1 });
+    await cancel(C, { minute: 1 });
+    await cancel(A, { minute: 3 });
+    await store.archive(A);
+    await open(D, 'orders', { minute: 4 });
+  });
+
+  it('has the one that ended last first, whether or not it is archived', async () => {
+    expect(toIds(await store.listEnded(HIGH_LIMIT))).toEqual([A, B, C]);
+  });
+
+  it('keeps only the newest ones up to the limit', async () => {
+    expect(toIds(await store.listEnded(2))).toEqual([A, B]);
+    expect(toIds(await store.listEnded(1))).toEqual([A]);
+  });
+
+  it("is filtered by a cluster's name, in any case, before the limit applies", async () => {
+    expect(toIds(await store.listEnded(HIGH_LIMIT, 'ORDERS'))).toEqual([B]);
+    expect(toIds(await store.listEnded(1, 'ORDERS'))).toEqual([B]);
+  });
 });
 
-it('keeps an event and a cursor that are saved at once, and rejects a change to any other version', async () => {
-  const { request } = (await store.read(A)) ?? assert.fail();
-  const events = [buildApprovedEvent()];
-  expect(await store.append({ ...request, requestedAt: '' }, events)).toHaveProperty('conflict');
-  await Promise.all([
-    store.append(request, events),
-    store.saveCursor(A, { postedSeq: 1 }),
-    store.append(request, [buildCanceledEvent()]),
-  ]);
-  await restart();
-  expect(await store.read(A)).toMatchObject({ events: [{}, ...events], cursor: { postedSeq: 1 } });
+describe('a new request', () => {
+  it('finds its cluster busy if a simultaneous request came first', async () => {
+    const [first, second] = await Promise.all([open(C, 'cart'), open(D, 'cart')]);
+
+    expect(first).toMatchObject({ opened: { id: C } });
+    expect(second).toMatchObject({ busy: { id: C } });
+  });
+
+  it('cannot reuse the ID of an archived one', async () => {
+    await expect(open(B, 'search')).rejects.toThrow(B);
+  });
 });
 
-it('updates an archived request in the archive, and archives an open one only after its pending end', async () => {
-  await store.archive(B);
-  await store.saveCursor(B, { postedSeq: 2 });
-  expect(await readText(ARCHIVED)).toContain('"postedSeq":2');
-  await store.archive(A);
-  expect(toIds(await store.listActive())).toEqual([A]);
-  const { request } = (await store.read(A)) ?? assert.fail();
-  await Promise.all([store.append(request, [buildCanceledEvent()]), store.archive(A)]);
-  expect(await store.listActive()).toEqual([]);
+describe('a read', () => {
+  it('does not find an archived request by the end of its ID', async () => {
+    expect(await store.read('BBB')).toBeUndefined();
+  });
+
+  it('shows neither an event nor a new request before it is written', async () => {
+    const listVersions = async () => (await store.listActive()).map(({ id, seq }) => ({ id, seq }));
+    const seenDuringWrites: unknown[] = [];
+    const { write } = disk;
+    disk.write = async (path, content) => {
+      seenDuringWrites.push(await listVersions());
+      await write(path, content);
+    };
+
+    await cancel(A);
+    await open(C, 'cart', { minute: 1 });
+
+    const [duringCancel, duringOpen] = seenDuringWrites;
+    expect(seenDuringWrites).toHaveLength(2);
+    expect(duringCancel).toEqual([{ id: A, seq: 1 }]);
+    expect(duringOpen).toEqual([{ id: A, seq: 2 }]);
+    expect(await listVersions()).toEqual([
+      { id: A, seq: 2 },
+      { id: C, seq: 1 },
+    ]);
+  });
 });
 
-it('shows readers neither a new request nor an event before it is written', async () => {
-  const { write } = disk;
-  const listVersions = async () => (await store.listActive()).map(({ id, seq }) => ({ id, seq }));
-  const seenDuringWrites: unknown[] = [];
-  disk.write = async (...args) => {
-    seenDuringWrites.push(await listVersions());
-    await write(...args);
-  };
-  await cancel(A);
-  await open(C, 'cart', 1);
-  expect(seenDuringWrites).toEqual([[{ id: A, seq: 1 }], [{ id: A, seq: 2 }]]);
-  expect(await listVersions()).toEqual([
-    { id: A, seq: 2 },
-    { id: C, seq: 1 },
-  ]);
-});
+describe('a change', () => {
+  it('conflicts if the expected request differs from the stored one, even with the same number of events', async () => {
+    const otherVersion = { ...(await readRequest(A)), requestedAt: '' };
 
-it('writes no event or cursor that it could not read again', async () => {
-  const before = await readText(ACTIVE);
-  for (const event of [{ ...buildCanceledEvent(), at: 'soon' }, buildRequestedEvent()])
-    await expect(appendToRequest(store, A, [event])).rejects.toThrow();
-  await expect(store.saveCursor(A, { postedSeq: Number.NaN })).rejects.toThrow();
-  expect(await readText(ACTIVE)).toBe(before);
-});
+    expect(await store.append(otherVersion, [buildApprovedEvent()])).toHaveProperty('conflict');
+  });
 
-it('audits an event before writing it, and neither changes, locks nor loses anything if the write fails', async () => {
-  const write = vi.spyOn(disk, 'write').mockRejectedValueOnce(OUTAGE).mockRejectedValueOnce(OUTAGE);
-  await expect(open(C, 'cart')).rejects.toBe(OUTAGE);
-  await expect(cancel(A)).rejects.toBe(OUTAGE);
-  expect(onEvents.mock.lastCall).toMatchObject([{ id: A, seq: 2 }, [{ type: 'closed' }]]);
-  expect(await open(D, 'cart')).toHaveProperty('opened');
-  await cancel(A);
-  write.mockRejectedValueOnce(OUTAGE);
-  await expect(store.archive(A)).rejects.toBe(OUTAGE);
-  expect(await store.read(A)).toHaveProperty('request.seq', 2);
-});
+  it('survives a simultaneous cursor update, and wins over a later change to the same version', async () => {
+    const request = await readRequest(A);
 
-it('resolves a write with an unknown outcome by reading the file back', async () => {
-  const { write } = disk;
-  vi.spyOn(disk, 'write')
-    .mockRejectedValueOnce(UNKNOWN)
-    .mockRejectedValueOnce(UNKNOWN)
-    .mockImplementation((...args) => write(...args).then(() => Promise.reject(UNKNOWN)));
-  await expect(open(C, 'cart')).rejects.toBe(OUTAGE);
-  await expect(cancel(A)).rejects.toBe(OUTAGE);
-  expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
-});
-
-it('reports an unknown outcome until the file can be read, and takes no outage for a damaged file', async () => {
-  const read = vi.spyOn(disk, 'read');
-  disk.write = async () => {
-    read.mockRejectedValue(OUTAGE);
-    throw UNKNOWN;
-  };
-  await expect(cancel(A)).rejects.toBe(UNKNOWN);
-  // Reading another file settles nothing.
-  read.mockResolvedValueOnce(undefined);
-  await store.read(C);
-  await expect(store.listActive()).rejects.toBe(UNKNOWN);
-  read.mockReset();
-  expect(await store.read(A)).toHaveProperty('request.seq', 1);
-  read.mockRejectedValue(OUTAGE);
-  await expect(store.listActive()).rejects.toBe(OUTAGE);
-  // Unlike an outage, a permission concerns only one file.
-  read.mockRejectedValue(DENIED);
-  await expect(createHeartbeatStore(disk).read()).rejects.toBe(DENIED);
-  expect(await store.listActive()).toEqual([]);
-});
-
-it.each([
-  ['old', 'new', 0],
-  ['new', 'new', 0],
-  ['torn', 'new', 0],
-  ['new', 'old', 1],
-  ['new', 'torn', 1],
-] as const)(
-  'keeps the best copy if a crash or a restore leaves a %s active and a %s archived file',
-  async (active, archived, activeCount) => {
-    const old = await readText(ARCHIVED);
-    const { at, actor } = buildCanceledEvent();
-    await appendToRequest(store, B, [{ type: 'follow-ups-closed', followUps: [], reason: '', at, actor }]);
-    await store.archive(B);
-    const texts = { old, new: await readText(ARCHIVED), torn: '{' };
-    await disk.write(`active/${B}.json`, texts[active]);
-    await disk.write(ARCHIVED, texts[archived]);
+    await Promise.all([
+      store.append(request, [buildApprovedEvent()]),
+      store.saveCursor(A, { postedSeq: 1 }),
+      store.append(request, [buildCanceledEvent()]),
+    ]);
     await restart();
-    expect(await disk.list('active')).toHaveLength(1 + activeCount);
-    expect(await store.listEnded(9)).toMatchObject([{ seq: 3 }]);
-    expect(await store.read(B)).toHaveProperty('request.seq', 3);
-    expect(await verifyRequests(disk)).toHaveProperty('requests', 2);
+
+    expect(await store.read(A)).toMatchObject({
+      events: [{ type: 'requested' }, buildApprovedEvent()],
+      cursor: { postedSeq: 1 },
+    });
+  });
+
+  it.each([
+    {
+      content: 'an event with an invalid time',
+      save: () => appendToRequest(store, A, [{ ...buildCanceledEvent(), at: 'soon' }]),
+    },
+    { content: 'a second `requested` event', save: () => appendToRequest(store, A, [buildRequestedEvent()]) },
+    { content: 'a cursor that is not a number', save: () => store.saveCursor(A, { postedSeq: Number.NaN }) },
+  ])('is not written if it has $content, which could not be read again', async ({ save }) => {
+    const before = await readText(FILE_OF_A);
+
+    await expect(save()).rejects.toThrow();
+
+    expect(await readText(FILE_OF_A)).toBe(before);
+  });
+});
+
+describe('archiving', () => {
+  it("can be repeated, and a later cursor goes to the request's archived file", async () => {
     await store.archive(B);
-    expect(await readText(ARCHIVED)).toBe(texts.new);
-  },
-);
+    await store.saveCursor(B, { postedSeq: 2 });
 
-it('removes no active file that it cannot compare with the archived one', async () => {
-  await disk.write(`active/${B}.json`, '');
-  const { read } = disk;
-  disk.read = (path) => (path.startsWith('active') ? Promise.reject(DENIED) : read(path));
-  await expect(restart()).rejects.toBe(DENIED);
-  disk.read = (path) => (path === ARCHIVED ? Promise.reject(DENIED) : read(path));
-  await restart();
-  expect(await disk.list('active')).toHaveLength(2);
+    expect(await readText(FILE_OF_B)).toContain('"postedSeq":2');
+    expect(toIds(await store.listActive())).toEqual([A]);
+  });
+
+  it('leaves a request active that has not ended', async () => {
+    await store.archive(A);
+
+    expect(toIds(await store.listActive())).toEqual([A]);
+  });
+
+  it('waits for a pending event that ends the request', async () => {
+    const request = await readRequest(A);
+
+    await Promise.all([store.append(request, [buildCanceledEvent()]), store.archive(A)]);
+
+    expect(await store.listActive()).toEqual([]);
+  });
 });
 
-it.each([
-  [/.{20}$/, '', 'not valid JSON.*Restore it from a backup'],
-  [/.*/, '', 'not valid JSON'],
-  [/.*/, 'null', 'expected object'],
-  [/MO-\w+/, C, C],
-  ['"requested"', '"of tomorrow"', 'events'],
-  ['"requested"', '"reminded"', 'the first event'],
-  ['"format":5,', '', 'another version'],
-  ['"format":5', '"format":3', 'another version'],
-  ['"format":5', '"format":6', 'another version'],
-])(
-  'skips and reports only the requests in which %s became %j, and keeps their locks',
-  async (search, replacement, reason) => {
-    await open(C, 'cart');
-    await cancel(C);
-    for (const path of [ACTIVE, ARCHIVED])
-      await disk.write(path, (await readText(path)).replace(search, replacement));
-    const problems = [ACTIVE, ARCHIVED].map((path) => expect.stringMatching(`${path}[^]*${reason}`));
-    await expect(open(A, 'search')).rejects.toThrow(ACTIVE);
-    await expect(open(D, 'payments')).rejects.toThrow(StorageError);
+describe('a write that fails', () => {
+  const failNextWrite = () => vi.spyOn(disk, 'write').mockRejectedValueOnce(OUTAGE_ERROR);
+
+  it('has already been reported to the audit log, which always comes first', async () => {
+    failNextWrite();
+
+    await expect(cancel(A)).rejects.toBe(OUTAGE_ERROR);
+
+    expect(onEvents).toHaveBeenLastCalledWith(expect.objectContaining({ id: A, seq: 2 }), [
+      expect.objectContaining({ type: 'closed' }),
+    ]);
+  });
+
+  it("does not lock a new request's cluster", async () => {
+    failNextWrite();
+
+    await expect(open(C, 'cart')).rejects.toBe(OUTAGE_ERROR);
+
+    expect(await open(D, 'cart')).toHaveProperty('opened');
+  });
+
+  it('leaves a request unchanged, so that the event can be appended again', async () => {
+    failNextWrite();
+
+    await expect(cancel(A)).rejects.toBe(OUTAGE_ERROR);
+
+    expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
+  });
+
+  it('does not lose the request that was to be archived', async () => {
+    await cancel(A);
+    failNextWrite();
+
+    await expect(store.archive(A)).rejects.toBe(OUTAGE_ERROR);
+
+    expect(await readRequest(A)).toMatchObject({ id: A, seq: 2 });
+  });
+});
+
+describe('a write with an unknown outcome', () => {
+  it('fails with its cause if the file turns out not to exist', async () => {
+    disk.write = () => Promise.reject(UNKNOWN_OUTCOME_ERROR);
+
+    await expect(open(C, 'cart')).rejects.toBe(UNKNOWN_OUTCOME_ERROR.cause);
+  });
+
+  it('fails with its cause if the file turns out to have its old content', async () => {
+    disk.write = () => Promise.reject(UNKNOWN_OUTCOME_ERROR);
+
+    await expect(cancel(A)).rejects.toBe(UNKNOWN_OUTCOME_ERROR.cause);
+  });
+
+  it('succeeds if the file turns out to have the new content', async () => {
+    const { write } = disk;
+    disk.write = async (path, content) => {
+      await write(path, content);
+      throw UNKNOWN_OUTCOME_ERROR;
+    };
+
+    expect(await cancel(A)).toHaveProperty('appended.request.seq', 2);
+  });
+
+  it('stays unknown until that same file can be read', async () => {
+    const read = vi.spyOn(disk, 'read');
+    disk.write = async () => {
+      read.mockRejectedValue(OUTAGE_ERROR);
+      throw UNKNOWN_OUTCOME_ERROR;
+    };
+    await expect(cancel(A)).rejects.toBe(UNKNOWN_OUTCOME_ERROR);
+
+    // Reading another file settles nothing.
+    read.mockResolvedValueOnce(undefined);
+    await store.read(C);
+    await expect(store.listActive()).rejects.toBe(UNKNOWN_OUTCOME_ERROR);
+
+    // The disk is back, and shows that the event was not written.
+    read.mockReset();
+    expect(await readRequest(A)).toMatchObject({ seq: 1 });
+
+    // The next outage is therefore only an outage.
+    read.mockRejectedValue(OUTAGE_ERROR);
+    await expect(store.listActive()).rejects.toBe(OUTAGE_ERROR);
+  });
+});
+
+describe('a file that cannot be read', () => {
+  it('fails the whole list during an outage, instead of counting as damaged', async () => {
+    disk.read = () => Promise.reject(OUTAGE_ERROR);
+
+    await expect(store.listActive()).rejects.toBe(OUTAGE_ERROR);
+  });
+
+  it('is only left out of the list if a permission is missing, which concerns a single file', async () => {
+    disk.read = () => Promise.reject(PERMISSION_ERROR);
+
+    expect(await store.listActive()).toEqual([]);
+  });
+
+  it('does not count as a missing heartbeat', async () => {
+    disk.read = () => Promise.reject(PERMISSION_ERROR);
+
+    await expect(createHeartbeatStore(disk).read()).rejects.toBe(PERMISSION_ERROR);
+  });
+});
+
+describe('a request that a crash or a restored backup has left both active and archived', () => {
+  const ACTIVE_FILE_OF_B = `active/${B}.json`;
+
+  /** An old copy of B has two events, a new one has three, and a torn one is not valid JSON. */
+  type Copy = 'old' | 'new' | 'torn';
+
+  it.each<{ active: Copy; archived: Copy; outcome: string; activeFiles: string[] }>([
+    { active: 'old', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
+    { active: 'new', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
+    { active: 'torn', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
+    { active: 'new', archived: 'old', outcome: 'keeps', activeFiles: [`${A}.json`, `${B}.json`] },
+    { active: 'new', archived: 'torn', outcome: 'keeps', activeFiles: [`${A}.json`, `${B}.json`] },
+  ])(
+    '$outcome its $active active copy at startup if the archived one is $archived, so that a new copy survives',
+    async ({ active, archived, activeFiles }) => {
+      const oldText = await readText(FILE_OF_B);
+      const { at, actor } = buildCanceledEvent();
+      await appendToRequest(store, B, [{ type: 'follow-ups-closed', followUps: [], reason: '', at, actor }]);
+      await store.archive(B);
+      const texts = { old: oldText, new: await readText(FILE_OF_B), torn: '{' };
+      await disk.write(ACTIVE_FILE_OF_B, texts[active]);
+      await disk.write(FILE_OF_B, texts[archived]);
+
+      await restart();
+
+      expect(await disk.list('active')).toEqual(activeFiles);
+
+      // Every reader sees B once, with its three events.
+      expect(await store.listEnded(HIGH_LIMIT)).toMatchObject([{ id: B, seq: 3 }]);
+      expect(await readRequest(B)).toMatchObject({ seq: 3 });
+      expect(await verifyRequests(disk)).toHaveProperty('requests', [A, B].length);
+
+      await store.archive(B);
+      expect(await readText(FILE_OF_B)).toBe(texts.new);
+    },
+  );
+
+  it('keeps its active copy, and stops the startup, if a permission for that copy is missing', async () => {
+    await disk.write(ACTIVE_FILE_OF_B, '');
+    const { read } = disk;
+    disk.read = (path) => (path === ACTIVE_FILE_OF_B ? Promise.reject(PERMISSION_ERROR) : read(path));
+
+    await expect(restart()).rejects.toBe(PERMISSION_ERROR);
+
+    expect(await disk.list('active')).toEqual([`${A}.json`, `${B}.json`]);
+  });
+
+  it('keeps even an empty active copy if a permission for the archived one is missing', async () => {
+    await disk.write(ACTIVE_FILE_OF_B, '');
+    const { read } = disk;
+    disk.read = (path) => (path === FILE_OF_B ? Promise.reject(PERMISSION_ERROR) : read(path));
+
     await restart();
-    expect(toIds(await store.listEnded(9))).toEqual([C]);
-    expect(onDamaged.mock.calls).toMatchObject([[{ message: problems[0] }]]);
-    expect(await verifyRequests(disk)).toEqual({ requests: 1, problems });
-  },
-);
 
-it.each([
-  [ACTIVE, 'hasSkippedActive'],
-  [ARCHIVED, 'hasSkippedArchived'],
-] as const)('admits that it skips %s until the file is removed', async (path, method) => {
-  await disk.write(path, '{');
-  expect(await store.listEnded(9).then(store[method])).toBe(true);
-  await disk.remove(path);
-  expect(await store.listEnded(9).then(store[method])).toBe(false);
+    expect(await disk.list('active')).toEqual([`${A}.json`, `${B}.json`]);
+  });
 });
 
-it.each([
-  ['1', 'an earlier version'],
-  ['3\n', 'an earlier version'],
-  ['6', 'a newer version'],
-  ['', 'version'],
-])('refuses data in format %j, and writes nothing', async (version, expected) => {
-  expect(await readText('version')).toBe('5');
-  await disk.write('version', version);
-  disk.write = () => expect.unreachable();
-  await expect(restart()).rejects.toThrow(expected);
-  await expect(verifyRequests(disk)).rejects.toThrow(expected);
+describe('a damaged file', () => {
+  interface Case {
+    flaw: string;
+    damage(text: string): string;
+    /** A pattern for what the report says after the file's path. */
+    reason: string;
+  }
+
+  // The current format is 5, and format 4 would be converted.
+  it.each<Case>([
+    {
+      flaw: 'is cut off',
+      damage: (text) => text.slice(0, -20),
+      reason: 'not valid JSON.*Restore it from a backup',
+    },
+    { flaw: 'is empty', damage: () => '', reason: 'not valid JSON' },
+    { flaw: 'holds only null', damage: () => 'null', reason: 'expected object' },
+    {
+      flaw: "has another request's ID",
+      damage: (text) => text.replace(/MO-\w+/, C),
+      reason: `the record ${C}`,
+    },
+    {
+      flaw: 'has an unknown event',
+      damage: (text) => text.replace('"requested"', '"of tomorrow"'),
+      reason: 'events',
+    },
+    {
+      flaw: 'begins with the wrong event',
+      damage: (text) => text.replace('"requested"', '"reminded"'),
+      reason: 'the first event',
+    },
+    { flaw: 'names no format', damage: (text) => text.replace('"format":5,', ''), reason: 'another version' },
+    {
+      flaw: 'has too old a format',
+      damage: (text) => text.replace('"format":5', '"format":3'),
+      reason: 'another version',
+    },
+    {
+      flaw: 'has a newer format',
+      damage: (text) => text.replace('"format":5', '"format":6'),
+      reason: 'another version',
+    },
+  ])(
+    'that $flaw is skipped and reported, and keeps its ID and its cluster locked',
+    async ({ damage, reason }) => {
+      await open(C, 'cart');
+      await cancel(C);
+      await disk.write(FILE_OF_A, damage(await readText(FILE_OF_A)));
+      await disk.write(FILE_OF_B, damage(await readText(FILE_OF_B)));
+      const matchReport = (path: string) => expect.stringMatching(new RegExp(`${path}.*${reason}`, 's'));
+
+      // A new request can take neither A's ID nor its cluster.
+      await expect(open(A, 'search')).rejects.toThrow(FILE_OF_A);
+      await expect(open(D, 'payments')).rejects.toThrow(StorageError);
+
+      // Only C is intact. The running store reports the active file, and a verification both.
+      await restart();
+      expect(toIds(await store.listEnded(HIGH_LIMIT))).toEqual([C]);
+      expect(onDamaged).toHaveBeenCalledExactlyOnceWith(
+        expect.objectContaining({ message: matchReport(FILE_OF_A) }),
+      );
+      expect(await verifyRequests(disk)).toEqual({
+        requests: 1,
+        problems: [matchReport(FILE_OF_A), matchReport(FILE_OF_B)],
+      });
+    },
+  );
+
+  it.each([
+    { path: FILE_OF_A, flag: 'hasSkippedActive' },
+    { path: FILE_OF_B, flag: 'hasSkippedArchived' },
+  ] as const)('sets $flag when it is listed, until it is removed', async ({ path, flag }) => {
+    await disk.write(path, '{');
+    await store.listEnded(HIGH_LIMIT);
+    expect(store[flag]()).toBe(true);
+
+    await disk.remove(path);
+    await store.listEnded(HIGH_LIMIT);
+    expect(store[flag]()).toBe(false);
+  });
+});
+
+describe('the version file', () => {
+  it('names the current format, 5, in a new storage', async () => {
+    expect(await readText('version')).toBe('5');
+  });
+
+  it.each([
+    { content: 'format 1', version: '1', message: 'an earlier version' },
+    { content: 'format 3 and a line break', version: '3\n', message: 'an earlier version' },
+    { content: 'format 6', version: '6', message: 'a newer version' },
+    { content: 'nothing', version: '', message: 'version' },
+  ])(
+    'makes the store refuse the data, and write nothing, if it has $content',
+    async ({ version, message }) => {
+      await disk.write('version', version);
+      const write = vi.spyOn(disk, 'write');
+
+      await expect(restart()).rejects.toThrow(message);
+      await expect(verifyRequests(disk)).rejects.toThrow(message);
+
+      expect(write).not.toHaveBeenCalled();
+    },
+  );
 });

@@ -20,16 +20,21 @@ export function encodeError(errno: number, sqlState = 'HY000'): QueryReply {
   return [`\xff${fromCharCode(errno % 256, errno >> 8)}#${sqlState}no`];
 }
 
-/** Encodes a result with binary columns. Commas separate the names and the values. */
-export function encodeRows(header: string, ...rows: string[]): QueryReply {
-  const columns = header
-    .split(',')
-    .map((name) => `\x03def\0\0\0${withLength(name)}\0\x0c\x3f\0\xff\0\0\0\xfd\0\0\0\0\0`);
+/** The result of a query that finds nothing. */
+export const NO_ROWS = encodeResult(['id'], []);
+
+/** Encodes a result with one row, whose columns are binary. */
+export function encodeRow(row: Readonly<Record<string, string>>): QueryReply {
+  return encodeResult(Object.keys(row), [Object.values(row)]);
+}
+
+function encodeResult(names: readonly string[], rows: readonly (readonly string[])[]): QueryReply {
+  const columns = names.map((name) => `\x03def\0\0\0${withLength(name)}\0\x0c\x3f\0\xff\0\0\0\xfd\0\0\0\0\0`);
   return [
     fromCharCode(columns.length),
     ...columns,
     END,
-    ...rows.map((row) => row.split(',').map(withLength).join('')),
+    ...rows.map((row) => row.map(withLength).join('')),
     END,
   ];
 }

@@ -1,7 +1,13 @@
+/**
+ * The storage backend for a data directory.
+ *
+ * A file is written to the folder `unfinished`, and then renamed. The lease is the file `lease-<n>` with the highest
+ * number, and each new leader creates the next one. The leader keeps its file locked with `flock`.
+ */
 import childProcess from 'node:child_process';
 import fs, { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { StorageError } from '../../../../src/ports/errors.ts';
 import { createSecretStore } from '../../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../../src/storage/backends/filesystem.ts';
@@ -19,131 +25,216 @@ beforeEach(async () => {
 
 describeStorageContract('the filesystem backend', async () => `${directory}/deep/data`);
 
-it('restricts access to the owner, and removes partial writes left by a crash', async (context) => {
-  skipWithout(context, 'file modes');
+describe('the data directory', () => {
+  it('and its files are accessible only to their owner', async (context) => {
+    skipWithout(context, 'file modes');
+    const newDirectory = join(directory, 'data');
+    const { backend } = await openAsLeader(newDirectory);
 
-  directory += '/data';
-  const previous = await openAsLeader(directory);
-  await previous.backend.write('active/a', 'whole');
-  await previous.close();
-  await writeFile(join(directory, 'unfinished', 'b'), 'half');
-  await openAsLeader(directory);
-  expect((await stat(directory)).mode & 0o777).toBe(0o700);
-  expect((await stat(join(directory, 'active/a'))).mode & 0o777).toBe(0o600);
-  expect(await readdir(directory, { recursive: true })).toEqual(['active', 'lease-2', 'active/a']);
+    await backend.write('active/a', 'text');
+
+    expect((await stat(newDirectory)).mode & 0o777).toBe(0o700);
+    expect((await stat(join(newDirectory, 'active/a'))).mode & 0o777).toBe(0o600);
+  });
+
+  it("loses the previous leader's partial writes and lease file when a new leader starts", async () => {
+    const previous = await openAsLeader(directory);
+    await previous.backend.write('active/a', 'whole');
+    await previous.close();
+    await writeFile(join(directory, 'unfinished', 'b'), 'half');
+
+    await openAsLeader(directory);
+
+    expect(await readdir(directory, { recursive: true })).toEqual(['active', 'lease-2', join('active', 'a')]);
+  });
+
+  it('may contain unrelated files and folders, which are neither requests nor secrets', async () => {
+    for (const folder of ['', 'active', 'archive', 'sealed']) {
+      await mkdir(join(directory, folder, '@eaDir', 'MO-AAAAAA.json'), { recursive: true });
+    }
+    for (const name of ['lease-1.bak', 'active/notes.txt', 'archive/copy of MO-AAAAAA.json~']) {
+      await writeFile(join(directory, name), '{}');
+    }
+    const onDamaged = vi.fn();
+
+    const { backend } = await openAsLeader(directory);
+    const store = await openRequestStore(backend, onDamaged);
+
+    expect(await store.listActive()).toEqual([]);
+    expect(await store.listEnded(9)).toEqual([]);
+    expect(await createSecretStore(backend, 'xoxb-1').listIds()).toEqual([]);
+    expect(onDamaged).not.toHaveBeenCalled();
+  });
 });
 
-it('passes no secrets to flock, and without flock holds the lease until it releases it', async () => {
-  const spawn = vi.fn(childProcess.spawn).mockImplementationOnce(() => childProcess.execFile('/nowhere'));
-  replaceBuiltin(childProcess, 'spawn', spawn);
-  const { close } = await openAsLeader(directory);
-  const { readHolder } = createFilesystemLeaseStore(directory, '');
-  expect(spawn.mock.lastCall?.[2].env).toEqual({});
-  expect(await readHolder()).toBeDefined();
-  expect(await close().then(readHolder)).toBeUndefined();
+describe('a write', () => {
+  it('flushes its file, and fails if the lease was lost meanwhile', async () => {
+    const write = vi.fn(writeFile);
+    replaceBuiltin(fs, 'writeFile', write);
+    const isLeaseHeld = () => write.mock.calls.length === 0;
+    const backend = createFilesystemBackend(directory, isLeaseHeld);
+
+    await expect(backend.write('a', '')).rejects.toHaveProperty('code', 'storage-failed');
+
+    expect(write).toHaveBeenLastCalledWith(expect.any(String), '', expect.objectContaining({ flush: true }));
+  });
+
+  it('flushes each directory that it changes, as does a removal', async (context) => {
+    skipWithout(context, 'directory flushes');
+    const backend = createFilesystemBackend(directory, () => true);
+    // The first write also creates the folder `unfinished`.
+    await backend.write('a', '');
+    // A directory is opened only to flush it.
+    const open = vi.fn(fs.open);
+    replaceBuiltin(fs, 'open', open);
+    const listFlushed = () => open.mock.calls.map(([path]) => path);
+
+    // This creates the folder `active`, and then a file in it.
+    await backend.write('active/b', '');
+    expect(listFlushed()).toEqual([directory, `${directory}/active`]);
+
+    open.mockClear();
+    await backend.remove('active/b');
+    expect(listFlushed()).toEqual([`${directory}/active`]);
+  });
+
+  it("never stores what a former leader writes between this write's staging and its rename", async () => {
+    const former = createFilesystemBackend(directory, () => false);
+    // The lease is checked at exactly that moment.
+    const leader = createFilesystemBackend(directory, async () => {
+      await expect(former.write('a', 'theirs')).rejects.toThrow('another process has become the leader');
+      return true;
+    });
+
+    await leader.write('a', 'ours');
+
+    expect(String(await leader.read('a'))).toBe('ours');
+  });
 });
 
-it('flushes a file, and then checks the lease right before the rename', async () => {
-  const write = vi.fn(writeFile);
-  replaceBuiltin(fs, 'writeFile', write);
-  const backend = createFilesystemBackend(directory, () => write.mock.calls.length === 0);
-  await expect(backend.write('a', '')).rejects.toHaveProperty('code', 'storage-failed');
-  expect(write.mock.lastCall?.[2]).toHaveProperty('flush', true);
+describe('a disk error', () => {
+  beforeEach((context) => skipWithout(context, 'directory flushes'));
+
+  it('becomes a storage error, which names the relative path and the error code', async () => {
+    const { backend } = await openAsLeader(directory);
+    await writeFile(join(directory, 'active'), 'a file in the place of the folder');
+
+    await expect(backend.write('active/a', '')).rejects.toThrow(
+      /cannot be written: active\/a: .+ \(E\w+\)\.$/,
+    );
+    await expect(backend.list('active')).rejects.toThrow(StorageError);
+  });
+
+  it('in the rename leaves the outcome unknown if the file cannot be read back either', async () => {
+    const { backend } = await openAsLeader(directory);
+    await mkdir(`${directory}/folder`);
+
+    await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');
+  });
+
+  it("in the directory's flush does not fail a write whose file can be read back", async () => {
+    const { backend } = await openAsLeader(directory);
+    await backend.write('a', 'old');
+    await using handle = await fs.open(directory);
+    // The first flush is the file's, and the second is the directory's.
+    const sync = vi
+      .spyOn(Object.getPrototypeOf(handle), 'sync')
+      .mockResolvedValueOnce(undefined)
+      .mockRejectedValueOnce(new Error());
+    onTestFinished(() => sync.mockRestore());
+
+    await expect(backend.write('a', 'new')).resolves.toBeUndefined();
+
+    expect(sync).toHaveBeenCalledTimes(2);
+  });
 });
 
-it('flushes the directory that a new folder, a write or a removal has changed', async (context) => {
-  skipWithout(context, 'directory flushes');
+describe('the lease', () => {
+  /** Returns another process's access to the lease. Its `readHolder` finds nobody if the lease is free to take. */
+  const connectProcess = () => createFilesystemLeaseStore(directory, '');
 
-  const backend = createFilesystemBackend(directory, () => true);
-  await backend.write('a', '');
-  const open = vi.fn(fs.open);
-  replaceBuiltin(fs, 'open', open);
-  await backend.write('active/b', '');
-  await backend.remove('active/b');
-  expect(open.mock.calls.map(([path]) => path)).toEqual([
-    directory,
-    `${directory}/active`,
-    `${directory}/active`,
-  ]);
-});
+  it('is locked by a `flock` that gets no environment, and so no secrets', async () => {
+    const spawn = vi.fn(childProcess.spawn);
+    replaceBuiltin(childProcess, 'spawn', spawn);
 
-it('takes an unlocked lease for dead only if it is whole and from this machine', async (context) => {
-  skipWithout(context, 'flock');
+    await openAsLeader(directory);
 
-  await openAsLeader(directory);
-  const standby = createFilesystemLeaseStore(directory, '');
-  const text = await readFile(`${directory}/lease-1`, 'utf8');
-  await writeFile(`${directory}/lease-9`, 'free');
-  for (const newest of ['', text.replace('"machine":"', '$&another'), text]) {
-    await writeFile(`${directory}/lease-10`, newest);
-    expect((await standby.readHolder()) === undefined).toBe(newest === text);
-  }
-});
+    expect(spawn).toHaveBeenLastCalledWith('flock', expect.anything(), expect.objectContaining({ env: {} }));
+  });
 
-it('denies the lease to a process that read it before others acquired it', async () => {
-  const [late, first, second] = [
-    createFilesystemLeaseStore(directory, ''),
-    createFilesystemLeaseStore(directory, ''),
-    createFilesystemLeaseStore(directory, ''),
-  ];
-  for (const lease of [late, first]) expect(await lease.readHolder()).toBeUndefined();
-  expect([await first.tryAcquire(), await second.tryAcquire()]).toEqual([true, false]);
-  await first.release();
-  expect([await second.readHolder(), await second.tryAcquire()]).toEqual([undefined, true]);
-  expect([await late.tryAcquire(), await late.isHeld(), await second.isHeld()]).toEqual([false, false, true]);
-  await second.release();
-});
+  it('counts as held until it is released, even if its holder has no `flock`', async () => {
+    const spawn = vi.fn(childProcess.spawn).mockImplementationOnce(() => childProcess.execFile('/nowhere'));
+    replaceBuiltin(childProcess, 'spawn', spawn);
+    const standby = connectProcess();
 
-it('rejects writes once its lease file is deleted, and does not release the lease of its successor', async (context) => {
-  skipWithout(context, 'immediate deletion of open files');
+    const leader = await openAsLeader(directory);
+    expect(await standby.readHolder()).toBeDefined();
 
-  const { backend, close } = await openAsLeader(directory);
-  await rm(`${directory}/lease-1`);
-  await expect(backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
-  expect(await backend.read('a')).toBeUndefined();
-  const next = await openAsLeader(directory);
-  await close();
-  await next.backend.write('a', 'ours');
-});
+    await leader.close();
+    expect(await standby.readHolder()).toBeUndefined();
+  });
 
-it('names the path in a disk error, and reads a file back after a failed rename or flush', async (context) => {
-  skipWithout(context, 'directory flushes');
+  it('is denied to a process that last read it before another one acquired it', async () => {
+    const late = connectProcess();
+    const first = connectProcess();
+    const second = connectProcess();
+    expect(await late.readHolder()).toBeUndefined();
+    expect(await first.readHolder()).toBeUndefined();
 
-  const { backend } = await openAsLeader(directory);
-  await writeFile(join(directory, 'active'), 'in the way');
-  await expect(backend.write('active/a', '')).rejects.toThrow(/cannot be written: active\/a: .+ \(E\w+\)\.$/);
-  await expect(backend.list('active')).rejects.toThrow(StorageError);
-  await mkdir(`${directory}/folder`);
-  await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');
-  await using handle = await fs.open(directory);
-  // The first flush is the file's, and the second is the directory's.
-  const sync = vi
-    .spyOn(Object.getPrototypeOf(handle), 'sync')
-    .mockResolvedValueOnce(undefined)
-    .mockRejectedValueOnce(new Error());
-  await backend.write('a', 'read back');
-  expect(sync).toHaveBeenCalledTimes(2);
-});
+    // Both try to create `lease-1`.
+    expect(await first.tryAcquire()).toBe(true);
+    expect(await second.tryAcquire()).toBe(false);
 
-it('never stores what a former leader writes at the same time', async () => {
-  const former = createFilesystemBackend(directory, () => false);
-  const leader = createFilesystemBackend(directory, () =>
-    former.write('a', 'theirs').then(
-      () => false,
-      () => true,
-    ),
-  );
-  await leader.write('a', 'ours');
-  expect(String(await leader.read('a'))).toBe('ours');
-});
+    // The second one reads again, creates `lease-2`, and deletes `lease-1`.
+    await first.release();
+    expect(await second.readHolder()).toBeUndefined();
+    expect(await second.tryAcquire()).toBe(true);
+    onTestFinished(second.release);
 
-it('ignores unrelated files in the data directory', async () => {
-  for (const subdirectory of ['', 'active', 'archive', 'sealed'])
-    await mkdir(join(directory, subdirectory, '@eaDir', 'MO-AAAAAA.json'), { recursive: true });
-  for (const name of ['lease-1.bak', 'active/notes.txt', 'archive/copy of MO-AAAAAA.json~'])
-    await writeFile(join(directory, name), '{}');
-  const { backend } = await openAsLeader(directory);
-  const store = await openRequestStore(backend, (error) => expect.fail(error.message));
-  expect([await store.listActive(), await store.listEnded(9)]).toEqual([[], []]);
-  expect(await createSecretStore(backend, 'xoxb-1').listIds()).toEqual([]);
+    // The late one can now create `lease-1`, but that is no longer the lease.
+    expect(await late.tryAcquire()).toBe(false);
+    expect(await late.isHeld()).toBe(false);
+    expect(await second.isHeld()).toBe(true);
+  });
+
+  it("is lost if its file is deleted, and the former leader does not release its successor's", async (context) => {
+    skipWithout(context, 'immediate deletion of open files');
+    const former = await openAsLeader(directory);
+
+    await rm(`${directory}/lease-1`);
+    await expect(former.backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
+    expect(await former.backend.read('a')).toBeUndefined();
+
+    const successor = await openAsLeader(directory);
+    await former.close();
+    await expect(successor.backend.write('a', 'ours')).resolves.toBeUndefined();
+  });
+
+  describe('in a file that nobody has locked', () => {
+    beforeEach((context) => skipWithout(context, 'flock'));
+
+    /** Makes an unlocked copy of a real lease file the newest one, and returns the holder that a standby sees. */
+    async function readHolderOfCopy(edit: (text: string) => string) {
+      await openAsLeader(directory);
+      const text = await readFile(`${directory}/lease-1`, 'utf8');
+      // This released lease would be the newest if the numbers were compared as text.
+      await writeFile(`${directory}/lease-9`, 'free');
+      await writeFile(`${directory}/lease-10`, edit(text));
+      return connectProcess().readHolder();
+    }
+
+    it('is free if it is from this machine, because its holder must have died', async () => {
+      expect(await readHolderOfCopy((text) => text)).toBeUndefined();
+    });
+
+    it('is held if it is from another machine, whose locks cannot be seen', async () => {
+      expect(
+        await readHolderOfCopy((text) => text.replace('"machine":"', '"machine":"another')),
+      ).toBeDefined();
+    });
+
+    it('is held if the file is still empty, because its holder may be writing it', async () => {
+      expect(await readHolderOfCopy(() => '')).toBeDefined();
+    });
+  });
 });

@@ -1,7 +1,11 @@
-/** What the backend sends to a database. mysql.long.test.ts runs it against real ones. */
-
-import { expect, it, onTestFinished } from 'vitest';
-import { getErrorCode } from '../../../../src/ports/errors.ts';
+/**
+ * What the backend sends to a database, and what it makes of the replies. A stub plays the server here, and
+ * mysql.long.test.ts uses real ones.
+ *
+ * Each write is a transaction that first locks the lease's row. After any error, the backend opens a new connection.
+ */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { StorageError } from '../../../../src/ports/errors.ts';
 import { StorageUnavailableError } from '../../../../src/storage/backends/backend.ts';
 import { hasData } from '../../../../src/storage/format-version.ts';
 import { openStorage } from '../../../../src/storage/storage.ts';
@@ -9,185 +13,369 @@ import { CALLBACKS, openTestStorage } from '../../../support/storage/backend-con
 import { watchTimeouts } from '../../../support/system/timeout-control.ts';
 import {
   encodeError,
-  encodeRows,
+  encodeRow,
   NO_ROW_CHANGED,
+  NO_ROWS,
   ONE_ROW_CHANGED,
   type QueryReply,
   startDatabaseStub,
 } from './database-stub.ts';
 
-it('insists on TLS, and displays neither the password nor the TLS options', async () => {
-  const url = await startDatabaseStub(() => ONE_ROW_CHANGED);
-  const { backend } = await openTestStorage(`${url}?ssl={"key":"hidden"}`);
-  expect(backend.location).toBe(url.replace(':hidden', ''));
-  await expect(backend.read('a')).rejects.toThrow('ssl option');
-});
+/** A name for each statement that the backend sends. */
+const STATEMENT_PATTERNS = {
+  'set up session': /^set session/,
+  begin: /^START TRANSACTION/,
+  'lock lease': /^select id from moveout_lease where holder = .* for update/,
+  commit: /^COMMIT/,
+  'write file': /^replace into moveout_file/,
+  'delete file': /^delete from moveout_file/,
+  'read file': /^select content from moveout_file/,
+  'list files': /^select path from moveout_file/,
+  'probe file table': /^select 1 from moveout_file/,
+  'probe lease table': /^select 1 from moveout_lease/,
+  'create file table': /^create table if not exists moveout_file/,
+  'create lease table': /^create table if not exists moveout_lease/,
+  'insert lease row': /^insert ignore into moveout_lease/,
+  'read lease': /^select \* from moveout_lease/,
+  'take lease': /^update moveout_lease set holder = .*, mark =/,
+  'renew lease': /^update moveout_lease set renewal/,
+  'release lease': /^update moveout_lease set holder = '' where/,
+};
+type Statement = keyof typeof STATEMENT_PATTERNS;
+const STATEMENTS = Object.keys(STATEMENT_PATTERNS) as Statement[];
 
-it.each([
-  [1053, '08S01', /host and port/, true],
-  [1290, 'HY000', /read-only/, true],
-  [1836, 'HY000', /read-only/, true],
-  [1213, '40001', /DEADLOCK/, true],
-  [1045, '28000', /user name and password/, false],
-  [1049, '42000', /Create it/, false],
-  [1044, '42000', /grant/, false],
-  [3118, 'HY000', /Unlock/, false],
-  [4151, 'HY000', /Unlock/, false],
-  [1820, 'HY000', /expired/, false],
-  [1862, 'HY000', /expired/, false],
-  [1130, 'HY000', /from this host/, false],
-  [3159, 'HY000', /\?ssl=/, false],
-])(
-  'explains error %i (%s) with %s, and waits for its end: %s',
-  async (errno, sqlState, advice, isRetried) => {
-    const url = await startDatabaseStub((sql) =>
-      sql.startsWith('set') ? NO_ROW_CHANGED : encodeError(errno, sqlState),
-    );
-    const { backend } = await openTestStorage(url);
-    const error = await hasData(backend).catch((thrown: unknown) => thrown);
-    expect(String(error)).toContain('MOVEOUT_DATABASE_URL');
-    expect(String(error)).toMatch(advice);
-    expect(error instanceof StorageUnavailableError).toBe(isRetried);
-  },
-);
-
-it.each([
-  {
-    cause: 'a wrong password on OceanBase',
-    errno: 1045,
-    sqlState: '42000',
-    advice: 'password',
-    isRetried: false,
-  },
-  {
-    cause: "an OceanBase tenant's allowlist",
-    errno: 1227,
-    sqlState: '42501',
-    advice: 'ob_tcp_invited_nodes',
-    isRetried: false,
-  },
-  {
-    cause: "the server's connection limit",
-    errno: 1040,
-    sqlState: '08004',
-    advice: 'limit',
-    isRetried: true,
-  },
-  { cause: "the user's connection limit", errno: 1203, sqlState: '42000', advice: 'limit', isRetried: true },
-  { cause: "the user's resource limit", errno: 1226, sqlState: '42000', advice: 'limit', isRetried: true },
-])('names $cause as the cause of error $errno', async ({ errno, sqlState, advice, isRetried }) => {
-  const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(errno, sqlState)));
-
-  const error = await hasData(backend).catch((thrown: unknown) => thrown);
-
-  expect({ message: String(error), isRetried: error instanceof StorageUnavailableError }).toEqual({
-    message: expect.stringContaining(advice),
-    isRetried,
-  });
-});
-
-it('closes a connection whose session cannot be set up', async () => {
-  // The stub cannot stop while a connection is open, which fails this test.
-  const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(1227, '42000')));
-  await expect(backend.read('a')).rejects.toThrow('denied');
-});
-
-type Script = Record<string, QueryReply[]>;
 const HANG_UP: QueryReply = [];
-const NO_TABLE = encodeError(1146, '42S02');
+const NO_SUCH_TABLE = encodeError(1146, '42S02');
+const LOCK_WAIT_TIMEOUT = encodeError(1205);
+const DEADLOCK = encodeError(1213);
+const LEASE_ROW = encodeRow({ id: '1' });
 
-/** Opens a database that gives the scripted replies, in turn, to the statements that contain their key. */
-async function openScripted(script: Script, options = {}) {
-  const statements: string[] = [];
+/**
+ * Opens a database that gives each statement its scripted replies in turn. Any other statement succeeds: every file
+ * contains "old", the only listed one is `active/a`, and the lease, at renewal 7, belongs to whoever last tried to take it.
+ *
+ * @returns The storage, the names of the statements received so far, and the SQL that each name last stood for.
+ */
+async function openScripted(script: Partial<Record<Statement, QueryReply[]>>, options = {}) {
+  const received: string[] = [];
+  const lastSql: Partial<Record<Statement, string>> = {};
+  const getHolder = () => /set holder = '(.*?)'/.exec(lastSql['take lease'] ?? '')?.[1] ?? '';
+
   const url = await startDatabaseStub((sql) => {
-    statements.push(sql);
-    const [, replies] = Object.entries(script).find(([key]) => sql.includes(key)) ?? [];
-    // The lease belongs to whoever last tried to take it.
-    const [, holder = ''] = /.*set holder = '(.*?)'/s.exec(statements.join()) ?? [];
-    const usual = sql.startsWith('select')
-      ? encodeRows('holder,renewal,content,path', `${holder},7,old,active/a`)
-      : ONE_ROW_CHANGED;
-    return replies?.shift() ?? usual;
+    const name = STATEMENTS.find((candidate) => STATEMENT_PATTERNS[candidate].test(sql));
+    received.push(name ?? sql);
+    if (name !== undefined) lastSql[name] = sql;
+
+    const usualRow = encodeRow({ holder: getHolder(), renewal: '7', content: 'old', path: 'active/a' });
+    const scriptedReply = name && script[name]?.shift();
+    return scriptedReply ?? (sql.startsWith('select') ? usualRow : ONE_ROW_CHANGED);
   });
-  // The trace has the first word of each statement, or `lock` for the check of the lease.
-  const getTrace = () =>
-    statements.map((sql) => (/holder = .* for update/.test(sql) ? 'lock' : sql.split(' ')[0])).join(' ');
   const storage = await openStorage(url, options);
   onTestFinished(storage.close);
-  return { ...storage, statements, getTrace };
+  return { ...storage, received, lastSql, getHolder };
 }
 
-it.each<[string, Script, string | undefined, string]>([
-  ['succeeds', {}, undefined, 'replace COMMIT'],
-  ['has no lease', { 'for update': [encodeRows('id')] }, 'storage-failed', 'set'],
-  ['fails before its commit', { replace: [HANG_UP] }, 'storage-failed', 'replace set'],
-  [
-    'meets lock conflicts',
-    { replace: [encodeError(1205)], COMMIT: [encodeError(1213)] },
-    undefined,
-    'replace set START lock replace COMMIT set START lock replace COMMIT',
-  ],
-  ['loses its commit', { COMMIT: [HANG_UP] }, 'storage-failed', 'replace COMMIT set lock select'],
-  [
-    'loses only the response',
-    { COMMIT: [HANG_UP], content: [encodeRows('content', 'new')] },
-    undefined,
-    'replace COMMIT set lock select',
-  ],
-  [
-    'cannot wait for its commit',
-    { COMMIT: [HANG_UP], 'for update': [encodeRows('id', '1'), HANG_UP] },
-    'write-outcome-unknown',
-    'replace COMMIT set lock set lock',
-  ],
-])(
-  'reports the outcome of a write that %s, and reads nothing that a pending commit may change',
-  async (_, script, code, trace) => {
-    const { backend, getTrace, statements } = await openScripted(script);
-    expect(await backend.write('a', 'new').catch(getErrorCode)).toBe(code);
-    expect(await backend.list('active')).toEqual(['a']);
-    expect(getTrace()).toBe(`set START lock ${trace} select`);
-    expect(statements.join()).toMatch(
-      /autocommit = 1, sql_mode.*wait_timeout = 20,.*'active\/%' order by path$/,
-    );
-  },
-);
+describe('the connection', () => {
+  it('is displayed without its password and its TLS options', async () => {
+    const { backend } = await openTestStorage('mysql://moveout:hidden@db:3306/moveout?ssl={"key":"hidden"}');
 
-it('creates only the missing table, recognizes its own lease after a lost response, and changes no other', async () => {
-  const script = { 'file limit': [NO_TABLE], 'set holder': [HANG_UP], 'set renewal': [NO_ROW_CHANGED] };
-  const { lease, close, statements, getTrace } = await openScripted(script, { ttlSeconds: 0.04 });
-  await new Promise<void>((onLost) => void lease.acquire({ ...CALLBACKS, onLost }));
-  await close();
-  expect(getTrace()).toBe('set select select create insert select update set select update update update');
-  // The last statements take, renew and release the lease.
-  expect(statements.slice(-3).join('\n')).toMatch(
-    /mark = '\w{32}'.*\+ 1 (where id = 1 and holder = '.+') and renewal = 7\n.*\+ 1 \1\n.*'' \1$/,
-  );
-});
-
-it('loses the race for a free lease, and notices that the winner renews it with another key', async () => {
-  const leases = [',0,', 'other,1,theirs', 'other,2,theirs'].map((row) =>
-    encodeRows('holder,renewal,mark', row),
-  );
-  const { lease } = await openScripted({ 'select *': leases, 'set holder': [NO_ROW_CHANGED] });
-  await expect(lease.acquire(CALLBACKS)).rejects.toThrow('MOVEOUT_KEY_FILE');
-});
-
-it('takes missing tables for a new installation, and still finds a missing privilege', async () => {
-  const { backend, getTrace } = await openScripted({
-    replace: [encodeError(1142, '42000')],
-    moveout_: Array(7).fill(NO_TABLE),
+    expect(backend.location).toBe('mysql://moveout@db:3306/moveout');
   });
-  expect(await hasData(backend)).toBe(false);
-  await expect(backend.assertPrivileges?.()).rejects.toThrow('grant');
-  expect(getTrace()).toContain('create create insert update replace');
+
+  it('fails if the URL asks for TLS and the server does not offer it', async () => {
+    const url = await startDatabaseStub(() => ONE_ROW_CHANGED);
+    const { backend } = await openTestStorage(`${url}?ssl={"key":"hidden"}`);
+
+    await expect(backend.read('a')).rejects.toThrow('ssl option');
+  });
+
+  it("overrides the server's defaults, and has the server close it after a lease's duration without traffic", async () => {
+    const { backend, lastSql } = await openScripted({}, { ttlSeconds: 20 });
+
+    await backend.read('a');
+
+    expect(lastSql['set up session']).toMatch(/autocommit = 1, sql_mode = .*, wait_timeout = 20$/);
+  });
+
+  it('is closed if its session cannot be set up', async () => {
+    // The stub cannot stop while a connection is open, which fails this test.
+    const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(1227, '42000')));
+
+    await expect(backend.read('a')).rejects.toThrow('denied');
+  });
+
+  it('gives up on a stalled response after five seconds, and only then runs the next statement', async () => {
+    const beginningOfResult = ['\x01'];
+    const { backend, received } = await openScripted({
+      'delete file': [beginningOfResult],
+      'read file': [NO_ROWS],
+    });
+    const expireTimeout = watchTimeouts(5_000);
+
+    const removal = backend.remove('a').catch((error: unknown) => error);
+    const read = backend.read('b');
+    await expect.poll(() => received).toEqual(['set up session', 'begin', 'lock lease', 'delete file']);
+    await expireTimeout();
+
+    expect(await removal).toHaveProperty('code', 'storage-failed');
+    expect(await read).toBeUndefined();
+  });
 });
 
-it('gives up on a stalled response after five seconds, and only then runs the next statement', async () => {
-  const { backend, getTrace } = await openScripted({ delete: [['\x01']], content: [encodeRows('content')] });
-  const expireTimeout = watchTimeouts(5_000);
-  const results = Promise.all([backend.remove('a').catch(getErrorCode), backend.read('b')]);
-  await expect.poll(getTrace).toBe('set START lock delete');
-  await expireTimeout();
-  expect(await results).toEqual(['storage-failed', undefined]);
+describe("a server's error", () => {
+  interface Case {
+    cause: string;
+    /** The server's number for the error, and its SQLSTATE. */
+    errno: number;
+    sqlState: string;
+    advice: RegExp;
+  }
+
+  /** Returns the error with which the first read of the storage fails. */
+  async function captureError({ errno, sqlState }: Case) {
+    const { backend } = await openScripted({ 'read file': Array(10).fill(encodeError(errno, sqlState)) });
+    return hasData(backend).catch((error: unknown) => error);
+  }
+
+  it.each<Case>([
+    { cause: 'a shutdown', errno: 1053, sqlState: '08S01', advice: /host and port/ },
+    { cause: 'the read-only option', errno: 1290, sqlState: 'HY000', advice: /read-only/ },
+    { cause: 'read-only mode', errno: 1836, sqlState: 'HY000', advice: /read-only/ },
+    { cause: 'a deadlock at every attempt', errno: 1213, sqlState: '40001', advice: /DEADLOCK/ },
+    { cause: "the server's connection limit", errno: 1040, sqlState: '08004', advice: /limit/ },
+    { cause: "the user's connection limit", errno: 1203, sqlState: '42000', advice: /limit/ },
+    { cause: "the user's resource limit", errno: 1226, sqlState: '42000', advice: /limit/ },
+  ])('about $cause is explained, and counts as an outage that may end by itself', async (testCase) => {
+    const error = await captureError(testCase);
+
+    expect(error).toBeInstanceOf(StorageUnavailableError);
+    expect(String(error)).toContain('MOVEOUT_DATABASE_URL');
+    expect(String(error)).toMatch(testCase.advice);
+  });
+
+  it.each<Case>([
+    { cause: 'a wrong password', errno: 1045, sqlState: '28000', advice: /user name and password/ },
+    {
+      cause: 'a wrong password on OceanBase',
+      errno: 1045,
+      sqlState: '42000',
+      advice: /user name and password/,
+    },
+    { cause: 'a missing database', errno: 1049, sqlState: '42000', advice: /Create it/ },
+    { cause: 'a missing privilege', errno: 1044, sqlState: '42000', advice: /grant/ },
+    { cause: 'a locked account on MySQL', errno: 3118, sqlState: 'HY000', advice: /Unlock/ },
+    { cause: 'a locked account on MariaDB', errno: 4151, sqlState: 'HY000', advice: /Unlock/ },
+    { cause: 'a password that must be changed', errno: 1820, sqlState: 'HY000', advice: /expired/ },
+    { cause: 'a login with an expired password', errno: 1862, sqlState: 'HY000', advice: /expired/ },
+    { cause: 'a host that may not connect', errno: 1130, sqlState: 'HY000', advice: /from this host/ },
+    {
+      cause: "an OceanBase tenant's allowlist",
+      errno: 1227,
+      sqlState: '42501',
+      advice: /ob_tcp_invited_nodes/,
+    },
+    { cause: 'a connection without the required TLS', errno: 3159, sqlState: 'HY000', advice: /\?ssl=/ },
+  ])('about $cause names the fix, and is no outage, because waiting would not help', async (testCase) => {
+    const error = await captureError(testCase);
+
+    expect(error).toBeInstanceOf(StorageError);
+    expect(error).not.toBeInstanceOf(StorageUnavailableError);
+    expect(String(error)).toContain('MOVEOUT_DATABASE_URL');
+    expect(String(error)).toMatch(testCase.advice);
+  });
+});
+
+describe('a list', () => {
+  it("asks for a folder's paths in order, and returns their file names", async () => {
+    const { backend, lastSql } = await openScripted({ 'list files': [encodeRow({ path: 'active/a' })] });
+
+    expect(await backend.list('active')).toEqual(['a']);
+    expect(lastSql['list files']).toMatch(/like 'active\/%' order by path$/);
+  });
+});
+
+// Each test lists a folder afterward, which must lock the lease first only while a commit may still be pending.
+describe('a write', () => {
+  const UNTIL_WRITE: Statement[] = ['set up session', 'begin', 'lock lease', 'write file'];
+  const UNTIL_COMMIT: Statement[] = [...UNTIL_WRITE, 'commit'];
+  /** A pending commit holds the lease's row, so the lock waits for its result. */
+  const READ_BACK: Statement[] = ['set up session', 'lock lease', 'read file'];
+
+  it('locks the lease, writes and commits', async () => {
+    const { backend, received } = await openScripted({});
+
+    await backend.write('a', 'new');
+    await backend.list('active');
+
+    expect(received).toEqual([...UNTIL_COMMIT, 'list files']);
+  });
+
+  it('fails without writing if this process does not hold the lease', async () => {
+    const { backend, received } = await openScripted({ 'lock lease': [NO_ROWS] });
+
+    await expect(backend.write('a', 'new')).rejects.toHaveProperty('code', 'storage-failed');
+    await backend.list('active');
+
+    expect(received).toEqual(['set up session', 'begin', 'lock lease', 'set up session', 'list files']);
+  });
+
+  it('fails without being read back if the connection breaks before its commit', async () => {
+    const { backend, received } = await openScripted({ 'write file': [HANG_UP] });
+
+    await expect(backend.write('a', 'new')).rejects.toHaveProperty('code', 'storage-failed');
+    await backend.list('active');
+
+    expect(received).toEqual([...UNTIL_WRITE, 'set up session', 'list files']);
+  });
+
+  it('starts over after each lock conflict, and succeeds', async () => {
+    const { backend, received } = await openScripted({
+      'write file': [LOCK_WAIT_TIMEOUT],
+      commit: [DEADLOCK],
+    });
+
+    await backend.write('a', 'new');
+    await backend.list('active');
+
+    expect(received).toEqual([...UNTIL_WRITE, ...UNTIL_COMMIT, ...UNTIL_COMMIT, 'list files']);
+  });
+
+  it('fails if its commit gets no response, and the file still has its old content', async () => {
+    const { backend, received } = await openScripted({
+      commit: [HANG_UP],
+      'read file': [encodeRow({ content: 'old' })],
+    });
+
+    await expect(backend.write('a', 'new')).rejects.toHaveProperty('code', 'storage-failed');
+    await backend.list('active');
+
+    expect(received).toEqual([...UNTIL_COMMIT, ...READ_BACK, 'list files']);
+  });
+
+  it('succeeds if its commit gets no response, but the file has the new content', async () => {
+    const { backend, received } = await openScripted({
+      commit: [HANG_UP],
+      'read file': [encodeRow({ content: 'new' })],
+    });
+
+    await backend.write('a', 'new');
+    await backend.list('active');
+
+    expect(received).toEqual([...UNTIL_COMMIT, ...READ_BACK, 'list files']);
+  });
+
+  it('has an unknown outcome if the wait for its unanswered commit fails too, and the next read waits again', async () => {
+    const { backend, received } = await openScripted({
+      commit: [HANG_UP],
+      'lock lease': [LEASE_ROW, HANG_UP],
+    });
+
+    await expect(backend.write('a', 'new')).rejects.toHaveProperty('code', 'write-outcome-unknown');
+    await backend.list('active');
+
+    const waitForCommit: Statement[] = ['set up session', 'lock lease'];
+    expect(received).toEqual([...UNTIL_COMMIT, ...waitForCommit, ...waitForCommit, 'list files']);
+  });
+});
+
+describe('the lease', () => {
+  const PROBES: Statement[] = ['set up session', 'probe file table', 'probe lease table'];
+  const ACQUISITION: Statement[] = ['read lease', 'take lease'];
+
+  it('is acquired after creating only the table that is missing', async () => {
+    const { lease, received } = await openScripted(
+      { 'probe file table': [NO_SUCH_TABLE] },
+      { ttlSeconds: 600 },
+    );
+
+    await lease.acquire(CALLBACKS);
+
+    expect(received).toEqual([...PROBES, 'create file table', 'insert lease row', ...ACQUISITION]);
+  });
+
+  it('is recognized as its own, and taken again without waiting for it to expire, after a lost response', async () => {
+    const { lease, received } = await openScripted({ 'take lease': [HANG_UP] }, { ttlSeconds: 600 });
+
+    await lease.acquire(CALLBACKS);
+
+    expect(received).toEqual([
+      ...PROBES,
+      'insert lease row',
+      ...ACQUISITION,
+      'set up session',
+      ...ACQUISITION,
+    ]);
+  });
+
+  it("is taken only if it has not changed since it was read, and gets the fingerprint of this process's key", async () => {
+    const { lease, lastSql } = await openScripted({
+      'read lease': [encodeRow({ holder: '', renewal: '3' })],
+    });
+
+    await lease.acquire(CALLBACKS);
+
+    expect(lastSql['take lease']).toMatch(
+      /mark = '\w{32}', renewal = renewal \+ 1 where id = 1 and holder = '' and renewal = 3$/,
+    );
+  });
+
+  it('is renewed and released only where it is still its own, and is lost if a renewal changes no row', async () => {
+    const { lease, close, received, lastSql, getHolder } = await openScripted(
+      { 'renew lease': [NO_ROW_CHANGED] },
+      { ttlSeconds: 0.04 },
+    );
+
+    await new Promise<void>((onLost) => void lease.acquire({ ...CALLBACKS, onLost }));
+    await close();
+
+    const ifOwn = `where id = 1 and holder = '${getHolder()}'`;
+    expect(received.slice(-3)).toEqual(['take lease', 'renew lease', 'release lease']);
+    expect(lastSql['renew lease']).toBe(`update moveout_lease set renewal = renewal + 1 ${ifOwn}`);
+    expect(lastSql['release lease']).toBe(`update moveout_lease set holder = '' ${ifOwn}`);
+  });
+
+  it('fails with a setup error if another process wins it, and renews it with a different key', async () => {
+    const { lease } = await openScripted({
+      'read lease': [
+        encodeRow({ holder: '', renewal: '0', mark: '' }),
+        encodeRow({ holder: 'other', renewal: '1', mark: 'their key' }),
+        encodeRow({ holder: 'other', renewal: '2', mark: 'their key' }),
+      ],
+      'take lease': [NO_ROW_CHANGED],
+    });
+
+    await expect(lease.acquire(CALLBACKS)).rejects.toThrow('MOVEOUT_KEY_FILE');
+  });
+});
+
+describe('a database without tables', () => {
+  it('counts as a new installation', async () => {
+    const { backend } = await openScripted({ 'read file': [NO_SUCH_TABLE] });
+
+    expect(await hasData(backend)).toBe(false);
+  });
+
+  it('still reveals a missing privilege, because the check goes on after each missing table', async () => {
+    const accessDenied = encodeError(1142, '42000');
+    const { backend, received } = await openScripted({
+      'probe file table': [NO_SUCH_TABLE],
+      'probe lease table': [NO_SUCH_TABLE],
+      'create file table': [NO_SUCH_TABLE],
+      'create lease table': [NO_SUCH_TABLE],
+      'insert lease row': [NO_SUCH_TABLE],
+      'renew lease': [NO_SUCH_TABLE],
+      'write file': [accessDenied],
+    });
+
+    await expect(backend.assertPrivileges?.()).rejects.toThrow('grant');
+
+    // These are only prepared, not run.
+    expect(received.slice(-5)).toEqual([
+      'create file table',
+      'create lease table',
+      'insert lease row',
+      'renew lease',
+      'write file',
+    ]);
+  });
 });

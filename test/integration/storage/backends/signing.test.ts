@@ -1,35 +1,84 @@
-/** With a key configured, records that anyone else wrote are rejected. */
-import { expect, it } from 'vitest';
+/**
+ * With a key configured, each record has a second line that signs its path and its text. A record that anyone else wrote
+ * is rejected.
+ */
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { StorageBackend } from '../../../../src/ports/storage.ts';
 import { signAllRecords, withSignatures } from '../../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../../src/storage/heartbeat-store.ts';
 import { createMemoryBackend } from '../../../support/storage/memory-backend.ts';
 
 const TEXT = '{"format":3}';
 
-it.each(['active/MO-AAAAAA.json', 'archive/2026-MO-AAAAAA.json', 'archive/9\nMO-AAAAAA.json', 'alive.json'])(
-  'reads %j only if the key has signed its path and its text',
-  async (path) => {
-    const disk = createMemoryBackend();
-    const signed = withSignatures(disk, 'key');
+/** The files as they are stored. */
+let disk: StorageBackend;
+/** The same files, as Moveout reads and writes them with its key. */
+let signed: StorageBackend;
+beforeEach(() => {
+  disk = createMemoryBackend();
+  signed = withSignatures(disk, 'key');
+});
+
+describe.each([
+  { record: 'an active request', path: 'active/MO-AAAAAA.json' },
+  { record: 'an archived request', path: 'archive/2026-MO-AAAAAA.json' },
+  { record: 'a request with a line break in its file name', path: 'archive/9\nMO-AAAAAA.json' },
+  { record: 'the heartbeat', path: 'alive.json' },
+])('$record', ({ path }) => {
+  it('is accepted once all records are signed again with the new key', async () => {
     await withSignatures(disk, 'previous key').write(path, TEXT);
-    const withPreviousKey = String(await disk.read(path));
-    expect(await signAllRecords(disk, 'key')).toBe(1);
-    for (const backend of [signed, withSignatures(disk)]) expect(String(await backend.read(path))).toBe(TEXT);
 
-    const edited = String(await disk.read(path)).replace('3', '2');
+    const signedCount = await signAllRecords(disk, 'key');
+
+    expect(signedCount).toBe(1);
+    expect(String(await signed.read(path))).toBe(TEXT);
+  });
+
+  it('is read without its signature if no key is configured', async () => {
+    await signed.write(path, TEXT);
+
+    expect(String(await withSignatures(disk).read(path))).toBe(TEXT);
+  });
+
+  it('is rejected if its signature is missing or empty', async () => {
+    await disk.write(path, TEXT);
+    await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
+
+    await disk.write(path, `${TEXT}\n`);
+    await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
+  });
+
+  it('is rejected if another key has signed it', async () => {
+    await withSignatures(disk, 'previous key').write(path, TEXT);
+
+    await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
+  });
+
+  it('is rejected if its text was edited', async () => {
+    await signed.write(path, TEXT);
+    await disk.write(path, String(await disk.read(path)).replace('"format":3', '"format":2'));
+
+    await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
+  });
+
+  it('is rejected if it was copied from another path', async () => {
     await signed.write('archive/MO-AAAAAA.json', TEXT);
-    const copied = String(await disk.read('archive/MO-AAAAAA.json'));
-    for (const forgery of [TEXT, `${TEXT}\n`, withPreviousKey, edited, copied]) {
-      await disk.write(path, forgery);
-      await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
-    }
-  },
-);
+    await disk.write(path, String(await disk.read('archive/MO-AAAAAA.json')));
 
-it('ignores a heartbeat without a signature or a valid time', async () => {
-  const disk = createMemoryBackend();
-  await createHeartbeatStore(disk).write('2026-11-02T10:00:00.000Z');
-  expect(await createHeartbeatStore(withSignatures(disk, 'key')).read()).toBeUndefined();
-  await createHeartbeatStore(disk).write('soon');
-  expect(await createHeartbeatStore(disk).read()).toBeUndefined();
+    await expect(signed.read(path)).rejects.toThrow('MOVEOUT_KEY_FILE');
+  });
+});
+
+describe('the heartbeat store', () => {
+  it('treats a heartbeat without a signature as missing', async () => {
+    await createHeartbeatStore(disk).write('2026-11-02T10:00:00.000Z');
+
+    expect(await createHeartbeatStore(signed).read()).toBeUndefined();
+  });
+
+  it('treats a heartbeat without a valid time as missing', async () => {
+    await createHeartbeatStore(disk).write('soon');
+
+    expect(await createHeartbeatStore(disk).read()).toBeUndefined();
+  });
 });
