@@ -24,7 +24,7 @@ import {
 import { REJECTED_TITLE, withNotice, withNoticeAtBothEnds } from '../../src/slack/modals/lifecycle.ts';
 import { formatTargetRejection } from '../../src/slack/text/failures.ts';
 import { renderCloseButton } from '../../src/slack/views/commands/follow-ups.ts';
-import { createTestCalendar } from '../support/domain/calendars.ts';
+import { buildCalendar } from '../support/domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../support/domain/clusters.ts';
 import { buildExample, type ExampleName } from '../support/views/example-requests.ts';
 import { buildForm, buildFormOffering, buildHosts, CHOICES, SKIPPED_SEARCH } from '../support/views/forms.ts';
@@ -65,7 +65,7 @@ const neighbors = ['loyalty', 'coupons'].map((name, id) => [
     hosts: [buildHost(1, 'loyalty:1', 'coupons:1'), buildHost(2 + id, `${name}:1`)],
   }),
 ]);
-const offPeak = { calendar: createTestCalendar('Mon-Sun 22:00-05:00'), approvalTtlMs: 86_400_000 };
+const offPeak = { calendar: buildCalendar({ offPeak: 'Mon-Sun 22:00-05:00' }), approvalTtlMs: 86_400_000 };
 const selection = { ocp: 'hz', clusters: ['orders:1002'] };
 
 function renderExistingRequest(name: ExampleName) {
@@ -103,7 +103,7 @@ function buildNightlyProxyForm(migrations: FormModel['migrations']): FormModel {
       buildClusterFacts({ ...cluster, proxyClusters: [`odp-${cluster.name}`] }, { hasMoveOutOptions: false }),
     ]);
   return buildForm(linked, 'sh', {
-    schedulePolicy: { ...offPeak, calendar: createTestCalendar('Mon-Sun 22:00-22:40') },
+    schedulePolicy: { ...offPeak, calendar: buildCalendar({ offPeak: 'Mon-Sun 22:00-22:40' }) },
     values: { start: { kind: 'off-peak' }, target: 'sh' },
   });
 }

@@ -4,7 +4,7 @@ import type { ExcludedCluster } from '../../../src/domain/events/events.ts';
 import type { TakeoverPrompts } from '../../../src/domain/request/takeover-prompts.ts';
 import { type FormModel, MANUAL_TAKEOVER } from '../../../src/slack/form/model.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
-import { createTestCalendar } from '../domain/calendars.ts';
+import { buildCalendar } from '../domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost } from '../domain/clusters.ts';
 
 /** A selected cluster that cannot move. */
@@ -44,7 +44,7 @@ export function buildForm(
     migrations,
     excluded: [],
     loadedClusters: { migrations, excluded: [] },
-    schedulePolicy: { calendar: createTestCalendar(''), approvalTtlMs: 86_400_000 },
+    schedulePolicy: { calendar: buildCalendar(), approvalTtlMs: 86_400_000 },
     requiredApprovals: 1,
     approverGroups: [],
     targetOcpNames: ['sh'],

@@ -42,7 +42,7 @@ async function convert(id: string, { spec, laterEvents = [] }: RecordChange = {}
   return { record, events, cursor, request: foldRequest(id, events) };
 }
 
-/** Builds a follow-up check of `shop03`. `backups` has the state of each tenant, and `ocps` are those that list the cluster. */
+/** Builds a follow-up check of `shop03`. `backups` has each tenant's state, and `ocps` list the cluster. */
 function buildOldCheck({ backups = {}, ocps = ['sh'] }: { backups?: object; ocps?: string[] }): OldEvent {
   const check = { ocps, hasLeft: true, backups };
   return { at: LATER, actor: 'moveout', type: 'cluster-checked', cluster: 'shop03:1', check };

@@ -240,26 +240,26 @@ describe('a time zone', () => {
 
 describe('the last morning, at 09:00 local time', () => {
   it('is today from 09:00 on', () => {
-    const now = new Date('2026-11-10T09:00+08:00');
+    const currentTime = new Date('2026-11-10T09:00+08:00');
 
-    expect(getLastMorning(now, 'Asia/Shanghai')).toEqual(now);
+    expect(getLastMorning(currentTime, 'Asia/Shanghai')).toEqual(currentTime);
   });
 
   it('is yesterday until 08:59', () => {
-    const now = new Date('2026-11-10T08:59+08:00');
+    const currentTime = new Date('2026-11-10T08:59+08:00');
 
-    expect(getLastMorning(now, 'Asia/Shanghai')).toEqual(new Date('2026-11-09T09:00+08:00'));
+    expect(getLastMorning(currentTime, 'Asia/Shanghai')).toEqual(new Date('2026-11-09T09:00+08:00'));
   });
 
   it('is still in daylight saving time at 08:30 on the day when the clocks went back', () => {
-    const now = new Date('2026-10-25T08:30+01:00');
+    const currentTime = new Date('2026-10-25T08:30+01:00');
 
-    expect(getLastMorning(now, 'Europe/Berlin')).toEqual(new Date('2026-10-24T09:00+02:00'));
+    expect(getLastMorning(currentTime, 'Europe/Berlin')).toEqual(new Date('2026-10-24T09:00+02:00'));
   });
 
   it('is in standard time at 09:00 on the day when the clocks went back', () => {
-    const now = new Date('2026-10-25T09:00+01:00');
+    const currentTime = new Date('2026-10-25T09:00+01:00');
 
-    expect(getLastMorning(now, 'Europe/Berlin')).toEqual(now);
+    expect(getLastMorning(currentTime, 'Europe/Berlin')).toEqual(currentTime);
   });
 });

@@ -330,9 +330,11 @@ describe('the next start of a request whose last approval came on December 1 at 
   });
 
   it('is now if the clock was set back to before that approval', () => {
-    const now = inDecember(1, '02:00');
+    const currentTime = inDecember(1, '02:00');
 
-    expect(getNextStartTime(buildApprovedRequest(ON_APPROVAL), now, buildCalendar())).toEqual(now);
+    expect(getNextStartTime(buildApprovedRequest(ON_APPROVAL), currentTime, buildCalendar())).toEqual(
+      currentTime,
+    );
   });
 });
 

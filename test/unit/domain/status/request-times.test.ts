@@ -5,7 +5,7 @@
  * ones took, or else a guess of 15 minutes for each cluster. It is a lower bound while the request waits for something.
  */
 import { describe, expect, it } from 'vitest';
-import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { buildCalendar } from '../../../support/domain/calendars.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
 import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
@@ -138,7 +138,7 @@ describe('a batch of three in which one migration took four minutes', () => {
 // An approval lasts 30 days, so that of November 2 expires on December 2.
 describe('the start of a request on a day with a change freeze', () => {
   function findStartOnFrozenDay(builder: RequestBuilder, day: string): string | undefined {
-    return builder.deriveStatus({ calendar: createTestCalendar('', day), now: new Date(day) }).startsAt;
+    return builder.deriveStatus({ calendar: buildCalendar({ freeze: day }), now: new Date(day) }).startsAt;
   }
 
   it('is the next midnight if an approval is missing, as if that were given now, however old the first one is', () => {

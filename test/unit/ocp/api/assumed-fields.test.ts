@@ -1,4 +1,4 @@
-/** Which responses reveal the two features of OCP V4.5 that Moveout cannot migrate: shared storage and a separate log storage. */
+/** Which responses reveal shared storage or a separate log storage. Moveout cannot migrate these features. */
 import { describe, expect, it } from 'vitest';
 import {
   findSeparateLogStorage,

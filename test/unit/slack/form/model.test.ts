@@ -14,7 +14,7 @@ import {
   toRequestSpec,
 } from '../../../../src/slack/form/model.ts';
 import { renderForm } from '../../../../src/slack/form/view.ts';
-import { createTestCalendar } from '../../../support/domain/calendars.ts';
+import { buildCalendar } from '../../../support/domain/calendars.ts';
 import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clusters.ts';
 import { buildForm } from '../../../support/views/forms.ts';
 
@@ -208,7 +208,7 @@ describe('the spec of a form', () => {
   });
 
   it('records the off-peak hours with their time zone', () => {
-    const calendar = { ...createTestCalendar('Mon-Sun 22:00-05:00'), timezone: 'Asia/Shanghai' };
+    const calendar = { ...buildCalendar({ offPeak: 'Mon-Sun 22:00-05:00' }), timezone: 'Asia/Shanghai' };
 
     const spec = toRequestSpec({ ...form, schedulePolicy: { calendar, approvalTtlMs: 0 } });
 

@@ -2,14 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import { applyViewState, validateFields } from '../../../../../src/slack/form/fields/fields.ts';
 import { START_TIME_FIELD } from '../../../../../src/slack/form/fields/start-time.ts';
-import { createTestCalendar } from '../../../../support/domain/calendars.ts';
+import { buildCalendar } from '../../../../support/domain/calendars.ts';
 import { buildForm, buildViewState } from '../../../../support/views/forms.ts';
 
 const NIGHTS = 'Mon-Sun 22:00-05:00';
 const NO_OFF_PEAK_HOURS = '';
 
 function buildFormAt(now: string, offPeak: string) {
-  const calendar = createTestCalendar(offPeak, '2026-12-10..2026-12-11');
+  const calendar = buildCalendar({ offPeak, freeze: '2026-12-10..2026-12-11' });
   return buildForm([], undefined, { now: new Date(now), schedulePolicy: { calendar, approvalTtlMs: 0 } });
 }
 
