@@ -1,5 +1,5 @@
+/** An engine that does nothing by itself, so that a test can call its parts one at a time. */
 import { vi } from 'vitest';
-import type { EventBody, RequestSpec } from '../../../src/domain/events/events.ts';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import type { EngineContext } from '../../../src/engine/context.ts';
 import { createInternalErrors } from '../../../src/engine/internal-errors.ts';
@@ -10,21 +10,23 @@ import { OcpError } from '../../../src/ports/ocp-client.ts';
 import { createSecretStore } from '../../../src/secrets/secret-store.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
-import { appendToRequest, atMinute, buildEventLog, UNRESTRICTED_SCHEDULE } from '../domain/requests.ts';
+import { buildRequest, type RequestBuilder } from '../domain/request-builder.ts';
+import { appendToRequest, atMinute, UNRESTRICTED_SCHEDULE } from '../domain/requests.ts';
 import { createMemoryBackend } from '../storage/memory-backend.ts';
 
-export const APPROVAL = { type: 'approved' } as const;
-export const CANCELED = { type: 'closed', outcome: 'canceled' } as const;
-export const LOYALTY = 'loyalty:1001';
-export const DISK_FULL = new StorageError('The disk is full.');
-export const NO_RESPONSE = new OcpError({ code: '504' }, { outcome: 'unknown' });
+export const DISK_FULL_ERROR = new StorageError('The disk is full.');
+/** A call to an OCP got no response, so its outcome is unknown. */
+export const OCP_TIMEOUT_ERROR = new OcpError({ code: '504' }, { outcome: 'unknown' });
+
+/** Returns a replacement for a method, which always rejects with this error. */
 export const failWith = (error: Error) => () => Promise.reject(error);
 
 /**
- * Creates an engine that has stored the example request with these events, and reconciles nothing by itself.
- * The time is minute 20. Each call to `hz` and `sh` fails as not sent, until a test replaces that method.
+ * Creates an engine that has stored the builder's request, by default one that awaits approval for an hour. The time
+ * is minute 20, and so is the latest heartbeat. Each call to `hz` and `sh` fails as not sent, until a test replaces
+ * that method.
  */
-export async function createIdleEngine(events: readonly EventBody[] = [], spec?: Partial<RequestSpec>) {
+export async function createIdleEngine({ id, events }: RequestBuilder = buildRequest()) {
   const backend = createMemoryBackend();
   const hz = getOcpByName({ ocps: [] }, 'hz');
   const sh = getOcpByName({ ocps: [] }, 'sh');
@@ -50,11 +52,12 @@ export async function createIdleEngine(events: readonly EventBody[] = [], spec?:
     checkMemories: new Map(),
     proxyMemories: new Map(),
   };
-  const id = 'MO-7K3F2A';
-  for (const event of buildEventLog(events, spec))
-    await (event.type === 'requested'
-      ? engine.requestStore.open(id, event)
-      : appendToRequest(engine.requestStore, id, [event]));
+
+  for (const event of events) {
+    if (event.type === 'requested') await engine.requestStore.open(id, event);
+    else await appendToRequest(engine.requestStore, id, [event]);
+  }
   await engine.heartbeatStore.write(atMinute(20).toISOString());
+
   return { ...engine, ...diagnostics, engine, hz, sh, id, request: await requireRequest(engine, id) };
 }

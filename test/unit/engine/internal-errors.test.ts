@@ -1,51 +1,155 @@
-import { expect, it, vi } from 'vitest';
+/**
+ * How errors are logged and remembered. An internal error is a bug in Moveout. An operational error, such as a full
+ * disk or an OCP's timeout, is expected. The monotonic clock starts at minute 0.
+ */
+import { describe, expect, it } from 'vitest';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { RequestNotBuiltError } from '../../../src/ports/ocp-client.ts';
-import { createIdleEngine, DISK_FULL, failWith, NO_RESPONSE } from '../../support/app/idle-engine.ts';
+import {
+  createIdleEngine,
+  DISK_FULL_ERROR,
+  failWith,
+  OCP_TIMEOUT_ERROR,
+} from '../../support/app/idle-engine.ts';
 import { atMinute } from '../../support/domain/requests.ts';
 
-const bug = new TypeError('A bug.');
+const BUG = new TypeError('A bug.');
 
-it('logs a repeated error ever more rarely, until it has been gone for ten minutes', async () => {
-  const { internalErrors, log, monotonicClock } = await createIdleEngine();
-  for (const minute of [0, 10, 20, 30, 31, 32, 43]) {
-    monotonicClock.now = () => atMinute(minute);
-    internalErrors.report('step', bug);
+describe('the log', () => {
+  /** Reports the same bug at each of these minutes, and returns the count of occurrences in each log line. */
+  async function reportBugAt(minutes: readonly number[]) {
+    const { internalErrors, log, monotonicClock } = await createIdleEngine();
+    for (const minute of minutes) {
+      monotonicClock.now = () => atMinute(minute);
+      internalErrors.report('step', BUG);
+    }
+    return log.error.mock.calls.map(([, { times }]) => times);
   }
-  internalErrors.report('step', new TypeError('A bug.'));
-  internalErrors.report('step', bug, { request: 'A' });
-  internalErrors.report('publish', bug);
-  internalErrors.report('step', new RequestNotBuiltError('hz', 'No key.', bug));
-  expect(log.error.mock.calls.map(([, { times }]) => times).join(' ')).toBe('1 2 4 1 1 1 1 1');
 
-  monotonicClock.now = () => atMinute(44.9);
-  expect(internalErrors.isRecent()).toBe(true);
-  monotonicClock.now = () => atMinute(45);
-  for (const error of [DISK_FULL, NO_RESPONSE, new StorageError('Still full.')])
-    internalErrors.report('step', error, { request: 'A' });
-  expect(log.warn).toHaveBeenLastCalledWith('step failed', {
-    request: 'A',
-    error: 'Still full.',
-    code: 'storage-failed',
-    times: 2,
+  it('has a repeated error ever more rarely: only the first, second and fourth of six occurrences', async () => {
+    expect(await reportBugAt([0, 1, 2, 3, 4, 5])).toEqual([1, 2, 4]);
   });
-  expect(internalErrors.isRecent()).toBe(false);
+
+  it('keeps counting an error that returns after exactly ten minutes', async () => {
+    expect(await reportBugAt([0, 10, 20, 30])).toEqual([1, 2, 4]);
+  });
+
+  it('counts from one again once an error has been gone for more than ten minutes', async () => {
+    expect(await reportBugAt([0, 1, 12])).toEqual([1, 2, 1]);
+  });
+
+  it.each<{ difference: string; operation: string; error: Error; fields?: { request: string } }>([
+    { difference: 'was thrown in another place', operation: 'step', error: new TypeError('A bug.') },
+    { difference: 'concerns a request', operation: 'step', error: BUG, fields: { request: 'A' } },
+    { difference: 'occurs in another operation', operation: 'publish', error: BUG },
+  ])('counts a bug separately if it $difference', async ({ operation, error, fields }) => {
+    const { internalErrors, log } = await createIdleEngine();
+
+    internalErrors.report('step', BUG);
+    internalErrors.report(operation, error, fields);
+
+    expect(log.error.mock.calls.map(([, details]) => details)).toMatchObject([{ times: 1 }, { times: 1 }]);
+  });
+
+  it('has an internal error if Moveout could not even build its call to an OCP', async () => {
+    const { internalErrors, log } = await createIdleEngine();
+
+    internalErrors.report('step', new RequestNotBuiltError('hz', 'No key.', BUG));
+
+    expect(log.error).toHaveBeenCalledExactlyOnceWith(
+      'internal error',
+      expect.objectContaining({ times: 1 }),
+    );
+  });
+
+  it('has an operational error as a warning, and counts it by its code, whatever the message says', async () => {
+    const { internalErrors, log } = await createIdleEngine();
+
+    internalErrors.report('step', DISK_FULL_ERROR, { request: 'A' });
+    internalErrors.report('step', OCP_TIMEOUT_ERROR, { request: 'A' });
+    internalErrors.report('step', new StorageError('Still full.'), { request: 'A' });
+
+    expect(log.warn).toHaveBeenLastCalledWith('step failed', {
+      request: 'A',
+      error: 'Still full.',
+      code: 'storage-failed',
+      times: 2,
+    });
+    expect(log.error).not.toHaveBeenCalled();
+  });
 });
 
-it('blocks a request until no queue but the publisher ends in an internal error, and publishes each change', async () => {
-  const { internalErrors, scheduler } = await createIdleEngine();
-  for (const [queue, error, isBlocking] of [
-    ['publish', bug, false],
-    ['active', bug, true],
-    ['request', bug, true],
-    ['request', undefined, true],
-    ['waiting', undefined, true],
-    ['active', DISK_FULL, false],
-  ] as const) {
-    expect(
-      await internalErrors.track(queue, 'A', error ? failWith(error) : vi.fn()).catch((thrown) => thrown),
-    ).toBe(error);
-    expect(['A', 'B'].map(internalErrors.isBlocking)).toEqual([isBlocking, false]);
-  }
-  expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(4);
+describe('a recent internal error', () => {
+  it('is reported for two minutes', async () => {
+    const { internalErrors, monotonicClock } = await createIdleEngine();
+    monotonicClock.now = () => atMinute(5);
+    internalErrors.report('step', BUG);
+
+    monotonicClock.now = () => atMinute(6.9);
+    expect(internalErrors.isRecent()).toBe(true);
+
+    monotonicClock.now = () => atMinute(7);
+    expect(internalErrors.isRecent()).toBe(false);
+  });
+
+  it('is not reported after operational errors', async () => {
+    const { internalErrors } = await createIdleEngine();
+
+    internalErrors.report('step', DISK_FULL_ERROR);
+    internalErrors.report('step', OCP_TIMEOUT_ERROR);
+
+    expect(internalErrors.isRecent()).toBe(false);
+  });
+});
+
+describe('a tracked reconciliation', () => {
+  const succeed = async () => 'done';
+
+  it('blocks only its own request if it ends in a bug, and has the card show that', async () => {
+    const { internalErrors, scheduler } = await createIdleEngine();
+
+    await expect(internalErrors.track('active', 'A', failWith(BUG))).rejects.toBe(BUG);
+
+    expect(internalErrors.isBlocking('A')).toBe(true);
+    expect(internalErrors.isBlocking('B')).toBe(false);
+    expect(scheduler.enqueuePublish).toHaveBeenCalledExactlyOnceWith('A');
+  });
+
+  it('blocks nothing if the publisher has the bug, because it cannot show its own error on the card', async () => {
+    const { internalErrors, scheduler } = await createIdleEngine();
+
+    await expect(internalErrors.track('publish', 'A', failWith(BUG))).rejects.toBe(BUG);
+
+    expect(internalErrors.isBlocking('A')).toBe(false);
+    expect(scheduler.enqueuePublish).not.toHaveBeenCalled();
+  });
+
+  it('changes nothing if it succeeds while another queue has a bug', async () => {
+    const { internalErrors, scheduler } = await createIdleEngine();
+    await expect(internalErrors.track('active', 'A', failWith(BUG))).rejects.toBe(BUG);
+    scheduler.enqueuePublish.mockClear();
+
+    expect(await internalErrors.track('waiting', 'A', succeed)).toBe('done');
+
+    expect(internalErrors.isBlocking('A')).toBe(true);
+    expect(scheduler.enqueuePublish).not.toHaveBeenCalled();
+  });
+
+  it('unblocks the request only once no queue ends in a bug, and publishes each change', async () => {
+    const { internalErrors, scheduler } = await createIdleEngine();
+    await expect(internalErrors.track('active', 'A', failWith(BUG))).rejects.toBe(BUG);
+    await expect(internalErrors.track('request', 'A', failWith(BUG))).rejects.toBe(BUG);
+
+    await internalErrors.track('request', 'A', succeed);
+    expect(internalErrors.isBlocking('A')).toBe(true);
+
+    // An operational error is no bug.
+    await expect(internalErrors.track('active', 'A', failWith(DISK_FULL_ERROR))).rejects.toBe(
+      DISK_FULL_ERROR,
+    );
+    expect(internalErrors.isBlocking('A')).toBe(false);
+
+    // Each of the two queues was blocked and unblocked.
+    expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(4);
+  });
 });

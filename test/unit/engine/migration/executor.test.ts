@@ -1,97 +1,144 @@
-import { expect, it, vi } from 'vitest';
-import type { EventBody } from '../../../../src/domain/events/events.ts';
+/** Executing the planner's commands for `payments`, the first of the two migrations of an approved request. */
+import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../../../src/domain/planner/plan.ts';
 import { executeCommands } from '../../../../src/engine/migration/executor.ts';
 import { startSnapshot } from '../../../../src/engine/observation/snapshot-reader.ts';
 import { PreconditionError, SlackError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
-import {
-  APPROVAL,
-  CANCELED,
-  createIdleEngine,
-  DISK_FULL,
-  failWith,
-} from '../../../support/app/idle-engine.ts';
-import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
-import {
-  buildClusterSpec,
-  foldEventBodies,
-  PAYMENTS,
-  TWO_MIGRATIONS,
-} from '../../../support/domain/requests.ts';
+import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
+import { PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const skip: Command = {
+const STORE_A_STALL: Command = {
+  kind: 'store',
+  events: [{ type: 'stalled', reason: 'blocked', failure: { ocp: 'sh', kind: 'idc-mismatch' } }],
+};
+const SKIP_SUBTASKS: Command = {
   kind: 'send',
   write: { kind: 'recover-task', ocp: 'hz', action: 'skip', taskId: 1, subtaskIds: [2, 3] },
 };
-const blocked = { type: 'stalled', reason: 'blocked', failure: { ocp: 'sh', kind: 'idc-mismatch' } } as const;
+const DELIVER_CREDENTIALS: Command = {
+  kind: 'send',
+  write: { kind: 'deliver-credentials', ocp: 'hz', clusterSpec: buildClusterSpec(), entry: PAYMENTS_CLUSTER },
+};
 
-/** Returns an engine that has stored these events since the commands were planned. */
-async function arrange(...events: EventBody[]) {
-  const engine = await createIdleEngine([APPROVAL, ...events], TWO_MIGRATIONS);
-  const pass = { request: foldEventBodies([APPROVAL], TWO_MIGRATIONS), snapshot: startSnapshot(engine) };
-  return { ...engine, execute: (...commands: Command[]) => executeCommands(engine, pass, 0, commands) };
+const buildApproved = () => buildRequest(TWO_MIGRATIONS).approve();
+
+/** Creates an engine that has stored this history. `execute` runs commands that were planned right after the approval. */
+async function createExecutor(history = buildApproved()) {
+  const idle = await createIdleEngine(history);
+  const pass = { request: buildApproved().request, snapshot: startSnapshot(idle.engine) };
+  return { ...idle, execute: (...commands: Command[]) => executeCommands(idle.engine, pass, 0, commands) };
 }
 
-it.each<[string, EventBody, string]>([
-  ['continues after a change to another migration', { ...blocked, migration: 1 }, '1,2 1,3'],
-  ['stops after a change to its migration', { type: 'started', clusters: [PAYMENTS], migration: 0 }, ''],
-  ['stops after a pause', { type: 'paused' }, ''],
-  ['stops after a cancellation', CANCELED, ''],
-])('%s', async (_, event, skipped) => {
-  const { hz, execute } = await arrange(event);
-  const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
-  await execute({ kind: 'store', events: [blocked] }, skip);
-  expect(skipSubtask.mock.calls.join(' ')).toBe(skipped);
-});
+describe('a write that follows a stored event', () => {
+  it('is sent if only the other migration has changed since it was planned', async () => {
+    const { hz, execute } = await createExecutor(
+      buildApproved().nextMigration().stall({ reason: 'blocked' }),
+    );
+    const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
 
-it('logs a stall once', async () => {
-  const { log, id, execute } = await arrange();
-  await execute(
-    { kind: 'store', events: [blocked] },
-    { kind: 'store', events: [{ type: 'sightings-changed', sightings: [] }] },
-  );
-  expect(log.warn).toHaveBeenCalledExactlyOnceWith('migration stalled', {
-    request: id,
-    clusters: PAYMENTS,
-    reason: 'blocked',
-    ocp: 'sh',
-    cause: 'idc-mismatch',
+    await execute(STORE_A_STALL, SKIP_SUBTASKS);
+
+    const calls = skipSubtask.mock.calls.map(([taskId, subtaskId]) => ({ taskId, subtaskId }));
+    expect(calls).toEqual([
+      { taskId: 1, subtaskId: 2 },
+      { taskId: 1, subtaskId: 3 },
+    ]);
+  });
+
+  it.each<{ change: string; history: RequestBuilder }>([
+    { change: 'its own migration has changed', history: buildApproved().start() },
+    { change: 'the request was paused', history: buildApproved().pause() },
+    { change: 'the request was canceled', history: buildApproved().cancel() },
+  ])('is not sent if $change since it was planned', async ({ history }) => {
+    const { hz, execute } = await createExecutor(history);
+    const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
+
+    await execute(STORE_A_STALL, SKIP_SUBTASKS);
+
+    expect(skipSubtask).not.toHaveBeenCalled();
+  });
+
+  it('is not sent if the heartbeat is missing, because that downtime pauses the request first', async () => {
+    const { heartbeatStore, hz, execute } = await createExecutor();
+    const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
+    heartbeatStore.read = async () => undefined;
+
+    const pass = await execute(STORE_A_STALL, SKIP_SUBTASKS);
+
+    expect(skipSubtask).not.toHaveBeenCalled();
+    expect(pass).not.toHaveProperty('result');
   });
 });
 
-it.each([
-  [new OcpError({}, { outcome: 'not-sent', retryAfterMs: 7 }), { outcome: 'not-sent', retryAfterMs: 7 }],
-  [new PreconditionError('No.'), { outcome: 'rejected' }],
-  [new SlackError('Timed out.'), { outcome: 'unknown' }],
-])('logs a write that fails with %s, and returns %j', async (error, result) => {
-  const { hz, log, execute } = await arrange();
-  hz.skipSubtask = failWith(error);
-  expect(await execute(skip)).toMatchObject({ result });
-  expect(log.warn).toHaveBeenCalledOnce();
+describe('a stored stall', () => {
+  it('is logged once, and not again with the next event', async () => {
+    const { log, id, execute } = await createExecutor();
+
+    await execute(STORE_A_STALL, { kind: 'store', events: [{ type: 'sightings-changed', sightings: [] }] });
+
+    expect(log.warn).toHaveBeenCalledExactlyOnceWith('migration stalled', {
+      request: id,
+      clusters: PAYMENTS,
+      reason: 'blocked',
+      ocp: 'sh',
+      cause: 'idc-mismatch',
+    });
+  });
 });
 
-it('exports nothing without the key, and does not take a storage error for a failed call', async () => {
-  const { secretStore, id, execute } = await arrange();
-  const deliver: Command = {
-    kind: 'send',
-    write: {
-      kind: 'deliver-credentials',
-      ocp: 'hz',
-      clusterSpec: buildClusterSpec(),
-      entry: ORDERS_CLUSTER,
+describe('a write that fails', () => {
+  it.each<{ title: string; error: Error; result: object }>([
+    {
+      title: 'is logged, and has the outcome and the retry time that an OCP error states',
+      error: new OcpError({}, { outcome: 'not-sent', retryAfterMs: 7 }),
+      result: { outcome: 'not-sent', retryAfterMs: 7 },
     },
-  };
-  expect(await execute(deliver)).toHaveProperty('result.failure.cause.code', 'encryption-key-lost');
-  secretStore.get = failWith(DISK_FULL);
-  await expect(execute(deliver)).rejects.toBe(DISK_FULL);
-  await expect(execute({ kind: 'observe', queries: [{ kind: 'saved-strategies', id }] })).rejects.toBe(
-    DISK_FULL,
-  );
+    {
+      title: 'is logged, and counts as rejected after an unmet precondition, because nothing was done',
+      error: new PreconditionError('No.'),
+      result: { outcome: 'rejected' },
+    },
+    {
+      title: 'is logged, and has an unknown outcome after any other operational error',
+      error: new SlackError('Timed out.'),
+      result: { outcome: 'unknown' },
+    },
+  ])('$title', async ({ error, result }) => {
+    const { hz, log, execute } = await createExecutor();
+    hz.skipSubtask = failWith(error);
+
+    const pass = await execute(SKIP_SUBTASKS);
+
+    expect(pass.result).toMatchObject(result);
+    expect(log.warn).toHaveBeenCalledOnce();
+  });
+
+  it('reports a lost encryption key if credentials are to be delivered while no key is stored', async () => {
+    const { execute } = await createExecutor();
+
+    const pass = await execute(DELIVER_CREDENTIALS);
+
+    expect(pass.result).toMatchObject({ failure: { cause: { code: 'encryption-key-lost' } } });
+  });
 });
 
-it('starts nothing if the heartbeat is missing', async () => {
-  const { heartbeatStore, execute } = await arrange();
-  heartbeatStore.read = vi.fn();
-  expect(await execute({ kind: 'store', events: [blocked] }, skip)).not.toHaveProperty('result');
+describe('a storage error', () => {
+  it('is thrown during a write, instead of being taken for a failed call', async () => {
+    const { secretStore, execute } = await createExecutor();
+    secretStore.get = failWith(DISK_FULL_ERROR);
+
+    await expect(execute(DELIVER_CREDENTIALS)).rejects.toBe(DISK_FULL_ERROR);
+  });
+
+  it('is thrown during a read, instead of being taken for a failed call', async () => {
+    const { secretStore, id, execute } = await createExecutor();
+    secretStore.get = failWith(DISK_FULL_ERROR);
+
+    const reading = execute({ kind: 'observe', queries: [{ kind: 'saved-strategies', id }] });
+
+    await expect(reading).rejects.toBe(DISK_FULL_ERROR);
+  });
 });

@@ -1,91 +1,141 @@
-import { assert, expect, it, vi } from 'vitest';
+/**
+ * The loop that plans and executes a request's migrations. Those of a paused request are in the `waiting` lane, where
+ * Moveout only reads the OCPs. No OCP responds, unless a test says so.
+ */
+import { assert, describe, expect, it, vi } from 'vitest';
 import { failureSchema } from '../../../../src/domain/failure/failure.ts';
+import type { MigrationMemory } from '../../../../src/domain/planner/memory.ts';
 import { reconcileMigrations, saveMemory } from '../../../../src/engine/migration/reconciler.ts';
 import { appendEvents } from '../../../../src/engine/request/event-writer.ts';
-import {
-  APPROVAL,
-  createIdleEngine,
-  DISK_FULL,
-  failWith,
-  LOYALTY,
-} from '../../../support/app/idle-engine.ts';
-import { inFirstMigration, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-it("logs a delay when its OCP or cause changes, but not an OCP's normal lag", async () => {
-  const { engine, request, log } = await createIdleEngine([APPROVAL]);
-  const lags = ['operation-unlisted', 'result-unlisted', 'cluster-busy'].map((code) =>
-    failureSchema.parse({ cause: { code, ocp: 'hz', cluster: PAYMENTS, status: 'OPERATING' } }),
-  );
-  for (const failure of [{ ocp: 'hz' }, { ocp: 'hz', code: '504' }, { ocp: 'sh' }, ...lags])
-    saveMemory(engine, request, 0, { delay: { failure, since: 0 }, transition: 'same' });
-  expect(log.warn.mock.calls.map(([, { ocp, cause }]) => `${ocp} ${cause}`)).toEqual([
-    'hz call-failed',
-    'sh call-failed',
-  ]);
-  expect(log.info).toHaveBeenCalledOnce();
-});
+describe("saving a migration's memory", () => {
+  it('logs a delay again when its OCP changes, but not when only the error code does', async () => {
+    const { engine, request, log } = await createIdleEngine(buildRequest().approve());
 
-it('reconciles the other migrations before it throws a storage error, and publishes the delay', async () => {
-  const { engine, id, hz, log, scheduler } = await createIdleEngine(
-    [APPROVAL, { type: 'paused' }],
-    TWO_MIGRATIONS,
-  );
-  hz.listClusters = failWith(DISK_FULL);
-  await expect(reconcileMigrations(engine, id, 'waiting')).rejects.toBe(DISK_FULL);
-  expect(log.warn).toHaveBeenCalledWith('migration delayed', {
-    request: id,
-    clusters: LOYALTY,
-    cause: 'storage-failed',
+    saveMemory(engine, request, 0, { delay: { failure: { ocp: 'hz' }, since: 0 } });
+    saveMemory(engine, request, 0, { delay: { failure: { ocp: 'hz', code: '504' }, since: 0 } });
+    saveMemory(engine, request, 0, { delay: { failure: { ocp: 'sh' }, since: 0 } });
+
+    expect(log.warn.mock.calls.map(([, fields]) => fields)).toMatchObject([
+      { ocp: 'hz', cause: 'call-failed' },
+      { ocp: 'sh', cause: 'call-failed' },
+    ]);
   });
-  expect(scheduler.enqueuePublish).toHaveBeenCalledWith(id);
+
+  it.each(['operation-unlisted', 'result-unlisted', 'cluster-busy'])(
+    "does not log the delay %s, which is an OCP's normal lag behind an operation",
+    async (code) => {
+      const { engine, request, log } = await createIdleEngine(buildRequest().approve());
+      const failure = failureSchema.parse({
+        cause: { code, ocp: 'hz', cluster: PAYMENTS, status: 'OPERATING' },
+      });
+
+      saveMemory(engine, request, 0, { delay: { failure, since: 0 } });
+
+      expect(log.warn).not.toHaveBeenCalled();
+    },
+  );
+
+  it('logs the next step only once while it stays the same', async () => {
+    const { engine, request, log } = await createIdleEngine(buildRequest().approve());
+
+    saveMemory(engine, request, 0, { transition: 'move-out' });
+    saveMemory(engine, request, 0, { transition: 'move-out' });
+
+    expect(log.info).toHaveBeenCalledOnce();
+  });
 });
 
-it('logs a failed read, and reads again if the migration has changed meanwhile', async () => {
-  const { engine, id, hz, request, log } = await createIdleEngine([APPROVAL, { type: 'paused' }]);
-  const listClusters = vi.spyOn(hz, 'listClusters').mockImplementationOnce(async () => {
-    await appendEvents(engine, request, {
-      decide: () => ({ events: inFirstMigration({ type: 'started', clusters: [PAYMENTS] }) }),
+describe('reconciling waiting migrations', () => {
+  it('gets to the second migration before it throws the storage error of the first, and publishes the delay', async () => {
+    const { engine, id, hz, log, scheduler } = await createIdleEngine(
+      buildRequest(TWO_MIGRATIONS).approve().pause(),
+    );
+    hz.listClusters = failWith(DISK_FULL_ERROR);
+
+    await expect(reconcileMigrations(engine, id, 'waiting')).rejects.toBe(DISK_FULL_ERROR);
+
+    expect(log.warn).toHaveBeenCalledWith('migration delayed', {
+      request: id,
+      clusters: 'loyalty:1001',
+      cause: 'storage-failed',
     });
-    return [];
+    expect(scheduler.enqueuePublish).toHaveBeenCalledWith(id);
   });
-  await reconcileMigrations(engine, id, 'waiting');
-  expect(listClusters).toHaveBeenCalledTimes(2);
-  expect(log.warn).toHaveBeenCalledWith('step failed', expect.anything());
+
+  it('logs a read that fails', async () => {
+    const { engine, id, log } = await createIdleEngine(buildRequest().approve().pause());
+
+    await reconcileMigrations(engine, id, 'waiting');
+
+    expect(log.warn).toHaveBeenCalledWith('step failed', expect.objectContaining({ request: id }));
+  });
+
+  it('reads again if someone has changed the migration during a read', async () => {
+    const { engine, id, hz, request } = await createIdleEngine(buildRequest().approve().pause());
+    const listClusters = vi.spyOn(hz, 'listClusters').mockImplementationOnce(async () => {
+      await appendEvents(engine, request, {
+        decide: () => ({ events: [{ type: 'started', clusters: [PAYMENTS], migration: 0 }] }),
+      });
+      return [];
+    });
+
+    await reconcileMigrations(engine, id, 'waiting');
+
+    expect(listClusters).toHaveBeenCalledTimes(2);
+  });
+
+  it('ends with an internal error if the planner never gets to a wait', async () => {
+    const { engine, id, hz, sh, request, internalErrors } = await createIdleEngine(
+      buildRequest().approve().pause(),
+    );
+    hz.listClusters = async () => [];
+    sh.listClusters = async () => [];
+
+    // The migration differs at every read, so the planner keeps asking for a new snapshot.
+    let readCount = 0;
+    engine.requestStore.read = async () => {
+      readCount += 1;
+      assert(readCount < 20_000, 'The loop has no limit.');
+      const migrations = request.migrations.map((migration) => ({
+        ...migration,
+        history: { ...migration.history, changeSeq: readCount },
+      }));
+      return { request: { ...request, migrations }, events: [] };
+    };
+
+    const reconciled = internalErrors.track('waiting', id, () => reconcileMigrations(engine, id, 'waiting'));
+
+    await expect(reconciled).rejects.toThrow(/rounds/);
+    expect(internalErrors.isBlocking(id)).toBe(true);
+  });
 });
 
-it.each([{ inconclusiveOcps: [] }, { missingClusters: [PAYMENTS] }, { locations: {} }])(
-  'publishes without an event once %j is no longer true',
-  async (outdated) => {
-    const { engine, id, memories, scheduler } = await createIdleEngine([APPROVAL, { type: 'paused' }]);
+describe('an observation that stores no event', () => {
+  /** Observes twice, with these changes to the memory in between. Returns how often the second time published. */
+  async function countPublicationsAfter(changes: MigrationMemory): Promise<number> {
+    const { engine, id, memories, scheduler } = await createIdleEngine(buildRequest().approve().pause());
     await reconcileMigrations(engine, id, 'waiting');
-    memories.set(id, { 0: { ...memories.get(id)?.[0], ...outdated, dueAt: 0 } });
+    expect(scheduler.enqueuePublish).toHaveBeenCalledOnce();
+    scheduler.enqueuePublish.mockClear();
+
+    memories.set(id, { 0: { ...memories.get(id)?.[0], ...changes, dueAt: 0 } });
     await reconcileMigrations(engine, id, 'waiting');
-    expect(scheduler.enqueuePublish).toHaveBeenCalledTimes(2);
-  },
-);
+    return scheduler.enqueuePublish.mock.calls.length;
+  }
 
-it('ends with an internal error if the planner never gets to a wait', async () => {
-  const { engine, id, hz, sh, request, internalErrors } = await createIdleEngine([
-    APPROVAL,
-    { type: 'paused' },
-  ]);
-  hz.listClusters = async () => [];
-  sh.listClusters = async () => [];
+  it.each<{ subject: string; remembered: MigrationMemory }>([
+    { subject: 'the OCPs that do not respond', remembered: { inconclusiveOcps: [] } },
+    { subject: 'the missing clusters', remembered: { missingClusters: [PAYMENTS] } },
+    { subject: "the clusters' locations", remembered: { locations: {} } },
+  ])('is published if $subject differ from the remembered ones', async ({ remembered }) => {
+    expect(await countPublicationsAfter(remembered)).toBe(1);
+  });
 
-  // The migration differs at every read, so the planner keeps asking for a new snapshot.
-  let readCount = 0;
-  engine.requestStore.read = async () => {
-    readCount += 1;
-    assert(readCount < 20_000, 'The loop has no limit.');
-    const migrations = request.migrations.map((migration) => ({
-      ...migration,
-      history: { ...migration.history, changeSeq: readCount },
-    }));
-    return { request: { ...request, migrations }, events: [] };
-  };
-
-  const reconciled = internalErrors.track('waiting', id, () => reconcileMigrations(engine, id, 'waiting'));
-
-  await expect(reconciled).rejects.toThrow(/rounds/);
-  expect(internalErrors.isBlocking(id)).toBe(true);
+  it('is not published if it equals the remembered one', async () => {
+    expect(await countPublicationsAfter({})).toBe(0);
+  });
 });

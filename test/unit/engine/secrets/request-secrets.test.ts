@@ -1,5 +1,8 @@
-import { expect, it, vi } from 'vitest';
-import type { EventBody, RequestSpec } from '../../../../src/domain/events/events.ts';
+/**
+ * How long the secrets of a request are kept. By default, it migrates `payments` and then `loyalty` from OCP hz to OCP
+ * sh. `key` encrypts the credential files, and `hosts` has the settings with which an OCP adds hosts in a takeover.
+ */
+import { describe, expect, it } from 'vitest';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
   addSecrets,
@@ -9,114 +12,175 @@ import {
   loadRequestSecrets,
   saveBackupSettings,
 } from '../../../../src/engine/secrets/request-secrets.ts';
-import {
-  APPROVAL,
-  CANCELED,
-  createIdleEngine,
-  DISK_FULL,
-  failWith,
-  LOYALTY,
-} from '../../../support/app/idle-engine.ts';
-import {
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-  TWO_MIGRATIONS,
-} from '../../../support/domain/requests.ts';
+import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildRequestedEvent, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const ALL = {
+const LOYALTY = 'loyalty:1001';
+const ALL_SECRETS = {
   key: 'Correct-Horse-7-Battery',
-  'root@sys': { [PAYMENTS]: 'first', [LOYALTY]: 'second' },
-  'proxyro@sys': { [PAYMENTS]: 'third', [LOYALTY]: 'fourth' },
+  'root@sys': { [PAYMENTS]: 'payments-root', [LOYALTY]: 'loyalty-root' },
+  'proxyro@sys': { [PAYMENTS]: 'payments-proxyro', [LOYALTY]: 'loyalty-proxyro' },
   hosts: { sh: { credentialId: 7, hostTypeId: 1 }, hz: { credentialId: 7 } },
 };
-const ONLY_LOYALTY = { 'root@sys': { [LOYALTY]: 'second' }, 'proxyro@sys': { [LOYALTY]: 'fourth' } };
-const delivered = {
-  type: 'credentials-delivered',
-  cluster: PAYMENTS,
-  file: 'payments.age',
-  migration: 0,
-} as const;
-const secondDelivered = { ...delivered, cluster: LOYALTY, migration: 1 };
-const ended = { type: 'ended', outcome: 'not-migrated', migration: 0 } as const;
-const returning = inFirstMigration(...MOVE_OUT_EVENTS, {
-  type: 'recovery-chosen',
-  action: 'roll-back',
-  locations: {},
-  clusters: [PAYMENTS],
-});
 
-/** Stores all secrets, in two concurrent updates. */
-async function arrange(events: EventBody[] = [], spec?: Partial<RequestSpec>) {
-  const engine = await createIdleEngine([APPROVAL, ...events], { ...TWO_MIGRATIONS, ...spec });
-  const { key, ...others } = ALL;
-  await Promise.all([{ key }, others].map((secrets) => addSecrets(engine.secretStore, engine.id, secrets)));
-  return engine;
+/** Creates an engine that has stored {@link ALL_SECRETS} for the request. */
+async function createEngineWithSecrets(history = buildRequest(TWO_MIGRATIONS).approve()) {
+  const idle = await createIdleEngine(history);
+  await addSecrets(idle.secretStore, idle.id, ALL_SECRETS);
+  return idle;
 }
 
-it.each<[string, EventBody[], Partial<RequestSpec>, RequestSecrets]>([
-  [
-    'nothing while a takeover may be rolled back',
-    [delivered, ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS)],
-    {},
-    {},
-  ],
-  [
-    'nothing while one file of a migration is undelivered',
-    [delivered],
-    { migrations: [TWO_MIGRATIONS.migrations?.flat() ?? []] },
-    {},
-  ],
-  ['the key once all files are delivered', [delivered, secondDelivered], {}, { key: undefined }],
-  ['what only an ended migration needed', [ended, secondDelivered], {}, { ...ONLY_LOYALTY, key: undefined }],
-  ['the host settings without a target', [], { target: undefined }, { hosts: undefined }],
-  ['no host settings that a rollback needs', returning, { target: undefined }, {}],
-])('deletes %s', async (_, events, spec, changes) => {
-  const { secretStore, request, id } = await arrange(events, spec);
-  await deleteUnneededSecrets(secretStore, request);
-  expect(await loadRequestSecrets(secretStore, id)).toEqual({ ...ALL, ...changes });
-});
+describe('adding secrets', () => {
+  it('loses neither of two concurrent updates', async () => {
+    const { secretStore, id } = await createIdleEngine();
+    const { key, ...others } = ALL_SECRETS;
 
-it.each([
-  ['wrong-password', { 'root@sys': ONLY_LOYALTY['root@sys'] }],
-  ['wrong-ssh-credential', { hosts: { ...ALL.hosts, sh: { hostTypeId: 1 } } }],
-] as const)('deletes only the value that was sent after %s', async (kind, changes) => {
-  const { secretStore, id } = await arrange();
-  async function reject(secrets: RequestSecrets) {
-    await deleteRejectedSecret(
-      secretStore,
-      id,
-      { cluster: PAYMENTS, ocp: 'sh', secrets },
-      { kind, certainty: 'definite' },
-    );
-    return loadRequestSecrets(secretStore, id);
-  }
-  expect(await reject({ 'root@sys': { [PAYMENTS]: 'older' }, hosts: { sh: { credentialId: 6 } } })).toEqual(
-    ALL,
-  );
-  expect(await reject(ALL)).toEqual({ ...ALL, ...changes });
-});
+    await Promise.all([addSecrets(secretStore, id, { key }), addSecrets(secretStore, id, others)]);
 
-it('replaces only the backup settings that were read again', async () => {
-  const { secretStore, id } = await arrange();
-  const pay = { scope: 'pay', summary: 'weekly', settings: {}, isKeyMissing: false };
-  const cart = { ...pay, scope: 'cart' };
-  const edited = { ...pay, summary: 'daily' };
-  await saveBackupSettings(secretStore, id, LOYALTY, [pay]);
-  await saveBackupSettings(secretStore, id, PAYMENTS, [pay, cart]);
-  await saveBackupSettings(secretStore, id, PAYMENTS, [edited]);
-  expect(await loadRequestSecrets(secretStore, id)).toEqual({
-    ...ALL,
-    strategies: { [LOYALTY]: [pay], [PAYMENTS]: [edited, cart] },
+    expect(await loadRequestSecrets(secretStore, id)).toEqual(ALL_SECRETS);
   });
 });
 
-it('deletes the secrets of an ended request at startup, unless it is unreadable or they cannot be decrypted', async () => {
-  const { engine, requestStore, secretStore, id } = await arrange([CANCELED]);
-  await deleteStaleSecrets({ secretStore, requestStore: { ...requestStore, read: failWith(DISK_FULL) } });
-  await deleteStaleSecrets({ requestStore, secretStore: { ...secretStore, get: vi.fn() } });
-  expect(await secretStore.listIds()).toEqual([id]);
-  await deleteStaleSecrets(engine);
-  expect(await secretStore.listIds()).toEqual([]);
+describe('deleting unneeded secrets', () => {
+  /** Returns the secrets that remain. */
+  async function deleteUnneeded(history: RequestBuilder) {
+    const { secretStore, request, id } = await createEngineWithSecrets(history);
+    await deleteUnneededSecrets(secretStore, request);
+    return loadRequestSecrets(secretStore, id);
+  }
+
+  it('keeps everything after a takeover until the migration has ended, because it may be rolled back', async () => {
+    const history = buildRequest(TWO_MIGRATIONS).approve().moveOut().startTask('takeover').completeTask();
+
+    expect(await deleteUnneeded(history)).toEqual(ALL_SECRETS);
+  });
+
+  it('keeps the key while one of the two credential files of a migration is undelivered', async () => {
+    const bothClusters = TWO_MIGRATIONS.migrations?.flat() ?? [];
+    const history = buildRequest({ migrations: [bothClusters] })
+      .approve()
+      .record({ type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.zip' });
+
+    expect(await deleteUnneeded(history)).toEqual(ALL_SECRETS);
+  });
+
+  it('deletes the key once the start of both migrations has delivered all credential files', async () => {
+    const history = buildRequest(TWO_MIGRATIONS).approve().start().nextMigration().start();
+
+    expect(await deleteUnneeded(history)).toEqual({ ...ALL_SECRETS, key: undefined });
+  });
+
+  it('deletes the passwords of an ended migration, and does not keep the key for its undelivered file', async () => {
+    const history = buildRequest(TWO_MIGRATIONS).approve().end('not-migrated').nextMigration().start();
+
+    expect(await deleteUnneeded(history)).toEqual({
+      'root@sys': { [LOYALTY]: 'loyalty-root' },
+      'proxyro@sys': { [LOYALTY]: 'loyalty-proxyro' },
+      hosts: ALL_SECRETS.hosts,
+    });
+  });
+
+  it('deletes the host settings if there is no target, and so no takeover', async () => {
+    const history = buildRequest({ ...TWO_MIGRATIONS, target: undefined }).approve();
+
+    expect(await deleteUnneeded(history)).toEqual({ ...ALL_SECRETS, hosts: undefined });
+  });
+
+  it('keeps the host settings without a target while a rollback has the source take a cluster over', async () => {
+    const history = buildRequest({ ...TWO_MIGRATIONS, target: undefined })
+      .approve()
+      .moveOut({ deletesHosts: false })
+      .chooseRecovery('roll-back');
+
+    expect(await deleteUnneeded(history)).toEqual(ALL_SECRETS);
+  });
+});
+
+describe('deleting a secret that OCP sh has definitely rejected for payments', () => {
+  /** Returns the secrets that remain. */
+  async function deleteRejected(
+    kind: 'wrong-password' | 'wrong-ssh-credential',
+    sentSecrets: RequestSecrets,
+  ) {
+    const { secretStore, id } = await createEngineWithSecrets();
+    const sent = { cluster: PAYMENTS, ocp: 'sh', secrets: sentSecrets };
+    await deleteRejectedSecret(secretStore, id, sent, { kind, certainty: 'definite' });
+    return loadRequestSecrets(secretStore, id);
+  }
+
+  it("deletes only that cluster's root password", async () => {
+    const remaining = await deleteRejected('wrong-password', ALL_SECRETS);
+
+    expect(remaining).toEqual({ ...ALL_SECRETS, 'root@sys': { [LOYALTY]: 'loyalty-root' } });
+  });
+
+  it('keeps a stored password that differs from the one that was sent', async () => {
+    const remaining = await deleteRejected('wrong-password', { 'root@sys': { [PAYMENTS]: 'older' } });
+
+    expect(remaining).toEqual(ALL_SECRETS);
+  });
+
+  it("deletes only that OCP's SSH credential, and keeps its host type", async () => {
+    const remaining = await deleteRejected('wrong-ssh-credential', ALL_SECRETS);
+
+    expect(remaining).toEqual({ ...ALL_SECRETS, hosts: { sh: { hostTypeId: 1 }, hz: { credentialId: 7 } } });
+  });
+
+  it('keeps a stored SSH credential that differs from the one that was sent', async () => {
+    const remaining = await deleteRejected('wrong-ssh-credential', { hosts: { sh: { credentialId: 6 } } });
+
+    expect(remaining).toEqual(ALL_SECRETS);
+  });
+});
+
+describe('saving backup settings', () => {
+  it('replaces only the strategy that was read again, and keeps those of other scopes and clusters', async () => {
+    const { secretStore, id } = await createEngineWithSecrets();
+    const weeklyPay = { scope: 'pay', summary: 'weekly', settings: {}, isKeyMissing: false };
+    const weeklyCart = { ...weeklyPay, scope: 'cart' };
+    const dailyPay = { ...weeklyPay, summary: 'daily' };
+    await saveBackupSettings(secretStore, id, LOYALTY, [weeklyPay]);
+    await saveBackupSettings(secretStore, id, PAYMENTS, [weeklyPay, weeklyCart]);
+
+    await saveBackupSettings(secretStore, id, PAYMENTS, [dailyPay]);
+
+    expect(await loadRequestSecrets(secretStore, id)).toEqual({
+      ...ALL_SECRETS,
+      strategies: { [LOYALTY]: [weeklyPay], [PAYMENTS]: [dailyPay, weeklyCart] },
+    });
+  });
+});
+
+describe('deleting stale secrets at startup', () => {
+  const canceled = buildRequest().approve().cancel();
+
+  it('deletes those of a request that has ended, and keeps those of an open one', async () => {
+    const { engine, requestStore, secretStore } = await createEngineWithSecrets(canceled);
+    await requestStore.open('MO-000000', buildRequestedEvent());
+    await addSecrets(secretStore, 'MO-000000', ALL_SECRETS);
+
+    await deleteStaleSecrets(engine);
+
+    expect(await secretStore.listIds()).toEqual(['MO-000000']);
+  });
+
+  it('keeps those of an unreadable request, because it may be restored from a backup', async () => {
+    const { requestStore, secretStore, id } = await createEngineWithSecrets(canceled);
+
+    await deleteStaleSecrets({
+      secretStore,
+      requestStore: { ...requestStore, read: failWith(DISK_FULL_ERROR) },
+    });
+
+    expect(await secretStore.listIds()).toEqual([id]);
+  });
+
+  it('keeps those that it cannot decrypt, because an instance with another bot token may need them', async () => {
+    const { requestStore, secretStore, id } = await createEngineWithSecrets(canceled);
+
+    await deleteStaleSecrets({ requestStore, secretStore: { ...secretStore, get: async () => undefined } });
+
+    expect(await secretStore.listIds()).toEqual([id]);
+  });
 });

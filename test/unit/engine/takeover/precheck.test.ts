@@ -1,4 +1,8 @@
-import { expect, it } from 'vitest';
+/**
+ * The precheck of OCP sh right before it takes over `payments`, which is proxied and has three hosts, 10.0.0.1 to
+ * 10.0.0.3. An objection is definite, or only probable: a host that is down may look like a wrong password.
+ */
+import { describe, expect, it, vi } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import type { PrecheckResult } from '../../../../src/domain/observation/precheck.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
@@ -7,123 +11,256 @@ import { precheckWithStoredSecrets } from '../../../../src/engine/takeover/prech
 import { PreconditionError } from '../../../../src/ports/errors.ts';
 import { OcpError } from '../../../../src/ports/ocp-client.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
-import { createIdleEngine, failWith, LOYALTY, NO_RESPONSE } from '../../../support/app/idle-engine.ts';
+import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../support/app/idle-engine.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
 
-const cluster = buildClusterSpec({ hostsToDelete: [...ORDERS_CLUSTER.hosts] });
-const object = (objection: Failure) => ({ valid: false, objections: [objection], unknownHosts: [] });
-const VALID = { ...object({}), valid: true, cluster };
-const RESPONSES: Record<string, PrecheckResult | Error> = {
-  valid: VALID,
-  wrong: new OcpError({ kind: 'wrong-password', certainty: 'definite' }, { outcome: 'rejected' }),
-  guess: object({ kind: 'wrong-password', certainty: 'probable' }),
-  idc: object({ kind: 'idc-mismatch', certainty: 'probable' }),
-  ssh: object({ kind: 'wrong-ssh-credential', certainty: 'definite' }),
-  exists: object({ kind: 'record-exists', certainty: 'definite' }),
-  odd: object({}),
-  silent: NO_RESPONSE,
-  unsent: new OcpError({}, { outcome: 'not-sent', retryAfterMs: 1 }),
-};
-const provide: PasswordProvider = async (ocp, _, account) => `${account} of ${ocp}`;
-const sealed = failWith(new PreconditionError({ code: 'sealed' }));
-const provideRoot: PasswordProvider = async (_ocp, _cluster, account) =>
-  account === 'root@sys' ? 'typed' : sealed();
-const TYPED = { 'root@sys': { [PAYMENTS]: 'typed' } };
-const BOTH = { ...TYPED, 'proxyro@sys': { [PAYMENTS]: 'typed too' } };
-const PROVIDED = {
-  'root@sys': { [PAYMENTS]: 'root@sys of hz' },
-  'proxyro@sys': { [PAYMENTS]: 'proxyro@sys of hz' },
-};
-const WITHOUT_ROOT = { 'proxyro@sys': BOTH['proxyro@sys'] };
+const CLUSTER_SPEC = buildClusterSpec({ hostsToDelete: [...ORDERS_CLUSTER.hosts] });
+const BEFORE_TAKEOVER = { kind: 'before-takeover' } as const;
 
-/** Prechecks a proxied cluster with three hosts. OCP must be asked once for each of the named responses. */
-async function precheck(responses: string, stored: RequestSecrets, readPassword?: PasswordProvider) {
-  const { engine, request, secretStore, id, sh } = await createIdleEngine([], { proxied: [PAYMENTS] });
-  const unused = responses.split(' ');
-  sh.listClusters = async () => [{ ...ORDERS_CLUSTER, ...cluster, status: 'MOVED_OUT' }];
-  sh.precheckTakeover = async () => {
-    const response = RESPONSES[unused.shift() ?? ''] ?? new Error('One call too many.');
-    if (response instanceof Error) throw response;
-    return response;
-  };
-  await addSecrets(secretStore, id, stored);
-  const result = await precheckWithStoredSecrets(
-    { engine: { ...engine, readPassword }, request },
-    sh,
-    cluster,
-    { kind: 'before-takeover' },
-  ).catch(({ outcome }) => ({ failure: { outcome } }));
-  expect(unused.join()).toBe('');
-  return {
-    result: 'failure' in result ? result.failure : result,
-    secrets: await loadRequestSecrets(secretStore, id),
-  };
+const buildObjection = (objection: Failure) => ({ valid: false, objections: [objection], unknownHosts: [] });
+const VALID: PrecheckResult = { valid: true, objections: [], unknownHosts: [], cluster: CLUSTER_SPEC };
+const WRONG_PASSWORD = new OcpError(
+  { kind: 'wrong-password', certainty: 'definite' },
+  { outcome: 'rejected' },
+);
+const PROBABLY_WRONG_PASSWORD = buildObjection({ kind: 'wrong-password', certainty: 'probable' });
+const RECORD_EXISTS = buildObjection({ kind: 'record-exists', certainty: 'definite' });
+const UNRECOGNIZED_OBJECTION = buildObjection({});
+
+const STORED_ROOT = { 'root@sys': { [PAYMENTS]: 'stored root' } };
+const STORED_PROXYRO = { 'proxyro@sys': { [PAYMENTS]: 'stored proxyro' } };
+const STORED_PASSWORDS = { ...STORED_ROOT, ...STORED_PROXYRO };
+
+/** A password command that knows only the root password, which is the same as the stored one. */
+const readOnlyRoot: PasswordProvider = async (_ocp, _cluster, account) => {
+  if (account !== 'root@sys') throw new PreconditionError('No such entry.');
+  return 'stored root';
+};
+
+interface PrecheckSetup {
+  /** What OCP returns or throws, call by call. It must be called exactly this often. */
+  readonly responses: readonly (PrecheckResult | OcpError)[];
+  /** Defaults to both passwords. */
+  readonly stored?: RequestSecrets;
+  readonly readPassword?: PasswordProvider;
 }
 
-it.each([
-  [
-    'guess silent valid',
-    { address: '10.0.0.3', port: 2881, rootSysPassword: 'typed', proxyroPassword: 'typed too' },
-  ],
-  ['odd guess silent', { kind: 'wrong-password', ocp: 'sh' }],
-  ['guess idc odd', { kind: 'wrong-password' }],
-  ['silent silent odd', { cause: { code: 'precheck-failed' } }],
-  ['guess exists', { cause: { code: 'stale-record' } }],
-  ['odd odd silent', { outcome: 'unknown' }],
-  ['guess unsent', { outcome: 'not-sent' }],
-])('tries the hosts in turn, and keeps the passwords after the responses "%s"', async (responses, result) => {
-  expect(await precheck(responses, BOTH)).toMatchObject({ result, secrets: BOTH });
-});
-
-it.each([
-  [
-    'replaces a wrong password',
-    'wrong valid',
-    BOTH,
-    provide,
-    { rootSysPassword: 'root@sys of hz' },
-    PROVIDED,
-  ],
-  [
-    'need not know a stored password',
-    'valid',
-    WITHOUT_ROOT,
-    provideRoot,
-    { proxyroPassword: 'typed too' },
-    BOTH,
-  ],
-  ['supplies all passwords', 'valid', {}, provide, {}, PROVIDED],
-  ['supplies the proxyro password', 'valid', TYPED, provide, {}, PROVIDED],
-  [
-    'replaces nothing if it is wrong too',
-    'guess odd odd wrong',
-    BOTH,
-    provide,
-    { certainty: 'definite' },
-    BOTH,
-  ],
-  ['does not run for an SSH credential', 'ssh', BOTH, provide, { kind: 'wrong-ssh-credential' }, BOTH],
-  ['does not run for another objection', 'exists', BOTH, provide, { kind: 'record-exists' }, BOTH],
-  ['hides no rejection by failing', 'wrong', BOTH, sealed, { certainty: 'definite' }, WITHOUT_ROOT],
-  ['explains a missing password', '', {}, sealed, { kind: 'wrong-password', code: 'sealed' }, {}],
-])('the password command %s', async (_, responses, stored, readPassword, expected, remaining) => {
-  const { result, secrets } = await precheck(responses, stored, readPassword);
-  expect(result).toMatchObject(expected);
-  expect(secrets).toEqual(remaining);
-});
-
-it("neither needs nor sends another cluster's proxyro password, and keeps a concurrent change to it", async () => {
-  const { engine, request, secretStore, id, sh } = await createIdleEngine([], { proxied: [LOYALTY] });
-  const store = (password: string) => addSecrets(secretStore, id, { 'proxyro@sys': { [LOYALTY]: password } });
-  await store('old');
-  sh.precheckTakeover = () => store('new').then(() => VALID);
-  for (const readPassword of [provideRoot, undefined]) {
-    expect(
-      await precheckWithStoredSecrets({ engine: { ...engine, readPassword }, request }, sh, cluster, {
-        kind: 'before-takeover',
-      }),
-    ).toHaveProperty('proxyroPassword', undefined);
-    expect(await secretStore.get(id)).toContain('new');
+/** Returns the precheck's `result` or the error that it has `thrown`, and the `secrets` that are stored afterward. */
+async function runPrecheckWith({ responses, stored = STORED_PASSWORDS, readPassword }: PrecheckSetup) {
+  const { engine, request, secretStore, id, sh } = await createIdleEngine(
+    buildRequest({ proxied: [PAYMENTS] }),
+  );
+  await addSecrets(secretStore, id, stored);
+  sh.listClusters = async () => [{ ...ORDERS_CLUSTER, ...CLUSTER_SPEC, status: 'MOVED_OUT' }];
+  const precheckTakeover = vi.spyOn(sh, 'precheckTakeover');
+  for (const response of responses) {
+    if (response instanceof OcpError) precheckTakeover.mockRejectedValueOnce(response);
+    else precheckTakeover.mockResolvedValueOnce(response);
   }
+
+  const context = { engine: { ...engine, readPassword }, request };
+  const outcome = await precheckWithStoredSecrets(context, sh, CLUSTER_SPEC, BEFORE_TAKEOVER).then(
+    (result) => ({ result, thrown: undefined }),
+    (thrown: unknown) => ({ result: undefined, thrown }),
+  );
+
+  expect(precheckTakeover).toHaveBeenCalledTimes(responses.length);
+  return { ...outcome, secrets: await loadRequestSecrets(secretStore, id) };
+}
+
+describe('trying one host after another', () => {
+  it('returns the parameters of the third host if only that one passes', async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [PROBABLY_WRONG_PASSWORD, OCP_TIMEOUT_ERROR, VALID],
+    });
+
+    expect(result).toMatchObject({
+      address: '10.0.0.3',
+      port: 2881,
+      rootSysPassword: 'stored root',
+      proxyroPassword: 'stored proxyro',
+    });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('reports a probably wrong password although the last host times out, but does not delete it', async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [UNRECOGNIZED_OBJECTION, PROBABLY_WRONG_PASSWORD, OCP_TIMEOUT_ERROR],
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password', ocp: 'sh' } });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('reports the first of two probable causes', async () => {
+    const probableIdcMismatch = buildObjection({ kind: 'idc-mismatch', certainty: 'probable' });
+
+    const { result, secrets } = await runPrecheckWith({
+      responses: [PROBABLY_WRONG_PASSWORD, probableIdcMismatch, UNRECOGNIZED_OBJECTION],
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password' } });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it("reports the last host's objection if there is no probable cause", async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [OCP_TIMEOUT_ERROR, OCP_TIMEOUT_ERROR, UNRECOGNIZED_OBJECTION],
+    });
+
+    expect(result).toMatchObject({ failure: { cause: { code: 'precheck-failed' } } });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it("throws the last host's timeout if there is no probable cause", async () => {
+    const { thrown, secrets } = await runPrecheckWith({
+      responses: [UNRECOGNIZED_OBJECTION, UNRECOGNIZED_OBJECTION, OCP_TIMEOUT_ERROR],
+    });
+
+    expect(thrown).toBe(OCP_TIMEOUT_ERROR);
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('stops at a definite objection, and blames a stale record if OCP lists the cluster as moved out', async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [PROBABLY_WRONG_PASSWORD, RECORD_EXISTS],
+    });
+
+    expect(result).toMatchObject({ failure: { cause: { code: 'stale-record' } } });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('throws at once if a call is not even sent, because another host would not help', async () => {
+    const notSent = new OcpError({}, { outcome: 'not-sent', retryAfterMs: 1 });
+
+    const { thrown, secrets } = await runPrecheckWith({ responses: [PROBABLY_WRONG_PASSWORD, notSent] });
+
+    expect(thrown).toBe(notSent);
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+});
+
+describe('the password command', () => {
+  const readPassword: PasswordProvider = async (ocp, _cluster, account) => `${account} from ${ocp}`;
+  /** What `readPassword` returns when it is asked about the source. */
+  const PROVIDED_PASSWORDS = {
+    'root@sys': { [PAYMENTS]: 'root@sys from hz' },
+    'proxyro@sys': { [PAYMENTS]: 'proxyro@sys from hz' },
+  };
+  const readFromSealedVault = failWith(new PreconditionError({ code: 'sealed' }));
+
+  it('replaces the stored passwords if OCP rejects those and accepts its own', async () => {
+    const { result, secrets } = await runPrecheckWith({ responses: [WRONG_PASSWORD, VALID], readPassword });
+
+    expect(result).toMatchObject({ rootSysPassword: 'root@sys from hz' });
+    expect(secrets).toEqual(PROVIDED_PASSWORDS);
+  });
+
+  it.each([
+    { situation: 'none is stored', stored: {} },
+    { situation: 'only the root password is stored', stored: STORED_ROOT },
+  ])('supplies both passwords before OCP is asked if $situation', async ({ stored }) => {
+    const { result, secrets } = await runPrecheckWith({ responses: [VALID], stored, readPassword });
+
+    expect(result).toMatchObject({
+      rootSysPassword: 'root@sys from hz',
+      proxyroPassword: 'proxyro@sys from hz',
+    });
+    expect(secrets).toEqual(PROVIDED_PASSWORDS);
+  });
+
+  it('need not know a proxyro password that is stored', async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [VALID],
+      stored: STORED_PROXYRO,
+      readPassword: readOnlyRoot,
+    });
+
+    expect(result).toMatchObject({ proxyroPassword: 'stored proxyro' });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it('replaces nothing if OCP rejects its password too, and that rejection is reported', async () => {
+    const toStoredPasswords = [PROBABLY_WRONG_PASSWORD, UNRECOGNIZED_OBJECTION, UNRECOGNIZED_OBJECTION];
+
+    const { result, secrets } = await runPrecheckWith({
+      responses: [...toStoredPasswords, WRONG_PASSWORD],
+      readPassword,
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password', certainty: 'definite' } });
+    expect(secrets).toEqual(STORED_PASSWORDS);
+  });
+
+  it.each(['wrong-ssh-credential', 'record-exists'] as const)(
+    'causes no second precheck after the objection %s, which no password can fix',
+    async (kind) => {
+      const responses = [buildObjection({ kind, certainty: 'definite' })];
+
+      const { result, secrets } = await runPrecheckWith({ responses, readPassword });
+
+      expect(result).toMatchObject({ failure: { kind } });
+      expect(secrets).toEqual(STORED_PASSWORDS);
+    },
+  );
+
+  it("does not hide OCP's rejection by failing, and the rejected root password is still deleted", async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [WRONG_PASSWORD],
+      readPassword: readFromSealedVault,
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password', certainty: 'definite' } });
+    expect(secrets).toEqual(STORED_PROXYRO);
+  });
+
+  it('has its failure reported if no password is stored, and OCP is not asked', async () => {
+    const { result, secrets } = await runPrecheckWith({
+      responses: [],
+      stored: {},
+      readPassword: readFromSealedVault,
+    });
+
+    expect(result).toMatchObject({ failure: { kind: 'wrong-password', code: 'sealed' } });
+    expect(secrets).toEqual({});
+  });
+});
+
+describe('a request in which only another cluster is proxied', () => {
+  const LOYALTY = 'loyalty:1001';
+  const buildLoyaltyProxyro = (password: string) => ({ 'proxyro@sys': { [LOYALTY]: password } });
+
+  it("neither needs a proxyro password nor sends the other cluster's", async () => {
+    const { engine, request, secretStore, id, sh } = await createIdleEngine(
+      buildRequest({ proxied: [LOYALTY] }),
+    );
+    await addSecrets(secretStore, id, { ...STORED_ROOT, ...buildLoyaltyProxyro('stored') });
+    sh.precheckTakeover = async () => VALID;
+
+    const result = await precheckWithStoredSecrets({ engine, request }, sh, CLUSTER_SPEC, BEFORE_TAKEOVER);
+
+    expect(result).toMatchObject({ rootSysPassword: 'stored root', proxyroPassword: undefined });
+  });
+
+  it("stores the command's root password without undoing a concurrent change to the other cluster's", async () => {
+    const { engine, request, secretStore, id, sh } = await createIdleEngine(
+      buildRequest({ proxied: [LOYALTY] }),
+    );
+    await addSecrets(secretStore, id, buildLoyaltyProxyro('old'));
+    sh.precheckTakeover = async () => {
+      await addSecrets(secretStore, id, buildLoyaltyProxyro('new'));
+      return VALID;
+    };
+
+    const context = { engine: { ...engine, readPassword: readOnlyRoot }, request };
+    const result = await precheckWithStoredSecrets(context, sh, CLUSTER_SPEC, BEFORE_TAKEOVER);
+
+    expect(result).toHaveProperty('proxyroPassword', undefined);
+    expect(await loadRequestSecrets(secretStore, id)).toEqual({
+      ...STORED_ROOT,
+      ...buildLoyaltyProxyro('new'),
+    });
+  });
 });

@@ -1,0 +1,236 @@
+/**
+ * What the form and the recovery actions ask for, so that OCP sh can take clusters over. Every takeover needs the
+ * root@sys password. A proxied cluster, which applications reach through an OBProxy, also needs that of proxyro@sys.
+ */
+import { describe, expect, it, vi } from 'vitest';
+import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
+import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
+import type { TakeoverPrompts } from '../../../../src/domain/request/takeover-prompts.ts';
+import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
+import {
+  fetchRecoveryPrompts,
+  fetchTargetRequirements,
+  hasSshCredential,
+} from '../../../../src/engine/takeover/required-inputs.ts';
+import { PreconditionError } from '../../../../src/ports/errors.ts';
+import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
+import { createIdleEngine } from '../../../support/app/idle-engine.ts';
+import { buildExampleHost, ORDERS_CLUSTER, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
+import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+
+const ORDERS = 'orders:1002';
+const LOYALTY = 'loyalty:1001';
+
+/** Creates an engine whose OCP sh responds, and has neither hosts nor clusters. */
+async function createEngineWithTarget(history?: RequestBuilder) {
+  const idle = await createIdleEngine(history);
+  idle.sh.fetchHostOptions = async () => ({ known: [], types: [] });
+  idle.sh.listClusters = async () => [];
+  idle.sh.fetchBackupSupport = vi.fn();
+  return idle;
+}
+
+describe('the requirements in the form', () => {
+  const DIRECT_CLUSTER: Cluster = { ...ORDERS_CLUSTER, name: 'direct' };
+
+  /** A password command that has a proxyro password only for `orders`. */
+  const readOnlyOrders: PasswordProvider = async (_ocp, { name }) => {
+    if (name !== 'orders') throw new PreconditionError('No such entry.');
+    return 'provided';
+  };
+
+  it('treat a primary as proxied if it is linked to an OBProxy, and a standby as neither proxied nor unlinked', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    const linked: Cluster = { ...ORDERS_CLUSTER, name: 'linked', proxyClusters: ['odp'] };
+    const standby: Cluster = { ...ORDERS_CLUSTER, name: 'standby', type: 'STANDBY' };
+
+    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [
+      linked,
+      DIRECT_CLUSTER,
+      standby,
+    ]);
+
+    expect(takeoverRequirements).toMatchObject({ proxied: ['linked:1002'], unlinked: ['direct:1002'] });
+  });
+
+  it('treat a cluster as proxied if the password command has a proxyro password for it', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    const readPassword = vi.fn(readOnlyOrders);
+
+    const { takeoverRequirements } = await fetchTargetRequirements({ ...engine, readPassword }, sh, [
+      ORDERS_CLUSTER,
+      DIRECT_CLUSTER,
+    ]);
+
+    expect(takeoverRequirements).toMatchObject({ proxied: [ORDERS], unlinked: ['direct:1002'] });
+    // The last argument marks a prefetch, whose result is cached for the submission.
+    expect(readPassword).toHaveBeenCalledWith('hz', ORDERS_CLUSTER, 'proxyro@sys', true);
+  });
+
+  it('ask for no root password with a password command, and only for the proxyro passwords that it lacks', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    const standby: Cluster = { ...ORDERS_CLUSTER, name: 'standby', type: 'STANDBY' };
+
+    const { takeoverRequirements } = await fetchTargetRequirements(
+      { ...engine, readPassword: readOnlyOrders },
+      sh,
+      [ORDERS_CLUSTER, DIRECT_CLUSTER, standby],
+    );
+
+    expect(takeoverRequirements.passwords).toMatchObject([
+      { account: 'root@sys', clusters: [] },
+      { account: 'proxyro@sys', clusters: ['direct:1002', 'standby:1002'], isRequired: false },
+    ]);
+  });
+
+  it('list each host that the target does not know once, even if two clusters share it', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    sh.fetchHostOptions = async () => ({ known: ['10.0.0.2'], types: [] });
+
+    // Both clusters run on 10.0.0.1, 10.0.0.2 and 10.0.0.3.
+    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [
+      ORDERS_CLUSTER,
+      DIRECT_CLUSTER,
+    ]);
+
+    expect(takeoverRequirements.newHosts).toEqual(['10.0.0.1', '10.0.0.3']);
+  });
+
+  it('call a target empty if it lists one cluster, which may be its own metadata cluster', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    sh.listClusters = async () => [PAYMENTS_CLUSTER];
+
+    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER]);
+
+    expect(takeoverRequirements.isOcpEmpty).toBe(true);
+  });
+
+  it('do not call a target empty if it lists two clusters', async () => {
+    const { engine, sh } = await createEngineWithTarget();
+    sh.listClusters = async () => [PAYMENTS_CLUSTER, DIRECT_CLUSTER];
+
+    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER]);
+
+    expect(takeoverRequirements.isOcpEmpty).toBe(false);
+  });
+});
+
+describe("a cluster that the source does not link to another request's OBProxy", () => {
+  const SHARED_PROXY: ProxySpec = {
+    name: 'odp',
+    servers: [],
+    serves: [PAYMENTS, ORDERS],
+    metadataClusters: [],
+    requestedClusters: [PAYMENTS],
+    sharedHostIds: [],
+    order: 'proxy-first',
+  };
+
+  /** Returns the requirements for `orders`, while the request for `payments` watches the OBProxy of both. */
+  async function fetchRequirementsWithProxy(location: { isInSource: boolean; hasLeft: boolean }) {
+    const { engine, request, sh } = await createEngineWithTarget(buildRequest({ proxies: [SHARED_PROXY] }));
+    const proxyChecks = { odp: { ...location, servers: [], clusters: [] } };
+    vi.spyOn(engine.requestStore, 'listActive').mockResolvedValue([{ ...request, proxyChecks }]);
+    return (await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER])).takeoverRequirements;
+  }
+
+  it('is proxied if that OBProxy is in no OCP, because the source has forgotten its links', async () => {
+    const { proxied } = await fetchRequirementsWithProxy({ isInSource: false, hasLeft: true });
+
+    expect(proxied).toEqual([ORDERS]);
+  });
+
+  it('is not proxied if that OBProxy is still in the source, which knows its links', async () => {
+    const { proxied } = await fetchRequirementsWithProxy({ isInSource: true, hasLeft: false });
+
+    expect(proxied).toEqual([]);
+  });
+
+  it('is proxied if an open request from version 4 says so, whose OBProxy Moveout does not watch', async () => {
+    const { engine, sh } = await createEngineWithTarget(
+      buildRequest({ hasUnwatchedProxy: true, proxied: [ORDERS] }),
+    );
+
+    const { takeoverRequirements } = await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER]);
+
+    expect(takeoverRequirements).toMatchObject({ proxied: [ORDERS], unlinked: [] });
+  });
+});
+
+describe('whether an OCP has an SSH credential', () => {
+  it('is unknown if its host options have no list of credentials', async () => {
+    const { sh } = await createIdleEngine();
+    sh.fetchHostOptions = async () => ({ known: [], types: [] });
+
+    expect(await hasSshCredential(sh, 60_000)).toBeUndefined();
+  });
+});
+
+describe('a recovery without the proxyro password of payments and the root password of loyalty', () => {
+  const STORED_SECRETS = {
+    'root@sys': { [PAYMENTS]: 'stored' },
+    'proxyro@sys': { [LOYALTY]: 'stored' },
+    hosts: { hz: { credentialId: 1 }, sh: { credentialId: 2 } },
+  };
+  const CLUSTER_SPECS = [
+    buildClusterSpec({ name: 'payments', hostsToDelete: [buildExampleHost(1)] }),
+    buildClusterSpec({ name: 'loyalty', hostsToDelete: [], retainedHosts: [buildExampleHost(2)] }),
+  ];
+  const PAYMENTS_PROXYRO = { account: 'proxyro@sys', clusters: [PAYMENTS] };
+  const LOYALTY_ROOT = { account: 'root@sys', clusters: [LOYALTY] };
+
+  /** Returns the prompts for a takeover of both clusters by OCP sh. */
+  async function fetchPrompts(history: RequestBuilder, readPassword?: PasswordProvider) {
+    const { engine, request, secretStore, id, sh } = await createEngineWithTarget(history);
+    await addSecrets(secretStore, id, STORED_SECRETS);
+    return fetchRecoveryPrompts({ ...engine, readPassword }, request, sh, CLUSTER_SPECS);
+  }
+
+  const listRequired = ({ passwords }: TakeoverPrompts) => passwords.filter(({ isRequired }) => isRequired);
+
+  /** Builds a request that is blocked because this OCP has rejected the proxyro password of `payments`. */
+  const buildProxyroRejection = (ocp: string) =>
+    buildRequest()
+      .approve()
+      .stall({ reason: 'blocked', failure: { kind: 'wrong-proxyro-password', ocp } });
+
+  it('requires only the root password if payments is not proxied', async () => {
+    const prompts = await fetchPrompts(buildRequest({ proxied: [LOYALTY] }));
+
+    expect(listRequired(prompts)).toMatchObject([LOYALTY_ROOT]);
+  });
+
+  it('also requires the proxyro password if payments is proxied', async () => {
+    const prompts = await fetchPrompts(buildRequest({ proxied: [PAYMENTS] }));
+
+    expect(listRequired(prompts)).toMatchObject([PAYMENTS_PROXYRO, LOYALTY_ROOT]);
+  });
+
+  it('also requires the proxyro password if the OCP that takes over has demanded it', async () => {
+    const prompts = await fetchPrompts(buildProxyroRejection('sh'));
+
+    expect(listRequired(prompts)).toMatchObject([PAYMENTS_PROXYRO, LOYALTY_ROOT]);
+  });
+
+  it('does not require the proxyro password if only another OCP has demanded it', async () => {
+    const prompts = await fetchPrompts(buildProxyroRejection('hz'));
+
+    expect(listRequired(prompts)).toMatchObject([LOYALTY_ROOT]);
+  });
+
+  it('requires no password if a password command may provide them', async () => {
+    const prompts = await fetchPrompts(buildProxyroRejection('sh'), async () => 'provided');
+
+    expect(listRequired(prompts)).toEqual([]);
+  });
+
+  it('lists deleted and retained hosts as new, with the settings stored for the OCP that takes over', async () => {
+    const prompts = await fetchPrompts(buildRequest());
+
+    expect(prompts).toMatchObject({
+      newHosts: ['10.0.0.1', '10.0.0.2'],
+      chosenHostSettings: STORED_SECRETS.hosts.sh,
+    });
+  });
+});

@@ -1,0 +1,206 @@
+/**
+ * Checking entered passwords with the precheck of OCP sh. It accepts the root password `payments-root` for `payments`,
+ * and `loyalty-root` for `loyalty`. A guess is a wrong password that the user has entered; their number is limited.
+ */
+import { describe, expect, it } from 'vitest';
+import type { ClusterWarning } from '../../../../src/domain/cluster/warning.ts';
+import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
+import { addSecrets } from '../../../../src/engine/secrets/request-secrets.ts';
+import { fetchRecoveryPrompts } from '../../../../src/engine/takeover/required-inputs.ts';
+import { checkSecrets } from '../../../../src/engine/takeover/secret-check.ts';
+import type { SecretCheck } from '../../../../src/ports/engine.ts';
+import { PreconditionError } from '../../../../src/ports/errors.ts';
+import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
+import { createIdleEngine } from '../../../support/app/idle-engine.ts';
+import { buildExampleHost } from '../../../support/domain/clusters.ts';
+import { buildClusterSpec, EXAMPLE_SPEC, PAYMENTS } from '../../../support/domain/requests.ts';
+
+const LOYALTY = 'loyalty:1001';
+const CORRECT_PASSWORDS = { [PAYMENTS]: 'payments-root', [LOYALTY]: 'loyalty-root' };
+
+/** Builds a cluster whose name is also the address of its host, so that the precheck can tell which one is meant. */
+const buildAddressedCluster = (name: string) =>
+  buildClusterSpec({ name, hostsToDelete: [{ ...buildExampleHost(1), address: name }] });
+const PAYMENTS_SPEC = buildAddressedCluster('payments');
+const LOYALTY_SPEC = buildAddressedCluster('loyalty');
+
+/** A password command that knows the correct root passwords, and no proxyro password. */
+const readPassword: PasswordProvider = async (_ocp, { name }, account) => {
+  if (account === 'proxyro@sys') throw new PreconditionError('No such entry.');
+  return `${name}-root`;
+};
+
+/**
+ * Prepares a check of both clusters, by default with password inputs for both. The password command runs only if the
+ * check gets the form's `spec`.
+ */
+async function prepareCheck({
+  stored = {} as RequestSecrets,
+  inputsFor = [PAYMENTS_SPEC, LOYALTY_SPEC],
+} = {}) {
+  const { engine, request, secretStore, id, sh } = await createIdleEngine();
+  await addSecrets(secretStore, id, stored);
+  sh.fetchHostOptions = async () => ({ known: [], types: [] });
+  sh.listClusters = async () => [];
+  sh.precheckTakeover = async ({ address: name, rootSysPassword }) => ({
+    valid: rootSysPassword === `${name}-root`,
+    objections: [{ kind: 'wrong-password' }],
+    unknownHosts: [],
+    cluster: { name, obClusterId: 1001 },
+  });
+
+  const prompts = await fetchRecoveryPrompts(engine, request, sh, inputsFor);
+  const migrations = [[PAYMENTS_SPEC], [LOYALTY_SPEC]];
+  const check = (input: Partial<SecretCheck>) =>
+    checkSecrets({ ...engine, readPassword }, { requestId: id, migrations, prompts, secrets: {}, ...input });
+  return { check, sh };
+}
+
+describe('entered passwords', () => {
+  it('are accepted if they are correct, even if the stored ones are wrong', async () => {
+    const { check } = await prepareCheck({ stored: { 'root@sys': { [PAYMENTS]: 'old', [LOYALTY]: 'old' } } });
+
+    const result = await check({ secrets: { 'root@sys': CORRECT_PASSWORDS } });
+
+    expect(result).toMatchObject({ hasGuess: false, wrongPasswords: [], rejections: [] });
+  });
+
+  it.each([
+    { situation: 'one is wrong', password: 'wrong' },
+    { situation: 'one fits only the other cluster', password: 'loyalty-root' },
+  ])('count as a guess if $situation', async ({ password }) => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ secrets: { 'root@sys': { ...CORRECT_PASSWORDS, [PAYMENTS]: password } } });
+
+    expect(result).toMatchObject({
+      hasGuess: true,
+      wrongPasswords: [{ cluster: PAYMENTS, account: 'root@sys', isOmitted: false }],
+      rejections: [],
+    });
+  });
+
+  it('count as a guess if one is wrong and the other is omitted', async () => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ secrets: { 'root@sys': { [LOYALTY]: 'wrong' } } });
+
+    expect(result).toMatchObject({
+      hasGuess: true,
+      wrongPasswords: [
+        { cluster: PAYMENTS, isOmitted: true },
+        { cluster: LOYALTY, isOmitted: false },
+      ],
+    });
+  });
+
+  it('cause an ordinary rejection, and no guess, if the wrong one has no input in the dialog', async () => {
+    const { check } = await prepareCheck({ inputsFor: [PAYMENTS_SPEC] });
+
+    const result = await check({ secrets: { 'root@sys': { ...CORRECT_PASSWORDS, [LOYALTY]: 'wrong' } } });
+
+    expect(result).toMatchObject({ hasGuess: false, wrongPasswords: [], rejections: [{ cluster: LOYALTY }] });
+  });
+});
+
+describe('a stored password', () => {
+  it('is no guess if it is wrong, because the user did not enter it', async () => {
+    const { check } = await prepareCheck({ stored: { 'root@sys': { [PAYMENTS]: 'wrong' } } });
+
+    const result = await check({ secrets: { 'root@sys': { [LOYALTY]: 'loyalty-root' } } });
+
+    expect(result).toMatchObject({
+      hasGuess: false,
+      wrongPasswords: [{ cluster: PAYMENTS, account: 'root@sys', isOmitted: false }],
+    });
+  });
+
+  it('never appears in the result, and neither does the stored key', async () => {
+    const stored = { key: 'stored', 'root@sys': { [PAYMENTS]: 'stored', [LOYALTY]: 'stored' } };
+    const { check } = await prepareCheck({ stored });
+
+    const result = await check({ secrets: { 'root@sys': { [LOYALTY]: 'loyalty-root' } } });
+
+    expect(JSON.stringify(result)).not.toContain('stored');
+  });
+});
+
+describe('a password command that knows only the root passwords', () => {
+  const spec = { ...EXAMPLE_SPEC, proxied: [LOYALTY] };
+
+  it('supplies those, and gets only the proxied cluster rejected for lack of a proxyro password', async () => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ spec });
+
+    expect(result).toMatchObject({
+      secrets: { 'root@sys': CORRECT_PASSWORDS },
+      rejections: [{ cluster: LOYALTY }],
+    });
+  });
+
+  it("gets the proxied cluster rejected if only the other cluster's proxyro password was entered", async () => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ spec, secrets: { 'proxyro@sys': { [PAYMENTS]: 'entered' } } });
+
+    expect(result.rejections).toMatchObject([{ cluster: LOYALTY }]);
+  });
+
+  it("is enough if the proxied cluster's proxyro password was entered", async () => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ spec, secrets: { 'proxyro@sys': { [LOYALTY]: 'entered' } } });
+
+    expect(result).toMatchObject({ wrongPasswords: [], rejections: [] });
+  });
+
+  it('is overridden by an entered password, even a wrong one', async () => {
+    const { check } = await prepareCheck();
+
+    const result = await check({ spec, secrets: { 'root@sys': { [PAYMENTS]: 'wrong' } } });
+
+    expect(result.wrongPasswords).toMatchObject([
+      { cluster: PAYMENTS, account: 'root@sys', isOmitted: false },
+    ]);
+  });
+});
+
+describe("the precheck's other findings", () => {
+  it('add a conflict of service names to the warnings of only the cluster that has it', async () => {
+    const { check, sh } = await prepareCheck();
+    sh.precheckTakeover = async ({ address: name }) => ({
+      valid: true,
+      objections: [],
+      unknownHosts: [],
+      cluster: { name, obClusterId: 1001 },
+      conflicts: name === 'payments' ? ['pay'] : [],
+    });
+    const earlier: ClusterWarning = { code: 'service-name-conflict', ocp: 'bj', serviceNames: ['cart'] };
+
+    const { migrations } = await check({
+      migrations: [[{ ...PAYMENTS_SPEC, warnings: [earlier] }], [LOYALTY_SPEC]],
+    });
+
+    const added = { code: 'service-name-conflict', ocp: 'sh', serviceNames: ['pay'] };
+    expect(migrations).toEqual([[{ ...PAYMENTS_SPEC, warnings: [earlier, added] }], [LOYALTY_SPEC]]);
+  });
+
+  it('reject each standby that migrates alone if the target wants its primary first', async () => {
+    const { check, sh } = await prepareCheck();
+    sh.precheckTakeover = async () => ({
+      valid: false,
+      objections: [{ kind: 'primary-first' }],
+      unknownHosts: [],
+    });
+
+    const { rejections } = await check({
+      migrations: [[{ ...PAYMENTS_SPEC, type: 'STANDBY' }], [{ ...LOYALTY_SPEC, type: 'STANDBY' }]],
+    });
+
+    expect(rejections).toMatchObject([
+      { cluster: PAYMENTS, failure: { kind: 'primary-first' } },
+      { cluster: LOYALTY, failure: { kind: 'primary-first' } },
+    ]);
+  });
+});
