@@ -1,3 +1,14 @@
+/**
+ * How the planner recreates the backup strategies of `payments` in the target `sh`, where the cluster has ID 5.
+ * `TENANT_STRATEGY` is that of the tenant `pay`, and `OTHER_STRATEGY` that of `crm`. The target starts with none.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ *
+ * Moveout waits for the backups for five minutes, from second 0 to second 300. It sends a strategy at most every 30
+ * seconds, and gives it up after three rejections.
+ */
 import { describe } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
@@ -15,65 +26,59 @@ import {
 } from '../../../support/domain/clusters.ts';
 import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
 import { managing, type OcpState } from '../../../support/domain/ocp-states.ts';
+import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { isoAtSecond, type PlannerSituation, testPlans } from './harness.ts';
 import {
+  AFTER_TAKEOVER,
   approving,
-  type PlannerCase,
-  RETRIES,
-  STAYS_STALLED,
-  TAKEN_OVER,
-  testPlans,
-  UNANSWERED,
+  NEXT_PASS,
+  REPLICA_KEY,
+  WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
-} from '../../../support/domain/planner.ts';
-import { atMinute, buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import { LOOKS_AGAIN, STAYS_STALLED } from './steps.ts';
 
-const FINISHES = 'backups-recreated';
-
-/** The cluster is in the target, and had these strategies in the source. */
-function arrivedWith(...saved: BackupStrategy[]): PlannerCase {
+/** The cluster is in the target, and had these strategies in the source. The next pass sends the first of them. */
+function arriveWith(...saved: BackupStrategy[]): PlannerSituation {
   const strategies = saved.map(({ scope, summary }) => ({ scope, summary }));
   return withEvents(
-    { ...TAKEN_OVER, savedStrategies: { [PAYMENTS]: saved } },
+    { ...AFTER_TAKEOVER, savedStrategies: { [PAYMENTS]: saved } },
     { type: 'strategies-read', cluster: PAYMENTS, strategies },
-    { type: 'backups-awaited', at: atMinute(30).toISOString() },
+    { type: 'backups-awaited', at: isoAtSecond(0) },
   );
 }
 
-const reporting = (backups: Partial<BackupReport>): OcpState => ({ ...TAKEN_OVER.sh, backups });
-const SETTING_UP = writeAccepted({ strategy: { kind: 'accepted', taskId: 20 } });
+/** Returns a target that manages the cluster, and reports this about its backups. */
+function reportBackups(backups: Partial<BackupReport>): OcpState {
+  return { ...managing({ id: 5 }), backups };
+}
 
-const ACCEPTANCE = writeAccepted({ strategy: { kind: 'accepted' } });
-const REJECTION = writeAccepted({ strategy: REJECTED });
-const THREE_REJECTIONS = [REJECTION, { atSecond: 30 }, REJECTION, { atSecond: 60 }, REJECTION];
+const NEEDS_TENANT = arriveWith(TENANT_STRATEGY);
+const NEEDS_CLUSTER_AND_TENANT = arriveWith(CLUSTER_STRATEGY, TENANT_STRATEGY);
 
-describe('a backup strategy', () => {
-  const BOTH = arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY);
-  const TENANT_RUNNING = [BOTH, { ...SETTING_UP, sh: { ...BOTH.sh, tasks: [buildTask(20, 'running')] } }];
-  const backups = { ...REPLICA_SPEC.backups, strategies: [TENANT_STRATEGY, OTHER_STRATEGY] };
-  const IN_PAIR = [
-    {
-      savedStrategies: { [PAYMENTS]: [TENANT_STRATEGY], 'replica:1001': [OTHER_STRATEGY] },
-      spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
-      sh: { clusters: [PAYMENTS_CLUSTER, REPLICA_CLUSTER] },
-    },
-    { atSecond: 60 },
-  ];
+const OCP_ACCEPTS = writeAccepted({ strategy: { kind: 'accepted' } });
+const OCP_STARTS_TASK_20 = writeAccepted({ strategy: { kind: 'accepted', taskId: 20 } });
+const OCP_REJECTS = writeAccepted({ strategy: REJECTED });
+
+describe('sending backup strategies', () => {
   testPlans([
-    [
-      'of a tenant is recreated first',
-      BOTH,
-      { kind: 'create-strategy', ocp: 'sh', clusterId: 5, strategy: TENANT_STRATEGY },
-    ],
-    [
-      'is skipped if it exists',
-      { ...BOTH, sh: reporting({ strategies: [TENANT_STRATEGY] }) },
-      { strategy: CLUSTER_STRATEGY },
-    ],
-    [
-      'is skipped if its settings do not match the record',
-      {
-        ...BOTH,
+    {
+      title: "sends a tenant's strategy before the cluster's, which the tenant would otherwise inherit",
+      given: NEEDS_CLUSTER_AND_TENANT,
+      plans: [{ kind: 'create-strategy', ocp: 'sh', clusterId: 5, strategy: TENANT_STRATEGY }],
+    },
+    {
+      title: 'skips a strategy that the target already lists, and sends the next one',
+      given: { ...NEEDS_CLUSTER_AND_TENANT, sh: reportBackups({ strategies: [TENANT_STRATEGY] }) },
+      plans: [{ kind: 'create-strategy', strategy: CLUSTER_STRATEGY }],
+    },
+    // The events record a daily strategy for `pay`. A saved copy that differs may be old, and name another storage.
+    {
+      title:
+        'finishes without sending saved settings whose summary or scope differs from the recorded strategy',
+      given: {
+        ...NEEDS_CLUSTER_AND_TENANT,
         savedStrategies: {
           [PAYMENTS]: [
             { ...TENANT_STRATEGY, summary: 'weekly' },
@@ -81,160 +86,293 @@ describe('a backup strategy', () => {
           ],
         },
       },
-      FINISHES,
-    ],
-    [
-      'is not sent while the existing ones are unknown',
-      { ...BOTH, sh: { ...BOTH.sh, failing: ['backups'] } },
-      RETRIES,
-    ],
-    ['is not repeated once OCP has accepted it', [BOTH, ACCEPTANCE, { atSecond: 299 }], 'wait'],
-    ['is not repeated at once after a lost response', [BOTH, UNANSWERED, { atSecond: 29 }], 'wait'],
-    [
-      'is repeated if a later read does not show it',
-      [BOTH, UNANSWERED, { atSecond: 30 }],
-      { strategy: TENANT_STRATEGY },
-    ],
-    [
-      'is stored as done once OCP lists it',
-      [arrivedWith(TENANT_STRATEGY), ACCEPTANCE, { sh: reporting({ strategies: [TENANT_STRATEGY] }) }],
-      { entry: { ocp: 'sh', id: 5 }, states: { pay: { kind: 'on' } } },
-    ],
-    [
-      'is not sent again if it disappears after it was done',
-      [
-        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ strategies: [TENANT_STRATEGY] }) },
-        { sh: reporting({}) },
-      ],
-      FINISHES,
-    ],
-    [
-      'is sent again if its cluster has a new entry',
-      [
-        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ strategies: [TENANT_STRATEGY] }) },
-        { sh: managing({ id: 6 }) },
-      ],
-      { kind: 'create-strategy', clusterId: 6 },
-    ],
-    [
-      'is not overwritten if OCP lists it as paused',
-      {
-        ...arrivedWith(TENANT_STRATEGY),
-        sh: reporting({ strategies: [{ ...TENANT_STRATEGY, isPaused: true }] }),
-        atSecond: 300,
-      },
-      { missingBackups: [{ state: { kind: 'paused' } }] },
-    ],
-    [
-      'gets a moment if it was sent at the end of the five minutes',
-      [{ ...arrivedWith(TENANT_STRATEGY), atSecond: 290 }, ACCEPTANCE, { atSecond: 319 }],
-      'wait',
-    ],
-    [
-      'of the cluster is not reported missing if no tenant needs it',
-      [
-        BOTH,
-        SETTING_UP,
-        {
-          sh: {
-            ...reporting({ strategies: [TENANT_STRATEGY], coversAllTenants: true }),
-            tasks: [buildTask(20, 'failed')],
-          },
-        },
-        {},
-      ],
-      { missingBackups: [{ scope: 'pay' }] },
-    ],
-    [
-      'of a tenant does not wait for the setup of another',
-      [arrivedWith(TENANT_STRATEGY, OTHER_STRATEGY), SETTING_UP, {}],
-      { strategy: { scope: 'crm' } },
-    ],
-    ['has its task stored', [BOTH, SETTING_UP], { states: { pay: { kind: 'task-running', taskId: 20 } } }],
-    ['of the cluster waits for the setup of a tenant', [...TENANT_RUNNING, { atSecond: 299 }], 'wait'],
-    [
-      'of the cluster stalls with that tenant after five minutes',
-      [...TENANT_RUNNING, { atSecond: 300 }],
-      { missingBackups: [{ scope: 'pay' }, { scope: CLUSTER_SCOPE }] },
-    ],
-    [
-      'stalls the migration after five minutes',
-      [arrivedWith(TENANT_STRATEGY), UNANSWERED, { atSecond: 300 }],
-      { missingBackups: [{ scope: 'pay', state: { kind: 'not-ready' } }] },
-    ],
-    ['goes to its own cluster in a pair', IN_PAIR, { kind: 'create-strategy', clusterId: 1 }],
-    [
-      'goes to each cluster of a pair',
-      [...IN_PAIR, SETTING_UP, {}],
-      { clusterId: 2, strategy: OTHER_STRATEGY },
-    ],
-    [
-      'is sent while the target is busy with the cluster',
-      { ...BOTH, sh: managing({ status: 'OPERATING' }) },
-      'create-strategy',
-    ],
-    [
-      'stalls the migration if it stays unreadable',
-      [
-        { ...arrivedWith(TENANT_STRATEGY), sh: reporting({ unreadable: ['pay'] }) },
-        ACCEPTANCE,
-        { atSecond: 300 },
-      ],
-      { missingBackups: [{ state: { kind: 'unreadable' } }] },
-    ],
+      plans: ['backups-recreated'],
+    },
+    {
+      title: "sends nothing while the target's existing strategies cannot be read",
+      given: { ...NEEDS_CLUSTER_AND_TENANT, sh: { ...managing({ id: 5 }), failing: ['backups'] } },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'sends a strategy even while the target is busy with the cluster',
+      given: { ...NEEDS_CLUSTER_AND_TENANT, sh: managing({ status: 'OPERATING' }) },
+      plans: ['create-strategy'],
+    },
+    {
+      title: "sends a second tenant's strategy without waiting for the setup task of the first",
+      given: arriveWith(TENANT_STRATEGY, OTHER_STRATEGY),
+      later: [OCP_STARTS_TASK_20, NEXT_PASS],
+      plans: [{ kind: 'create-strategy', strategy: OTHER_STRATEGY }],
+    },
   ]);
 });
 
-describe('a rejected strategy', () => {
-  const MISSING = arrivedWith(TENANT_STRATEGY);
-  const STALLED = [MISSING, ...THREE_REJECTIONS, {}];
-  const waived = approving({ backups: { strategies: [TENANT_STRATEGY], recreated: [] } });
+describe('a strategy that was sent', () => {
+  testPlans([
+    {
+      title: 'is stored with the setup task that OCP has started for it',
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [OCP_STARTS_TASK_20],
+      plans: [{ type: 'strategy-states-changed', states: { pay: { kind: 'task-running', taskId: 20 } } }],
+    },
+    {
+      title: 'is awaited for the five minutes, and not sent again, once OCP has accepted it',
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [OCP_ACCEPTS, { atSecond: 299 }],
+      plans: ['wait'],
+    },
+    {
+      title: 'is not sent again within 30 seconds of a lost response',
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [WRITE_UNANSWERED, { atSecond: 29 }],
+      plans: ['wait'],
+    },
+    {
+      title: 'is sent again if OCP does not list it 30 seconds after a lost response',
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [WRITE_UNANSWERED, { atSecond: 30 }],
+      plans: [{ kind: 'create-strategy', strategy: TENANT_STRATEGY }],
+    },
+    {
+      title: 'stalls the migration as not ready if its response was lost and the five minutes are over',
+      given: NEEDS_TENANT,
+      later: [WRITE_UNANSWERED, { atSecond: 300 }],
+      plans: [{ type: 'stalled', missingBackups: [{ scope: 'pay', state: { kind: 'not-ready' } }] }],
+    },
+    {
+      title: 'still gets its 30 seconds if it was sent just before the five minutes were over',
+      given: { ...NEEDS_TENANT, atSecond: 290 },
+      later: [OCP_ACCEPTS, { atSecond: 290 + 29 }],
+      plans: ['wait'],
+    },
+    {
+      title: 'stalls the migration if it is still unreadable after five minutes',
+      given: { ...NEEDS_TENANT, sh: reportBackups({ unreadable: ['pay'] }) },
+      later: [OCP_ACCEPTS, { atSecond: 300 }],
+      plans: [{ type: 'stalled', missingBackups: [{ state: { kind: 'unreadable' } }] }],
+    },
+  ]);
+});
+
+describe('a strategy that the target lists', () => {
+  const LISTING_TENANT = reportBackups({ strategies: [TENANT_STRATEGY] });
 
   testPlans([
-    ['has its reason stored', [MISSING, REJECTION], { states: { pay: REJECTED } }],
-    ['waits before its next attempt', [MISSING, REJECTION, { atSecond: 29 }], 'wait'],
-    ['is sent again after half a minute', [MISSING, REJECTION, { atSecond: 30 }], 'create-strategy'],
-    [
-      'is not delayed by a clock that was set back',
-      [MISSING, REJECTION, { atSecond: -60 }],
-      'create-strategy',
-    ],
-    ['gets no attempt after five minutes', [MISSING, REJECTION, { atSecond: 300 }], 'stalled'],
-    [
-      'stalls the migration after three attempts',
-      STALLED,
-      { reason: 'backups-failed', missingBackups: [{ cluster: PAYMENTS, scope: 'pay', state: REJECTED }] },
-    ],
-    [
-      'of a tenant holds back that of the cluster',
-      [arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY), ...THREE_REJECTIONS, {}],
-      { missingBackups: [{ state: REJECTED }, { state: { kind: 'held-back' } }] },
-    ],
-    [
-      'causes no stall if the approvers were warned',
-      [{ ...MISSING, spec: waived }, ...THREE_REJECTIONS, {}],
-      FINISHES,
-    ],
-    [
-      'holds nothing back if the approvers were warned',
-      [{ ...arrivedWith(CLUSTER_STRATEGY, TENANT_STRATEGY), spec: waived }, ...THREE_REJECTIONS, {}],
-      { strategy: CLUSTER_STRATEGY },
-    ],
-    ['is not sent during the stall', [...STALLED, { atSecond: 120 }], STAYS_STALLED],
-    [
-      'stays stalled while OCP does not respond',
-      [...STALLED, { sh: { ...MISSING.sh, failing: ['backups'] } }],
-      STAYS_STALLED,
-    ],
-    [
-      'stays stalled while it is unreadable',
-      [...STALLED, { sh: reporting({ unreadable: ['pay'] }) }],
-      STAYS_STALLED,
-    ],
-    [
-      'is sent again after Retry Backups',
-      [...STALLED, { events: [buildRecoveryEvent('retry-backups')] }],
-      'create-strategy',
-    ],
+    {
+      title: "is stored as on, with the cluster's entry in the target",
+      given: NEEDS_TENANT,
+      later: [OCP_ACCEPTS, { sh: LISTING_TENANT }],
+      plans: [
+        { type: 'strategy-states-changed', entry: { ocp: 'sh', id: 5 }, states: { pay: { kind: 'on' } } },
+      ],
+    },
+    {
+      title: 'stays done, and is not sent again, if someone deletes it afterward',
+      given: { ...NEEDS_TENANT, sh: LISTING_TENANT },
+      later: [{ sh: reportBackups({ strategies: [] }) }],
+      plans: ['backups-recreated'],
+    },
+    {
+      title: 'is sent again if the cluster gets a new ID, because it was done only for the old entry',
+      given: { ...NEEDS_TENANT, sh: LISTING_TENANT },
+      later: [{ sh: managing({ id: 6 }) }],
+      plans: [{ kind: 'create-strategy', clusterId: 6 }],
+    },
+    {
+      title: 'is not overwritten if it is paused, but stalls the migration after five minutes',
+      given: {
+        ...NEEDS_TENANT,
+        sh: reportBackups({ strategies: [{ ...TENANT_STRATEGY, isPaused: true }] }),
+        atSecond: 300,
+      },
+      plans: [{ type: 'stalled', missingBackups: [{ state: { kind: 'paused' } }] }],
+    },
+  ]);
+});
+
+describe("the cluster's own strategy", () => {
+  const TENANT_SETUP_RUNS = {
+    ...OCP_STARTS_TASK_20,
+    sh: { ...managing({ id: 5 }), tasks: [buildTask(20, 'running')] },
+  };
+
+  testPlans([
+    {
+      title: "is not sent while a tenant's setup task is running",
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [TENANT_SETUP_RUNS, { atSecond: 299 }],
+      plans: ['wait'],
+    },
+    {
+      title: 'is reported missing together with a tenant whose setup is still running after five minutes',
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [TENANT_SETUP_RUNS, { atSecond: 300 }],
+      plans: [{ type: 'stalled', missingBackups: [{ scope: 'pay' }, { scope: CLUSTER_SCOPE }] }],
+    },
+    {
+      title:
+        "is not reported missing after a tenant's failed setup if every tenant has a strategy of its own",
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: [
+        OCP_STARTS_TASK_20,
+        {
+          sh: {
+            ...reportBackups({ strategies: [TENANT_STRATEGY], coversAllTenants: true }),
+            tasks: [buildTask(20, 'failed')],
+          },
+        },
+        NEXT_PASS,
+      ],
+      plans: [{ type: 'stalled', missingBackups: [{ scope: 'pay' }] }],
+    },
+  ]);
+});
+
+describe('the strategies of a primary and its standby', () => {
+  /** Someone has moved both to the target, where `payments` has ID 1 and `replica` ID 2. That counts after a minute. */
+  function movePairWith(saved: { primary: BackupStrategy; standby: BackupStrategy }): PlannerSituation {
+    const backups = { ...REPLICA_SPEC.backups, strategies: [saved.primary, saved.standby] };
+    return {
+      spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
+      savedStrategies: { [PAYMENTS]: [saved.primary], [REPLICA_KEY]: [saved.standby] },
+      sh: { clusters: [PAYMENTS_CLUSTER, REPLICA_CLUSTER] },
+    };
+  }
+
+  testPlans([
+    {
+      title: 'begin with the one saved for the primary, which goes to the primary',
+      given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
+      later: [{ atSecond: 60 }],
+      plans: [{ kind: 'create-strategy', clusterId: 1, strategy: TENANT_STRATEGY }],
+    },
+    {
+      title: 'continue with the one saved for the standby, which goes to the standby',
+      given: movePairWith({ primary: TENANT_STRATEGY, standby: OTHER_STRATEGY }),
+      later: [{ atSecond: 60 }, OCP_STARTS_TASK_20, NEXT_PASS],
+      plans: [{ kind: 'create-strategy', clusterId: 2, strategy: OTHER_STRATEGY }],
+    },
+    {
+      title:
+        "are independent, so the setup of a primary's tenant does not hold back the standby's cluster strategy",
+      given: movePairWith({ primary: TENANT_STRATEGY, standby: CLUSTER_STRATEGY }),
+      later: [{ atSecond: 60 }, OCP_STARTS_TASK_20, NEXT_PASS],
+      plans: [{ kind: 'create-strategy', clusterId: 2, strategy: CLUSTER_STRATEGY }],
+    },
+  ]);
+});
+
+/** OCP rejects the first strategy at seconds 0, 30 and 60. The last pass draws the conclusion. */
+const THREE_REJECTIONS = [
+  OCP_REJECTS,
+  { atSecond: 30 },
+  OCP_REJECTS,
+  { atSecond: 60 },
+  OCP_REJECTS,
+  NEXT_PASS,
+];
+
+describe('a rejected strategy', () => {
+  const WARNED_ABOUT_TENANT = approving({ backups: { strategies: [TENANT_STRATEGY], recreated: [] } });
+
+  testPlans([
+    {
+      title: "is stored with OCP's reason",
+      given: NEEDS_TENANT,
+      later: [OCP_REJECTS],
+      plans: [{ type: 'strategy-states-changed', states: { pay: REJECTED } }],
+    },
+    {
+      title: 'is not sent again within 30 seconds',
+      given: NEEDS_TENANT,
+      later: [OCP_REJECTS, { atSecond: 29 }],
+      plans: ['wait'],
+    },
+    {
+      title: 'is sent again after 30 seconds',
+      given: NEEDS_TENANT,
+      later: [OCP_REJECTS, { atSecond: 30 }],
+      plans: ['create-strategy'],
+    },
+    {
+      title: 'is sent again at once if the clock was set back by a minute, which must not prolong the wait',
+      given: NEEDS_TENANT,
+      later: [OCP_REJECTS, { atSecond: -60 }],
+      plans: ['create-strategy'],
+    },
+    {
+      title: 'stalls the migration without another attempt once the five minutes are over',
+      given: NEEDS_TENANT,
+      later: [OCP_REJECTS, { atSecond: 300 }],
+      plans: ['stalled'],
+    },
+    {
+      title: 'stalls the migration after the third rejection',
+      given: NEEDS_TENANT,
+      later: THREE_REJECTIONS,
+      plans: [
+        {
+          type: 'stalled',
+          reason: 'backups-failed',
+          missingBackups: [{ cluster: PAYMENTS, scope: 'pay', state: REJECTED }],
+        },
+      ],
+    },
+    {
+      title: "of a tenant holds back the cluster's strategy, which that tenant would inherit",
+      given: NEEDS_CLUSTER_AND_TENANT,
+      later: THREE_REJECTIONS,
+      plans: [
+        {
+          type: 'stalled',
+          missingBackups: [
+            { scope: 'pay', state: REJECTED },
+            { scope: CLUSTER_SCOPE, state: { kind: 'held-back' } },
+          ],
+        },
+      ],
+    },
+    {
+      title: 'causes no stall if the approvers were warned that it would not be recreated',
+      given: { ...NEEDS_TENANT, spec: WARNED_ABOUT_TENANT },
+      later: THREE_REJECTIONS,
+      plans: ['backups-recreated'],
+    },
+    {
+      title:
+        "does not hold back the cluster's strategy if the approvers were warned that it would not be recreated",
+      given: { ...NEEDS_CLUSTER_AND_TENANT, spec: WARNED_ABOUT_TENANT },
+      later: THREE_REJECTIONS,
+      plans: [{ kind: 'create-strategy', strategy: CLUSTER_STRATEGY }],
+    },
+  ]);
+});
+
+describe('a migration that has stalled on a rejected strategy', () => {
+  testPlans([
+    {
+      title: 'does not send it again by itself',
+      given: NEEDS_TENANT,
+      later: [...THREE_REJECTIONS, { atSecond: 120 }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'stays stalled if the read of the backups fails, which shows no change',
+      given: NEEDS_TENANT,
+      later: [...THREE_REJECTIONS, { sh: { ...managing({ id: 5 }), failing: ['backups'] } }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'stays stalled if that one strategy becomes unreadable, which shows no change',
+      given: NEEDS_TENANT,
+      later: [...THREE_REJECTIONS, { sh: reportBackups({ unreadable: ['pay'] }) }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'sends it again once an operator clicks Retry Backups',
+      given: NEEDS_TENANT,
+      later: [...THREE_REJECTIONS, { events: [buildRecoveryEvent('retry-backups')] }],
+      plans: ['create-strategy'],
+    },
   ]);
 });

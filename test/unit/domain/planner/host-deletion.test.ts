@@ -1,3 +1,14 @@
+/**
+ * How the planner gets host 11 (`payments-a1`) out of the source `hz` after `payments` has moved out, and before the
+ * target `sh` takes it over. `bj` is a third OCP. An OCP lists an unrelated cluster and its hosts unless it is `EMPTY_OCP`.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ *
+ * Moveout repeats a deletion after a minute, and stalls if the host may still be there after ten minutes. An OCP that
+ * is restarting returns empty lists, so Moveout believes one only if it has a reason to expect it.
+ */
 import { describe, expect, it } from 'vitest';
 import {
   buildExampleHost,
@@ -8,202 +19,291 @@ import {
   SHARED_HOST,
 } from '../../../support/domain/clusters.ts';
 import { EMPTY_OCP, EXAMPLE_FAILURE, managing, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
+import { buildRequest } from '../../../support/domain/request-builder.ts';
+import { MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
+import { type PlannerSituation, runPlanner, testPlans } from './harness.ts';
 import {
+  AFTER_MOVE_OUT,
   approving,
-  HOSTS_DELETED,
-  MOVED_OUT,
-  NOT_SENT,
-  RETRIES,
-  runPlanner,
+  NEXT_PASS,
+  READY_TO_TAKE_OVER,
+  REPLICA_KEY,
   STANDBY_MOVED_OUT,
-  stalls,
-  testPlans,
+  WRITE_NOT_SENT,
   withEvents,
   writeRejected,
-} from '../../../support/domain/planner.ts';
-import { playScript } from '../../../support/domain/request-script.ts';
-import { foldEventBodies, MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import { type ExpectedStep, LOOKS_AGAIN, listPlannedSteps } from './steps.ts';
 
-describe('the deletion of hosts', () => {
-  const HOST_LEFT = { ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } };
-  const LAST_HOST_LEFT = { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } };
-  const ONE_OFFLINE = {
-    ...MOVED_OUT,
-    spec: approving({ retainedHosts: [{ ...buildExampleHost(20), deleteIfOnline: true }] }),
-    hz: { hosts: [IDLE_HOST, { ...buildExampleHost(20, [], 'OFFLINE'), services: [] }] },
-  };
-  const DELETES = ['host-deletion-requested', { kind: 'delete-hosts', ocp: 'hz', hosts: [{ id: 11 }] }];
-  const ACCEPTANCE = expect.toSatisfy(
-    ({ type, rejection }) => type === 'host-deletion-answered' && !rejection,
-  );
-  const pendingIn = (source: string) => [
-    { ...foldEventBodies([], { source, migrations: [[REPLICA_SPEC]] }), id: 'MO-OTHER1' },
-  ];
+/** The source still lists host 11, so the first pass requests its deletion. */
+const HOST_LEFT = { ...AFTER_MOVE_OUT, hz: { hosts: [IDLE_HOST] } };
+
+/** The same, and the source also lists the offline host 20, which may be deleted only if it comes back online. */
+const ONLINE_AND_OFFLINE_LEFT: PlannerSituation = {
+  ...AFTER_MOVE_OUT,
+  spec: approving({ retainedHosts: [{ ...buildExampleHost(20), deleteIfOnline: true }] }),
+  hz: { hosts: [IDLE_HOST, { ...buildExampleHost(20), status: 'OFFLINE', services: [] }] },
+};
+
+const DELETES_HOST_11: ExpectedStep[] = [
+  'host-deletion-requested',
+  { kind: 'delete-hosts', ocp: 'hz', hosts: [{ id: 11 }] },
+];
+
+describe('after a move-out, the planner', () => {
   testPlans([
-    ['is requested for an approved host that is left', HOST_LEFT, ...DELETES],
-    [
-      'survives a failed read after a restart',
-      { ...MOVED_OUT, hz: UNREACHABLE_OCP, isRestarted: true },
-      RETRIES,
-    ],
-    [
-      'keeps its deadline across a restart',
-      [{ ...MOVED_OUT, hz: UNREACHABLE_OCP, isRestarted: true }, { atSecond: 60 }],
-      { reason: 'hosts-not-deleted' },
-    ],
-    [
-      'keeps the deadline of an outage across a restart',
-      [{ ...MOVED_OUT, sh: UNREACHABLE_OCP, isRestarted: true }, { atSecond: 60 }],
-      { reason: 'unreachable' },
-    ],
-    ['is complete once the host is gone', MOVED_OUT, { type: 'hosts-deleted', remainingHosts: [] }],
-    [
-      'needs no source if none was approved',
-      { ...MOVED_OUT, hz: UNREACHABLE_OCP, spec: approving({ hostsToDelete: [] }) },
-      'hosts-deleted',
-    ],
-    [
-      'spares a host that another OCP uses',
-      { ...ONE_OFFLINE, bj: { hosts: [SHARED_HOST] } },
-      'hosts-retained',
-    ],
-    ['does not wait for a third OCP', { ...HOST_LEFT, bj: UNREACHABLE_OCP }, ...DELETES],
-    ['waits for the hosts of the target', { ...HOST_LEFT, sh: { failing: ['hosts'] } }, RETRIES],
-    [
-      'waits until the source confirms the release',
-      { ...MOVED_OUT, hz: { hosts: [IDLE_HOST], failing: ['clusters'] } },
-      RETRIES,
-    ],
-    [
-      'distrusts an empty cluster list while a host runs the cluster',
-      [
-        { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST, ...REPLICA_CLUSTER.hosts] } },
-        { atSecond: 600 },
+    {
+      title: 'asks the source to delete an approved host that it still lists',
+      given: HOST_LEFT,
+      plans: DELETES_HOST_11,
+    },
+    {
+      title: 'records the deletion once the source no longer lists the host',
+      given: AFTER_MOVE_OUT,
+      plans: [{ type: 'hosts-deleted', remainingHosts: [] }],
+    },
+    {
+      title: 'continues without a response from the source if no host was approved for deletion',
+      given: { ...AFTER_MOVE_OUT, hz: UNREACHABLE_OCP, spec: approving({ hostsToDelete: [] }) },
+      plans: ['hosts-deleted'],
+    },
+    {
+      title: 'retains a host on which a third OCP runs another cluster',
+      given: { ...ONLINE_AND_OFFLINE_LEFT, bj: { hosts: [SHARED_HOST] } },
+      plans: [{ type: 'hosts-retained', hosts: ['payments-a1'] }],
+    },
+    {
+      title: 'deletes the host without waiting for an unreachable third OCP',
+      given: { ...HOST_LEFT, bj: UNREACHABLE_OCP },
+      plans: DELETES_HOST_11,
+    },
+    {
+      title: "deletes nothing while the target's hosts cannot be read, because the target may use the host",
+      given: { ...HOST_LEFT, sh: { failing: ['hosts'] } },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: "deletes nothing until the source's cluster list confirms that it has released the cluster",
+      given: { ...AFTER_MOVE_OUT, hz: { hosts: [IDLE_HOST], failing: ['clusters'] } },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        "waits for an unreachable source to show the primary's host gone, although the standby's was seen gone",
+      given: withEvents({ ...STANDBY_MOVED_OUT, hz: UNREACHABLE_OCP }, ...MOVE_OUT_EVENTS),
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'notices that a deleted host is back before the takeover, even if the source lists no cluster',
+      given: { ...READY_TO_TAKE_OVER, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
+      plans: ['hosts-reappeared'],
+    },
+    {
+      title: "waits again only for the standby if it is the standby's host that is back",
+      given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
+      plans: [{ type: 'hosts-reappeared', clusters: [REPLICA_KEY] }],
+    },
+  ]);
+
+  it('gives a third OCP only 20 seconds to list its hosts before it deletes a host', () => {
+    const { queries } = runPlanner({ given: HOST_LEFT });
+
+    expect(queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 20_000 });
+  });
+
+  it('gives a third OCP only 20 seconds to list its hosts while a standby is unmanaged', () => {
+    const { queries } = runPlanner({ given: STANDBY_MOVED_OUT });
+
+    expect(queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 20_000 });
+  });
+});
+
+// The time before a restart counts toward a deadline once the new process has waited for a minute itself.
+describe('after a restart some 20 minutes after the move-out, the planner', () => {
+  testPlans([
+    {
+      title: 'does not stall on one failed read of the source, although the ten minutes are over',
+      given: { ...AFTER_MOVE_OUT, hz: UNREACHABLE_OCP, isRestarted: true },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'stalls on the hosts after one minute, instead of waiting for another ten',
+      given: { ...AFTER_MOVE_OUT, hz: UNREACHABLE_OCP, isRestarted: true },
+      later: [{ atSecond: 60 }],
+      plans: [{ type: 'stalled', reason: 'hosts-not-deleted' }],
+    },
+    {
+      title: 'stalls on an unreachable target after one minute, instead of the usual two',
+      given: { ...AFTER_MOVE_OUT, sh: UNREACHABLE_OCP, isRestarted: true },
+      later: [{ atSecond: 60 }],
+      plans: [{ type: 'stalled', reason: 'unreachable' }],
+    },
+  ]);
+});
+
+describe("the source's cluster list", () => {
+  testPlans([
+    {
+      title:
+        'is not believed if it is empty while a host still runs the cluster, which stalls after ten minutes',
+      given: { ...AFTER_MOVE_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST, ...REPLICA_CLUSTER.hosts] } },
+      later: [{ atSecond: 600 }],
+      plans: [
+        { type: 'stalled', reason: 'hosts-not-deleted', failure: { cause: { code: 'empty-cluster-list' } } },
       ],
-      stalls('hosts-not-deleted', 'empty-cluster-list'),
-    ],
-    [
-      'trusts an empty cluster list if only an offline host runs the cluster',
-      {
-        ...MOVED_OUT,
+    },
+    {
+      title: 'is believed if it is empty and only an unrelated offline host still names the cluster',
+      given: {
+        ...AFTER_MOVE_OUT,
         hz: {
           ...EMPTY_OCP,
           hosts: [{ ...PAYMENTS_HOST, id: 20, name: 'other', address: '10.9.9.9', status: 'OFFLINE' }],
         },
       },
-      'hosts-deleted',
-    ],
-    [
-      'trusts a list of other clusters',
-      { ...MOVED_OUT, hz: { hosts: [PAYMENTS_HOST] }, sh: EMPTY_OCP },
-      ...DELETES,
-    ],
-    [
-      'distrusts an empty host list',
-      [HOST_LEFT, { hz: EMPTY_OCP }, { atSecond: 600 }],
-      stalls('hosts-not-deleted', 'empty-host-list'),
-    ],
-    [
-      'expects an empty list after the last host',
-      [LAST_HOST_LEFT, { hz: EMPTY_OCP, otherRequests: pendingIn('bj') }],
-      'hosts-deleted',
-    ],
-    [
-      'expects the hosts of a pending request to remain',
-      [LAST_HOST_LEFT, { hz: EMPTY_OCP, otherRequests: pendingIn('hz') }],
-      RETRIES,
-    ],
-    [
-      'allows for the hosts that another request deletes',
-      {
-        ...MOVED_OUT,
-        hz: { ...EMPTY_OCP, hosts: [IDLE_HOST, ...REPLICA_CLUSTER.hosts] },
-        otherRequests: pendingIn('hz'),
-      },
-      { hasOnlyTheseHosts: true },
-      'delete-hosts',
-    ],
-    [
-      'expects the hosts of an ended migration to remain',
-      {
-        ...MOVED_OUT,
-        hz: { ...EMPTY_OCP, hosts: [IDLE_HOST, ...REPLICA_CLUSTER.hosts] },
-        otherRequests: [{ ...playScript('pair: ended not-migrated').request, id: 'MO-OTHER1' }],
-      },
-      { hasOnlyTheseHosts: undefined },
-      'delete-hosts',
-    ],
-    [
-      'is reopened only for the cluster whose host is back',
-      { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
-      { type: 'hosts-reappeared', clusters: ['replica:1001'] },
-    ],
-    [
-      'notices a host that is back',
-      { ...HOSTS_DELETED, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
-      'hosts-reappeared',
-    ],
-    [
-      'is not repeated within a minute of the request',
-      [HOST_LEFT, { atSecond: 10 }, { atSecond: 69, readSeconds: 5 }],
-      RETRIES,
-    ],
-    [
-      'is awaited while it runs',
-      [HOST_LEFT, { hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
-      RETRIES,
-    ],
-    ['is repeated after a minute', [ONE_OFFLINE, {}, { atSecond: 60 }], ...DELETES],
-    [
-      'stalls only on the online host',
-      [ONE_OFFLINE, writeRejected({ certainty: 'definite' }), {}],
-      { type: 'stalled', hosts: [PAYMENTS_HOST.name] },
-    ],
-    ['does not stall on a guess', [HOST_LEFT, writeRejected({ certainty: 'probable' }), {}], RETRIES],
-    ['is withdrawn if it was not sent', [HOST_LEFT, NOT_SENT], 'host-deletion-deferred'],
-    ['backs off if it was not sent', [HOST_LEFT, NOT_SENT, {}], RETRIES],
-    [
-      'records a rejection',
-      [HOST_LEFT, writeRejected()],
-      { type: 'host-deletion-answered', rejection: EXAMPLE_FAILURE },
-    ],
-    [
-      'records a rejection despite an empty list',
-      [HOST_LEFT, { ...writeRejected(), hz: EMPTY_OCP }],
-      { rejection: EXAMPLE_FAILURE },
-    ],
-    [
-      'ignores the rejection of a duplicate',
-      [HOST_LEFT, { ...writeRejected(), hz: { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] } }],
-      ACCEPTANCE,
-    ],
-    [
-      'distrusts an empty list unless the hosts of each cluster were requested',
-      withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
-        type: 'host-deletion-requested',
-        hosts: [{ cluster: 'replica:1001', name: 'orders-12' }],
-        hasOnlyTheseHosts: true,
-      }),
-      RETRIES,
-    ],
-    [
-      'waits for an unreadable inventory even if the hosts of the standby are gone',
-      withEvents({ ...STANDBY_MOVED_OUT, hz: UNREACHABLE_OCP }, ...MOVE_OUT_EVENTS),
-      RETRIES,
-    ],
-    [
-      'is not expected to empty a list that was already empty',
-      { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [] } } },
-      'save-backups',
-      { hasOnlyTheseHosts: undefined },
-      'move-out',
-    ],
+      plans: ['hosts-deleted'],
+    },
+    {
+      title:
+        'is believed if it has other clusters, even if the host still names the cluster and the target lists nothing',
+      given: { ...AFTER_MOVE_OUT, hz: { hosts: [PAYMENTS_HOST] }, sh: EMPTY_OCP },
+      plans: DELETES_HOST_11,
+    },
   ]);
 });
 
-it.each([{ ...MOVED_OUT, hz: { hosts: [IDLE_HOST] } }, STANDBY_MOVED_OUT])(
-  'waits only briefly for the hosts of a third OCP after a move-out (%#)',
-  (given) => {
-    expect(runPlanner(given).queries).toContainEqual({ kind: 'hosts', ocp: 'bj', timeoutMs: 20_000 });
-  },
-);
+describe("the source's host list", () => {
+  const LAST_HOST_LEFT = { ...AFTER_MOVE_OUT, hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } };
+  const HOSTS_11_AND_12_LEFT = {
+    ...AFTER_MOVE_OUT,
+    hz: { ...EMPTY_OCP, hosts: [IDLE_HOST, ...REPLICA_CLUSTER.hosts] },
+  };
+
+  /** Starts another request, which would delete host 12 from this source. */
+  const requestReplicaFrom = (source: string) =>
+    buildRequest({ source, migrations: [[REPLICA_SPEC]] }, { id: 'MO-OTHER1' });
+
+  // `hasOnlyTheseHosts` records that a deletion is expected to empty the list.
+  testPlans([
+    {
+      title:
+        'is not believed if it turns empty although it had unrelated hosts, which stalls after ten minutes',
+      given: HOST_LEFT,
+      later: [{ hz: EMPTY_OCP }, { atSecond: 600 }],
+      plans: [
+        { type: 'stalled', reason: 'hosts-not-deleted', failure: { cause: { code: 'empty-host-list' } } },
+      ],
+    },
+    {
+      title: 'may be empty once its last host was deleted, whatever is pending in another OCP',
+      given: LAST_HOST_LEFT,
+      later: [{ hz: EMPTY_OCP, otherRequests: [requestReplicaFrom('bj').request] }],
+      plans: ['hosts-deleted'],
+    },
+    {
+      title:
+        'is not believed if it is empty while a request that has not started should still have hosts there',
+      given: LAST_HOST_LEFT,
+      later: [{ hz: EMPTY_OCP, otherRequests: [requestReplicaFrom('hz').request] }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is expected to turn empty if another open request deletes its only other host',
+      given: { ...HOSTS_11_AND_12_LEFT, otherRequests: [requestReplicaFrom('hz').request] },
+      plans: [{ type: 'host-deletion-requested', hasOnlyTheseHosts: true }, 'delete-hosts'],
+    },
+    {
+      title: 'is not expected to turn empty if the migration that would delete its other host has ended',
+      given: {
+        ...HOSTS_11_AND_12_LEFT,
+        otherRequests: [requestReplicaFrom('hz').approve().end('not-migrated').request],
+      },
+      plans: [{ type: 'host-deletion-requested', hasOnlyTheseHosts: undefined }, 'delete-hosts'],
+    },
+    {
+      title:
+        "is not believed if it is empty after both clusters have moved out, but only the standby's host was deleted",
+      given: withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
+        type: 'host-deletion-requested',
+        hosts: [{ cluster: REPLICA_KEY, name: 'orders-12' }],
+        hasOnlyTheseHosts: true,
+      }),
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is not expected to be emptied by a move-out if it was implausibly empty before that',
+      given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [] } } },
+      plans: ['save-backups', { type: 'operation-intended', hasOnlyTheseHosts: undefined }, 'move-out'],
+    },
+  ]);
+});
+
+describe('a request to delete a host', () => {
+  const DELETING_HOST_11 = { hosts: [{ ...IDLE_HOST, status: 'DELETING' }] };
+
+  testPlans([
+    // The minute starts with the pass at second 10. The last reads begin 59 seconds after it, and end 64 seconds after it.
+    {
+      title: 'is not repeated on reads that began before a minute had passed',
+      given: HOST_LEFT,
+      later: [{ atSecond: 10 }, { atSecond: 10 + 59, readSeconds: 5 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is repeated after a minute without effect, for the online host only',
+      given: ONLINE_AND_OFFLINE_LEFT,
+      later: [NEXT_PASS, { atSecond: 60 }],
+      plans: DELETES_HOST_11,
+    },
+    {
+      title: 'is awaited while OCP is deleting the host',
+      given: HOST_LEFT,
+      later: [{ hz: DELETING_HOST_11 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is withdrawn if it was not sent',
+      given: HOST_LEFT,
+      later: [WRITE_NOT_SENT],
+      plans: ['host-deletion-deferred'],
+    },
+    {
+      title: 'is not tried again at once if it was not sent',
+      given: HOST_LEFT,
+      later: [WRITE_NOT_SENT, NEXT_PASS],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: "is recorded with OCP's reason if it is rejected",
+      given: HOST_LEFT,
+      later: [writeRejected(EXAMPLE_FAILURE)],
+      plans: [{ type: 'host-deletion-answered', rejection: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'counts as rejected even if the host list is then empty, which does not prove a deletion',
+      given: HOST_LEFT,
+      later: [{ ...writeRejected(EXAMPLE_FAILURE), hz: EMPTY_OCP }],
+      plans: [{ type: 'host-deletion-answered', rejection: EXAMPLE_FAILURE }],
+    },
+    {
+      title:
+        'stalls the migration at once if the cause of its rejection is definite, and names only the online host',
+      given: ONLINE_AND_OFFLINE_LEFT,
+      later: [writeRejected({ certainty: 'definite' }), NEXT_PASS],
+      plans: [{ type: 'stalled', hosts: ['payments-a1'] }],
+    },
+    {
+      title:
+        'does not stall the migration if the cause of its rejection is only probable, since repeating may help',
+      given: HOST_LEFT,
+      later: [writeRejected({ certainty: 'probable' }), NEXT_PASS],
+      plans: [LOOKS_AGAIN],
+    },
+  ]);
+
+  it('is recorded without a rejection if OCP is deleting the host, and so has only rejected a duplicate', () => {
+    const { plan } = runPlanner({ given: HOST_LEFT, later: [{ ...writeRejected(), hz: DELETING_HOST_11 }] });
+
+    expect(listPlannedSteps(plan)).toEqual([{ type: 'host-deletion-answered' }]);
+  });
+});

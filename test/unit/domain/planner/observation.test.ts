@@ -1,9 +1,15 @@
-import { describe, expect, it } from 'vitest';
-import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
-import type { ActionKind } from '../../../../src/domain/events/events.ts';
-import { getQueryKey, IncompleteSnapshotError } from '../../../../src/domain/observation/snapshot.ts';
-import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
-import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
+/**
+ * What the planner concludes from the OCPs' lists and tasks while `payments` moves from `hz` (ID 1, task 8) to `sh`
+ * (ID 5, task 9). `bj` is a third OCP. An OCP given as `{}` lists only an unrelated cluster, and `EMPTY_OCP` nothing.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ *
+ * Lists can be stale, so anything unexpected counts only once it has lasted for a minute, or for five minutes if the
+ * list is empty. A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
+ */
+import { describe } from 'vitest';
 import {
   buildTask,
   IDLE_HOST,
@@ -14,7 +20,6 @@ import {
 } from '../../../support/domain/clusters.ts';
 import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
 import {
-  answerQuery,
   EMPTY_OCP,
   EXAMPLE_FAILURE,
   managing,
@@ -22,472 +27,437 @@ import {
   takingOver,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+import { testPlans } from './harness.ts';
 import {
   AFTER_SENDING_MOVE_OUT,
   AFTER_SENDING_TAKEOVER,
-  APPROVED,
   APPROVED_PAIR,
-  buildContext,
-  buildEarlierStall,
   DURING_MOVE_OUT,
   DURING_TAKEOVER,
-  type Given,
-  HOSTS_DELETED,
-  type PlannerCase,
-  POLLS,
-  PREPARED,
-  RETRIES,
-  runPlanner,
+  JUST_APPROVED,
+  NEXT_PASS,
+  READY_TO_TAKE_OVER,
   STANDBY_MOVED_OUT,
-  STAYS_STALLED,
-  stalls,
-  TAKES_OVER,
-  testPlans,
   withEvents,
-} from '../../../support/domain/planner.ts';
-import { atMinute, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import { LOOKS_AGAIN, POLLS_TASK, STAYS_STALLED, TAKES_OVER } from './steps.ts';
 
-describe('an open operation', () => {
-  const MOVE_OUT_DONE = withEvents(DURING_MOVE_OUT, { type: 'operation-succeeded' });
-  const TAKEOVER_DONE = withEvents(DURING_TAKEOVER, { type: 'operation-succeeded' });
+describe('an operation whose response was lost', () => {
   testPlans([
-    [
-      'adopts a new task',
-      { ...AFTER_SENDING_TAKEOVER, sh: takingOver('running') },
-      { taskId: 9, clusterId: 5 },
-    ],
-    ['ignores an older task', { ...AFTER_SENDING_MOVE_OUT, hz: movingOut('failed', { id: 7 }) }, RETRIES],
-    [
-      'goes by the list if the task is of another kind',
-      [{ ...AFTER_SENDING_TAKEOVER, sh: movingOut('running') }, { atSecond: 60 }],
-      'operation-succeeded',
-    ],
-    ['ignores a task in another OCP', { ...AFTER_SENDING_TAKEOVER, hz: takingOver('running') }, RETRIES],
-    ['polls a running task despite a surprise', { ...DURING_MOVE_OUT, sh: managing() }, POLLS],
-    ['succeeds with its task', [DURING_MOVE_OUT, { hz: movingOut('succeeded') }], 'operation-succeeded'],
-    [
-      'ignores the task of another cluster',
-      { ...DURING_MOVE_OUT, hz: movingOut('succeeded', { clusterId: 90 }) },
-      RETRIES,
-    ],
-    ['does not guess at an unknown task state', { ...DURING_MOVE_OUT, hz: movingOut('unknown') }, RETRIES],
-    [
-      'is closed if its task was aborted',
-      [DURING_MOVE_OUT, { hz: movingOut('aborted') }],
-      { type: 'operation-rolled-back', location: 'source' },
-    ],
-    [
-      'is closed with the location of its own cluster',
-      withEvents({ ...STANDBY_MOVED_OUT, hz: movingOut('aborted') }, ...MOVE_OUT_EVENTS.slice(0, 2)),
-      { type: 'operation-rolled-back', location: 'source' },
-    ],
-    [
-      'stalls if the read of its task keeps failing',
-      [{ ...DURING_MOVE_OUT, hz: { failing: ['task'] } }, { atSecond: 300 }],
-      buildEarlierStall('unreachable', { ...EXAMPLE_FAILURE, ocp: 'hz' }),
-    ],
-    [
-      'goes by the list if OCP has no such task',
-      [{ ...DURING_MOVE_OUT, hz: {}, sh: EMPTY_OCP }, { atSecond: 60 }],
-      'operation-succeeded',
-    ],
-    [
-      'is slow to infer a rollback from an empty list',
-      [{ ...DURING_TAKEOVER, sh: EMPTY_OCP }, { atSecond: 60 }],
-      RETRIES,
-    ],
-    [
-      'infers nothing from a busy cluster',
-      [{ ...DURING_TAKEOVER, sh: managing({ status: 'OPERATING' }) }, { atSecond: 60 }],
-      RETRIES,
-    ],
-    [
-      'infers nothing while the target hides the cluster',
-      [{ ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST] } }, { atSecond: 60 }],
-      RETRIES,
-    ],
-    [
-      'ignores the hosts that a rollback has left',
-      { ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST], tasks: [buildTask(9, 'rolled-back')] } },
-      'operation-rolled-back',
-    ],
-    ['is confirmed by an empty source', { ...MOVE_OUT_DONE, hz: EMPTY_OCP }, 'operation-confirmed'],
-    [
-      'is not confirmed while the source lists the cluster',
-      [{ ...MOVE_OUT_DONE, hz: managing() }, { atSecond: 300 }],
-      buildEarlierStall('listing-mismatch'),
-    ],
-    [
-      'is confirmed if the source has taken the cluster over again',
-      [{ ...MOVE_OUT_DONE, hz: managing({ id: 4 }) }, {}],
-      'operation-confirmed',
-    ],
-    [
-      'is confirmed by the ID that the target returned',
-      { ...TAKEOVER_DONE, sh: managing({ id: 5, obClusterId: 0 }) },
-      'operation-confirmed',
-    ],
-    [
-      'is confirmed if the cluster is already leaving the target',
-      { ...TAKEOVER_DONE, sh: movingOut('running') },
-      'operation-confirmed',
-    ],
-    [
-      'is not confirmed while the target is busy',
-      [{ ...TAKEOVER_DONE, sh: managing({ status: 'OPERATING' }) }, { atSecond: 120 }],
-      stalls('listing-mismatch', 'cluster-busy'),
-    ],
-    [
-      'ignores a listed task of the standby',
-      withEvents(
+    {
+      title: "adopts the new task that its OCP shows, with the cluster's ID there",
+      given: { ...AFTER_SENDING_TAKEOVER, sh: takingOver('running') },
+      plans: [{ type: 'operation-accepted', taskId: 9, clusterId: 5 }],
+    },
+    {
+      title: 'does not adopt task 7, which existed before it was sent',
+      given: { ...AFTER_SENDING_MOVE_OUT, hz: movingOut('failed', { id: 7 }) },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'does not adopt a task in the other OCP',
+      given: { ...AFTER_SENDING_TAKEOVER, hz: takingOver('running') },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: "does not adopt the standby's task for the move-out of the primary",
+      given: withEvents(
         {
           ...APPROVED_PAIR,
           hz: {
-            ...movingOut('running'),
             clusters: [PAYMENTS_CLUSTER, { ...REPLICA_CLUSTER, status: 'MOVINGOUT' }],
+            tasks: [buildTask(8, 'running')],
           },
         },
-        ...MOVE_OUT_EVENTS.slice(0, 1),
+        { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
       ),
-      RETRIES,
-    ],
-    [
-      'accepts its task if OCP returned no cluster ID',
-      withEvents(
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        'counts as a successful takeover if the target has been moving the cluster out again for a minute',
+      given: { ...AFTER_SENDING_TAKEOVER, sh: movingOut('running') },
+      later: [{ atSecond: 60 }],
+      plans: ['operation-succeeded'],
+    },
+    {
+      title:
+        'does not count as a successful move-out just because the cluster has a new ID, since the source may have been reinstalled',
+      given: { ...AFTER_SENDING_MOVE_OUT, hz: managing({ id: 4 }) },
+      later: [{ atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+  ]);
+});
+
+describe('an operation with a task', () => {
+  testPlans([
+    {
+      title: 'keeps polling the running move-out, even if the target unexpectedly lists the cluster',
+      given: { ...DURING_MOVE_OUT, sh: managing() },
+      plans: [POLLS_TASK],
+    },
+    {
+      title: 'succeeds as soon as the task does',
+      given: DURING_MOVE_OUT,
+      later: [{ hz: movingOut('succeeded') }],
+      plans: ['operation-succeeded'],
+    },
+    {
+      title: 'succeeds with the task even if OCP had returned no cluster ID to compare it with',
+      given: withEvents(
         { ...AFTER_SENDING_TAKEOVER, sh: takingOver('succeeded', { clusterId: 5 }) },
         { type: 'operation-accepted', taskId: 9 },
       ),
-      'operation-succeeded',
-    ],
-    [
-      'does not take a new ID for a success',
-      [{ ...AFTER_SENDING_MOVE_OUT, hz: managing({ id: 4 }) }, { atSecond: 60 }],
-      RETRIES,
-    ],
-    [
-      'is not confirmed by an unknown status',
-      { ...MOVE_OUT_DONE, hz: managing({ id: 4, status: 'NEW_STATUS' }) },
-      RETRIES,
-    ],
-    [
-      'is not superseded by a source that reaches no host',
-      { ...DURING_TAKEOVER, sh: takingOver('failed'), hz: managing({ hosts: [OFFLINE_HOST] }) },
-      buildEarlierStall('task-failed'),
-    ],
-    [
-      'reads the lists with each poll of a stall',
-      [
-        withEvents({ ...DURING_TAKEOVER, sh: UNREACHABLE_OCP }, buildEarlierStall('unreachable')),
-        { bj: managing() },
-      ],
-      'sightings-changed',
-    ],
+      plans: ['operation-succeeded'],
+    },
+    {
+      title:
+        "ignores a successful task with that ID if it is another cluster's, since a reinstalled OCP reuses IDs",
+      given: { ...DURING_MOVE_OUT, hz: movingOut('succeeded', { clusterId: 90 }) },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'concludes nothing from a task status that Moveout does not know',
+      given: { ...DURING_MOVE_OUT, hz: movingOut('unknown') },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'counts as rolled back, with the cluster in the source, if someone aborts the move-out',
+      given: DURING_MOVE_OUT,
+      later: [{ hz: movingOut('aborted') }],
+      plans: [{ type: 'operation-rolled-back', location: 'source' }],
+    },
+    {
+      title:
+        "records the primary's location, and not that of its unmanaged standby, if the primary's move-out is aborted",
+      given: withEvents(
+        { ...STANDBY_MOVED_OUT, hz: movingOut('aborted') },
+        { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
+        { type: 'operation-accepted', taskId: 8 },
+      ),
+      plans: [{ type: 'operation-rolled-back', location: 'source' }],
+    },
+    {
+      title: 'counts as rolled back with the task, even if a host in the target still names the cluster',
+      given: { ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST], tasks: [buildTask(9, 'rolled-back')] } },
+      plans: ['operation-rolled-back'],
+    },
+    {
+      title: 'stalls on the source if the read of the move-out task fails for five minutes',
+      given: { ...DURING_MOVE_OUT, hz: { failing: ['task'] } },
+      later: [{ atSecond: 300 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { ...EXAMPLE_FAILURE, ocp: 'hz' } }],
+    },
+    // Such an entry may come from a source that was restored from a backup.
+    {
+      title:
+        'reports a failed takeover, instead of giving it up, if the source lists the cluster but reaches none of its hosts',
+      given: { ...DURING_TAKEOVER, sh: takingOver('failed'), hz: managing({ hosts: [OFFLINE_HOST] }) },
+      plans: [{ type: 'stalled', reason: 'task-failed' }],
+    },
+    {
+      title:
+        'reads the lists in every pass while it is stalled, and so sees at once that a third OCP has the cluster',
+      given: withEvents(
+        { ...DURING_TAKEOVER, sh: UNREACHABLE_OCP },
+        { type: 'stalled', reason: 'unreachable' },
+      ),
+      later: [{ bj: managing() }],
+      plans: [{ type: 'sightings-changed', sightings: [{ ocp: 'bj' }] }],
+    },
+  ]);
+});
+
+describe('an operation whose task OCP no longer shows', () => {
+  testPlans([
+    {
+      title:
+        'counts as a successful move-out after a minute without the cluster in the source, even if the target is empty',
+      given: { ...DURING_MOVE_OUT, hz: {}, sh: EMPTY_OCP },
+      later: [{ atSecond: 60 }],
+      plans: ['operation-succeeded'],
+    },
+    {
+      title: "does not count as a rolled-back takeover after only a minute if the target's list is empty",
+      given: { ...DURING_TAKEOVER, sh: EMPTY_OCP },
+      later: [{ atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'does not count as a successful takeover while the target is still busy with the cluster',
+      given: { ...DURING_TAKEOVER, sh: managing({ status: 'OPERATING' }) },
+      later: [{ atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        'does not count as a rolled-back takeover while a host in the target runs the cluster, which may be hidden',
+      given: { ...DURING_TAKEOVER, sh: { hosts: [PAYMENTS_HOST] } },
+      later: [{ atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+  ]);
+});
+
+describe('a successful move-out', () => {
+  const MOVE_OUT_DONE = withEvents(DURING_MOVE_OUT, { type: 'operation-succeeded' });
+
+  testPlans([
+    {
+      title: 'is confirmed at once by an empty source, because it explains the empty list',
+      given: { ...MOVE_OUT_DONE, hz: EMPTY_OCP },
+      plans: ['operation-confirmed'],
+    },
+    {
+      title: 'stalls if the source still lists the cluster after five minutes',
+      given: { ...MOVE_OUT_DONE, hz: managing() },
+      later: [{ atSecond: 300 }],
+      plans: [{ type: 'stalled', reason: 'listing-mismatch' }],
+    },
+    {
+      title: 'is confirmed if the source lists the cluster under a new ID, and so has taken it over again',
+      given: { ...MOVE_OUT_DONE, hz: managing({ id: 4 }) },
+      later: [NEXT_PASS],
+      plans: ['operation-confirmed'],
+    },
+    {
+      title: 'is not confirmed by an entry with a new ID whose status Moveout does not know',
+      given: { ...MOVE_OUT_DONE, hz: managing({ id: 4, status: 'NEW_STATUS' }) },
+      plans: [LOOKS_AGAIN],
+    },
+  ]);
+});
+
+describe('a successful takeover', () => {
+  const TAKEOVER_DONE = withEvents(DURING_TAKEOVER, { type: 'operation-succeeded' });
+
+  testPlans([
+    {
+      title:
+        "is confirmed by the ID that the target returned, even if the entry lacks OceanBase's own cluster ID",
+      given: { ...TAKEOVER_DONE, sh: managing({ id: 5, obClusterId: 0 }) },
+      plans: ['operation-confirmed'],
+    },
+    {
+      title: 'is confirmed if someone is already moving the cluster out of the target again',
+      given: { ...TAKEOVER_DONE, sh: movingOut('running') },
+      plans: ['operation-confirmed'],
+    },
+    {
+      title: 'is not confirmed while the target is busy with the cluster, and stalls after two minutes',
+      given: { ...TAKEOVER_DONE, sh: managing({ status: 'OPERATING' }) },
+      later: [{ atSecond: 120 }],
+      plans: [{ type: 'stalled', reason: 'listing-mismatch', failure: { cause: { code: 'cluster-busy' } } }],
+    },
   ]);
 });
 
 describe('an unmanaged cluster', () => {
-  const SIGHTED = { ...HOSTS_DELETED, bj: managing() };
-  const IN_THIRD_OCP = [SIGHTED, { atSecond: 60 }];
-  const HIDDEN = { ...HOSTS_DELETED, sh: { hosts: [PAYMENTS_HOST] } };
+  /** The target lists no cluster, but one of its hosts names `payments`. */
+  const ONLY_HOST_LISTED = { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] };
+
   testPlans([
-    [
-      'is taken over even if only the target responds',
-      { ...HOSTS_DELETED, hz: UNREACHABLE_OCP, bj: UNREACHABLE_OCP },
-      ...TAKES_OVER,
-    ],
-    [
-      'stalls on the target after two minutes',
-      [{ ...HOSTS_DELETED, hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP }, { atSecond: 120 }],
-      buildEarlierStall('unreachable', { ...EXAMPLE_FAILURE, ocp: 'sh' }),
-    ],
-    [
-      'is sighted in a third OCP even if the target is down',
-      { ...SIGHTED, sh: UNREACHABLE_OCP },
-      { type: 'sightings-changed', sightings: [{ ocp: 'bj' }] },
-    ],
-    [
-      'stalls if a third OCP has it for a minute',
-      IN_THIRD_OCP,
-      stalls('moved-externally', 'taken-over-elsewhere'),
-    ],
-    [
-      'waits for an OCP that was seen with it, even a removed one',
-      [SIGHTED, { bj: UNREACHABLE_OCP, ocps: ['hz', 'sh'] }, { atSecond: 120 }],
-      stalls('unreachable', 'sighting-unresolved'),
-    ],
-    ['waits while that OCP lists nothing', [SIGHTED, { bj: EMPTY_OCP }], RETRIES],
-    ['is taken over once that OCP is seen without it', [SIGHTED, { bj: {} }, {}], ...TAKES_OVER],
-    [
-      'is taken over if an operator waives that OCP',
-      [SIGHTED, { bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry', { waivedOcps: ['bj'] })] }],
-      ...TAKES_OVER,
-    ],
-    [
-      'still waits after a decision without a waiver',
-      [SIGHTED, { bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry')] }],
-      RETRIES,
-    ],
-    [
-      'waits for a takeover in a third OCP',
-      [{ ...HOSTS_DELETED, bj: takingOver('running') }, {}, { atSecond: 120 }],
-      stalls('unreachable', 'cluster-busy'),
-    ],
-    ['waits for a manual takeover in the target', { ...HOSTS_DELETED, sh: takingOver('running') }, 'wait'],
-    [
-      'adopts a manual takeover that has failed',
-      { ...HOSTS_DELETED, sh: takingOver('failed') },
-      { intent: TAKEOVER_OPERATION },
-      'operation-accepted',
-    ],
-    [
-      'waits while the source shows a trace of it',
-      [{ ...HOSTS_DELETED, hz: managing({ status: 'NEW_STATUS' }) }, { atSecond: 120 }],
-      stalls('unreachable', 'task-missing'),
-    ],
-    [
-      'leaves old hosts in the target to the precheck',
-      { ...HOSTS_DELETED, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
-      ...TAKES_OVER,
-    ],
-    [
-      'may be hidden in the target after a stall',
-      withEvents(HIDDEN, buildEarlierStall('unreachable')),
-      STAYS_STALLED,
-    ],
-    [
-      'is not taken back while the target may hide it',
-      [
-        withEvents(
-          { ...HOSTS_DELETED, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
-          buildRecoveryEvent('roll-back'),
-        ),
-        {},
-      ],
-      RETRIES,
-    ],
-    [
-      'may go anywhere without a target',
-      { ...SIGHTED, spec: { target: undefined } },
-      { outcome: 'moved-out' },
-    ],
-    [
-      'is taken back despite the hosts of a rolled-back takeover',
-      withEvents(
-        { ...DURING_TAKEOVER, sh: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
+    {
+      title: 'is taken over even if only the target responds, since the other OCPs may be decommissioned',
+      given: { ...READY_TO_TAKE_OVER, hz: UNREACHABLE_OCP, bj: UNREACHABLE_OCP },
+      plans: TAKES_OVER,
+    },
+    {
+      title:
+        'stalls after two minutes without the source and the target, and names the target, which it needs',
+      given: { ...READY_TO_TAKE_OVER, hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP },
+      later: [{ atSecond: 120 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { ...EXAMPLE_FAILURE, ocp: 'sh' } }],
+    },
+    {
+      title: 'is not taken over while someone is doing that in the console of the target',
+      given: { ...READY_TO_TAKE_OVER, sh: takingOver('running') },
+      plans: ['wait'],
+    },
+    {
+      title: 'has a failed takeover from the console adopted, so that an operator can recover it',
+      given: { ...READY_TO_TAKE_OVER, sh: takingOver('failed') },
+      plans: [{ type: 'operation-intended', intent: TAKEOVER_OPERATION }, 'operation-accepted'],
+    },
+    // Moveout looks for a task that explains such a status, and finds none.
+    {
+      title:
+        'is not taken over while the source lists it with an unknown status, and stalls after two minutes',
+      given: { ...READY_TO_TAKE_OVER, hz: managing({ status: 'NEW_STATUS' }) },
+      later: [{ atSecond: 120 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'task-missing' } } }],
+    },
+    {
+      title:
+        'is taken over although a host in the target names it, because the precheck would reject a duplicate',
+      given: { ...READY_TO_TAKE_OVER, sh: ONLY_HOST_LISTED },
+      plans: TAKES_OVER,
+    },
+    {
+      title:
+        'stays stalled if a host in the target names it during a stall, as someone may have taken it over unseen',
+      given: withEvents(
+        { ...READY_TO_TAKE_OVER, sh: { hosts: [PAYMENTS_HOST] } },
+        { type: 'stalled', reason: 'unreachable' },
+      ),
+      plans: [STAYS_STALLED],
+    },
+    {
+      title:
+        'is not taken back to the source while a host in the target names it, because the target may manage it',
+      given: withEvents({ ...READY_TO_TAKE_OVER, sh: ONLY_HOST_LISTED }, buildRecoveryEvent('roll-back')),
+      later: [NEXT_PASS],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        'is taken back to the source if a rolled-back takeover explains the host that names it in the target',
+      given: withEvents(
+        { ...DURING_TAKEOVER, sh: ONLY_HOST_LISTED },
         { type: 'operation-rolled-back', location: 'none' },
         buildRecoveryEvent('roll-back'),
       ),
-      ...TAKES_OVER,
-    ],
-    [
-      'stays in a third OCP that is down',
-      [...IN_THIRD_OCP, { bj: UNREACHABLE_OCP }, { atSecond: 360 }],
-      STAYS_STALLED,
-    ],
-    [
-      'has left a third OCP that lists nothing for five minutes',
-      [...IN_THIRD_OCP, { bj: EMPTY_OCP }, { atSecond: 359 }, { atSecond: 360 }],
-      { locations: { [PAYMENTS]: 'none' } },
-    ],
+      plans: ['operation-intended', { kind: 'takeover', ocp: 'hz' }],
+    },
   ]);
 });
 
-describe('a change in a console', () => {
-  const RETURNED = withEvents(APPROVED, buildRecoveryEvent('roll-back'), { type: 'backups-recreated' });
+// An OCP that was seen with the cluster must be seen without it before another one takes it over.
+describe('a cluster that shows up in a third OCP after its move-out', () => {
+  const SEEN_IN_BJ = { ...READY_TO_TAKE_OVER, bj: managing() };
+
   testPlans([
-    ['does not count within a minute', [{ hz: {}, readSeconds: 5 }, { atSecond: 64 }], RETRIES],
-    [
-      'counts after a minute',
-      [{ ...APPROVED, sh: managing() }, { atSecond: 60 }],
-      buildEarlierStall('managed-twice'),
-    ],
-    [
-      'needs its own minute for each cluster',
-      [
-        { ...APPROVED_PAIR, hz: managing() },
-        { hz: {}, atSecond: 60 },
+    {
+      title: 'is recorded as sighted there, even while the target is unreachable',
+      given: { ...SEEN_IN_BJ, sh: UNREACHABLE_OCP },
+      plans: [{ type: 'sightings-changed', sightings: [{ ocp: 'bj' }] }],
+    },
+    {
+      title: 'stalls the migration once that OCP has had it for a minute',
+      given: SEEN_IN_BJ,
+      later: [{ atSecond: 60 }],
+      plans: [
+        { type: 'stalled', reason: 'moved-externally', failure: { cause: { code: 'taken-over-elsewhere' } } },
       ],
-      RETRIES,
-    ],
-    ['needs a new minute for another location', [{ hz: {} }, { sh: managing(), atSecond: 60 }], RETRIES],
-    [
-      'needs five minutes if the list is empty',
-      [{ hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } }, { atSecond: 299 }],
-      RETRIES,
-    ],
-    ['shows in a new ID', { hz: managing({ id: 4 }) }, 'cluster-returned'],
-    [
-      'is named if it aborted a move-out',
-      { ...RETURNED, hz: movingOut('aborted') },
-      { reason: { cause: { code: 'move-out-aborted' } } },
-    ],
-    [
-      'is named if it left a stale record',
-      { ...RETURNED, sh: takingOver('aborted') },
-      { reason: { cause: { code: 'stale-record' } } },
-    ],
+    },
+    {
+      title: 'ends the migration as moved out if the request has no target, since any OCP may then have it',
+      given: { ...SEEN_IN_BJ, spec: { target: undefined } },
+      plans: [{ type: 'ended', outcome: 'moved-out' }],
+    },
+    {
+      title: 'is not taken over while that OCP is still taking it over, and stalls after two minutes',
+      given: { ...READY_TO_TAKE_OVER, bj: takingOver('running') },
+      later: [NEXT_PASS, { atSecond: 120 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'cluster-busy' } } }],
+    },
+    {
+      title: 'stalls after two minutes without that OCP, even if it was removed from the settings',
+      given: SEEN_IN_BJ,
+      later: [{ bj: UNREACHABLE_OCP, ocps: ['hz', 'sh'] }, { atSecond: 120 }],
+      plans: [
+        { type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'sighting-unresolved' } } },
+      ],
+    },
+    {
+      title: 'is not taken over while that OCP lists nothing at all, as it does during a restart',
+      given: SEEN_IN_BJ,
+      later: [{ bj: EMPTY_OCP }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is taken over once that OCP lists its other clusters without it',
+      given: SEEN_IN_BJ,
+      later: [{ bj: {} }, NEXT_PASS],
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'is taken over while that OCP is unreachable if an operator chooses to continue without it',
+      given: SEEN_IN_BJ,
+      later: [{ bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry', { waivedOcps: ['bj'] })] }],
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'is not taken over while that OCP is unreachable if an operator only clicks Retry',
+      given: SEEN_IN_BJ,
+      later: [{ bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry')] }],
+      plans: [LOOKS_AGAIN],
+    },
+    // In these two rows, the pass at second 60 records that `bj` manages the cluster, and stalls.
+    {
+      title: 'still counts as managed there after that OCP has been unreachable for five minutes',
+      given: SEEN_IN_BJ,
+      later: [{ atSecond: 60 }, { bj: UNREACHABLE_OCP }, { atSecond: 60 + 300 }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'counts as unmanaged again only after that OCP has listed nothing for five minutes',
+      given: SEEN_IN_BJ,
+      later: [{ atSecond: 60 }, { bj: EMPTY_OCP }, { atSecond: 60 + 299 }, { atSecond: 60 + 300 }],
+      plans: [{ type: 'stalled', locations: { [PAYMENTS]: 'none' } }],
+    },
   ]);
 });
 
-describe('the observation for the status', () => {
-  const START = atMinute(30).toISOString();
-  const SLOW = {
-    ...DURING_MOVE_OUT,
-    hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING' }] }),
-  };
-  it.each<[string, Given, object]>([
-    [
-      'has the location and the database state',
-      APPROVED,
-      {
-        locations: { [PAYMENTS]: 'source' },
-        databaseStates: { [PAYMENTS]: 'RUNNING' },
-        missingClusters: [],
-        isUnconfirmed: false,
-        watchedSince: undefined,
-      },
-    ],
-    ['forgets the location with a move-out', PREPARED, { locations: undefined }],
-    [
-      'does not warn of an unconfirmed move',
-      [{ hz: {}, bj: managing() }, {}, { atSecond: 30 }],
-      {
-        locations: { [PAYMENTS]: 'unknown' },
-        missingClusters: [PAYMENTS],
-        thirdOcps: { [PAYMENTS]: 'bj' },
-        isUnconfirmed: true,
-        delay: { isLasting: false, failure: { ocp: 'hz' } },
-      },
-    ],
-    [
-      'keeps a confirmed move during an outage',
-      [{ ...DURING_MOVE_OUT, sh: managing() }, { atSecond: 60 }, { sh: UNREACHABLE_OCP }],
-      { locations: { [PAYMENTS]: 'both' } },
-    ],
-    [
-      'does not warn of a brief outage',
-      [{ hz: UNREACHABLE_OCP }, { atSecond: 29 }],
-      { delay: { isLasting: false }, underControlAt: START, missingClusters: [] },
-    ],
-    [
-      'warns of an outage after 30 seconds',
-      [{ ...DURING_MOVE_OUT, hz: UNREACHABLE_OCP }, { atSecond: 30 }],
-      {
-        delay: { isLasting: true, since: START },
-        inconclusiveOcps: ['hz'],
-        watchedSince: START,
-        underControlAt: undefined,
-      },
-    ],
-    [
-      'forgets an outage that is over',
-      [{ ...DURING_MOVE_OUT, hz: UNREACHABLE_OCP }, { hz: movingOut('running') }],
-      { delay: undefined, inconclusiveOcps: undefined, underControlAt: START, task: { id: 8 } },
-    ],
-    [
-      'names the OCP that does not show an operation',
-      AFTER_SENDING_TAKEOVER,
-      { delay: { failure: { cause: { code: 'operation-unlisted', ocp: 'sh' } } } },
-    ],
-    [
-      'skips the lists for a minute during a task',
-      [SLOW, { sh: UNREACHABLE_OCP, atSecond: 59 }],
-      { inconclusiveOcps: undefined },
-    ],
-    [
-      'reads the lists after that minute',
-      [SLOW, { hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP, atSecond: 60 }],
-      { inconclusiveOcps: ['hz', 'sh'] },
-    ],
-    [
-      'trusts the list for the other cluster of a pair',
-      withEvents(APPROVED_PAIR, ...MOVE_OUT_EVENTS.slice(0, 3)),
-      { locations: { 'replica:1001': 'source' } },
-    ],
-    [
-      'shows a successful move-out before it is stored',
-      { ...DURING_MOVE_OUT, hz: { ...EMPTY_OCP, tasks: [buildTask(8, 'succeeded')] } },
-      { locations: { [PAYMENTS]: 'none' }, thirdOcps: expect.not.objectContaining({ [PAYMENTS]: 'bj' }) },
-    ],
-    [
-      'distrusts a list that lags behind a move-out',
-      withEvents({ ...DURING_MOVE_OUT, hz: managing() }, { type: 'operation-succeeded' }),
-      { locations: { [PAYMENTS]: 'unknown' } },
-    ],
-  ])('%s', (_, given, expected) => {
-    const { context } = runPlanner(given);
-    expect(toMigrationObservation(context.memory, context)).toMatchObject(expected);
-  });
+describe('a move in a console before the start', () => {
+  testPlans([
+    // The minute starts at second 5, when the first reads end.
+    {
+      title: 'does not count within a minute',
+      given: { ...JUST_APPROVED, hz: {}, readSeconds: 5 },
+      later: [{ atSecond: 5 + 59 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'stalls the migration once both OCPs have listed the cluster for a minute',
+      given: { ...JUST_APPROVED, sh: managing() },
+      later: [{ atSecond: 60 }],
+      plans: [{ type: 'stalled', reason: 'managed-twice' }],
+    },
+    {
+      title: 'needs another minute if the primary disappears a minute after its standby',
+      given: { ...APPROVED_PAIR, hz: { clusters: [PAYMENTS_CLUSTER] } },
+      later: [{ hz: {}, atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'needs another minute if the missing cluster then shows up in the target',
+      given: { ...JUST_APPROVED, hz: {} },
+      later: [{ sh: managing(), atSecond: 60 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'does not count within five minutes if the source lists no cluster at all',
+      given: { ...JUST_APPROVED, hz: { ...EMPTY_OCP, hosts: [IDLE_HOST] } },
+      later: [{ atSecond: 299 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        'is recorded as a return if the source lists the cluster under ID 4 instead of the approved ID 1',
+      given: { ...JUST_APPROVED, hz: managing({ id: 4 }) },
+      plans: ['cluster-returned'],
+    },
+  ]);
 });
 
-describe('the observation before an action', () => {
-  const FAILED = withEvents(
-    { ...DURING_TAKEOVER, sh: takingOver('failed') },
-    buildEarlierStall('task-failed'),
-  );
-
-  function observe(situation: PlannerCase, action: ActionKind, reads = new Map()): CurrentLocations {
-    try {
-      return observeForAction(buildContext(situation, {}, reads), action).current;
-    } catch (error) {
-      if (!(error instanceof IncompleteSnapshotError)) throw error;
-      for (const query of error.queries) {
-        expect(query).toMatchObject({ timeoutMs: 20_000 });
-        reads.set(getQueryKey(query), answerQuery(situation, query));
-      }
-      return observe(situation, action, reads);
-    }
-  }
-
-  it.each<[string, PlannerCase, Partial<CurrentLocations>]>([
-    [
-      'names the unreachable OCPs except the source in a rollback',
-      { ...FAILED, hz: UNREACHABLE_OCP, bj: UNREACHABLE_OCP },
-      { unreachableOcps: ['bj'], isOperationOcpUnreachable: false, isUnconfirmed: false },
-    ],
-    [
-      'says that the OCP of the task is unreachable',
-      { ...FAILED, sh: UNREACHABLE_OCP },
-      { isOperationOcpUnreachable: true },
-    ],
-    [
-      'is unconfirmed during a manual task',
-      { ...FAILED, hz: takingOver('running') },
-      { isUnconfirmed: true },
-    ],
-    [
-      'is confirmed during its own task',
-      { ...DURING_TAKEOVER, hz: takingOver('failed'), bj: UNREACHABLE_OCP },
-      { isUnconfirmed: false, unreachableOcps: [] },
-    ],
-    ['is unconfirmed after a surprise', { ...FAILED, bj: managing() }, { isUnconfirmed: true }],
-    [
-      'keeps the order of unlisted clusters',
-      withEvents({ ...APPROVED_PAIR, hz: {} }, buildEarlierStall('rejected')),
-      { clusters: ['replica:1001', PAYMENTS] },
-    ],
-    [
-      'puts the current standby first',
-      { ...APPROVED_PAIR, hz: managing({ type: 'STANDBY' }) },
-      { clusters: [PAYMENTS, 'replica:1001'] },
-    ],
-    [
-      'prefers the role that the target reports',
-      { ...APPROVED_PAIR, hz: managing(), sh: managing({ type: 'STANDBY' }) },
-      { clusters: [PAYMENTS, 'replica:1001'] },
-    ],
-    [
-      'changes the order if OCP asked for the primary first',
-      withEvents({ ...APPROVED_PAIR, hz: {} }, buildEarlierStall('rejected', { kind: 'primary-first' })),
-      { clusters: [PAYMENTS, 'replica:1001'] },
-    ],
-  ])('%s', (_, situation, expected) => {
-    expect(observe(situation, 'roll-back')).toMatchObject(expected);
+describe('the end of a rollback', () => {
+  const ROLLBACK_DONE = withEvents(JUST_APPROVED, buildRecoveryEvent('roll-back'), {
+    type: 'backups-recreated',
   });
 
-  it('never offers to continue to the target without the target', () => {
-    expect(
-      observe({ ...FAILED, hz: UNREACHABLE_OCP, sh: UNREACHABLE_OCP }, 'roll-forward').unreachableOcps,
-    ).toEqual(['hz']);
-  });
+  testPlans([
+    {
+      title: 'records that the source still shows a move-out that someone has aborted',
+      given: { ...ROLLBACK_DONE, hz: movingOut('aborted') },
+      plans: [{ type: 'ended', outcome: 'rolled-back', reason: { cause: { code: 'move-out-aborted' } } }],
+    },
+    {
+      title: 'records that an aborted takeover has left a stale record in the target',
+      given: { ...ROLLBACK_DONE, sh: takingOver('aborted') },
+      plans: [{ type: 'ended', outcome: 'rolled-back', reason: { cause: { code: 'stale-record' } } }],
+    },
+  ]);
 });

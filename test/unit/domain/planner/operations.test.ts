@@ -1,3 +1,13 @@
+/**
+ * How the planner sends the move-out of `payments` (ID 1, on host 11) to the source `hz` and its takeover to the target
+ * `sh`, and what it makes of the responses. `bj` is a third OCP. In a pair, `replica` (on host 12) is the standby.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ *
+ * A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
+ */
 import { describe, expect, it } from 'vitest';
 import {
   buildTask,
@@ -17,318 +27,436 @@ import {
   takingOver,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+import { type PlannerSituation, runPlanner, testPlans } from './harness.ts';
 import {
-  APPROVED,
+  AFTER_MOVE_OUT,
   APPROVED_PAIR,
   approving,
-  buildEarlierStall,
   DURING_MOVE_OUT,
-  HOSTS_DELETED,
-  MOVED_OUT,
-  MOVES_OUT,
-  NOT_SENT,
-  type PlannerCase,
-  PREPARED,
-  REFRESHES,
-  RETRIES,
-  runPlanner,
+  JUST_APPROVED,
+  JUST_STARTED,
+  NEXT_PASS,
+  READY_TO_MOVE_OUT,
+  READY_TO_TAKE_OVER,
+  REPLICA_KEY,
   STANDBY_MOVED_OUT,
-  STARTED,
-  STAYS_STALLED,
-  stalls,
-  TAKES_OVER,
-  testPlans,
-  UNANSWERED,
+  WRITE_NOT_SENT,
+  WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
   writeRejected,
-} from '../../../support/domain/planner.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import {
+  LOOKS_AGAIN,
+  MOVES_OUT,
+  READS_AGAIN,
+  STARTS_NEW_ATTEMPT,
+  STAYS_STALLED,
+  TAKES_OVER,
+} from './steps.ts';
 
 describe('a move-out', () => {
+  const WITHOUT_STRATEGIES = { ...READY_TO_MOVE_OUT, hz: { ...managing(), backups: { strategies: [] } } };
+
   testPlans([
-    [
-      'is sent after the backups and the intent are stored',
-      { ...PREPARED, hz: { ...managing(), tasks: [buildTask(7, 'succeeded')] } },
-      { kind: 'save-backups', cluster: PAYMENTS, strategies: [{ scope: 'the cluster' }] },
-      {
-        intent: MOVE_OUT_OPERATION,
-        lastTaskId: 7,
-        hostsToDelete: [{ name: PAYMENTS_HOST.name }],
-        hasOnlyTheseHosts: undefined,
-      },
-      { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
-    ],
-    [
-      'uses the current ID, status and role of the cluster',
-      [
+    // The source also has the hosts of an unrelated cluster, so `hasOnlyTheseHosts` is not set.
+    {
+      title:
+        'is sent after the strategies are saved, and after an intent that names the newest task and the hosts',
+      given: { ...READY_TO_MOVE_OUT, hz: { ...managing(), tasks: [buildTask(7, 'succeeded')] } },
+      plans: [
+        { kind: 'save-backups', cluster: PAYMENTS, strategies: [{ scope: 'the cluster' }] },
         {
-          ...PREPARED,
-          spec: { keepClusterInfo: true },
-          hz: managing({ id: 4, status: 'STOPPED', type: 'STANDBY' }),
+          type: 'operation-intended',
+          intent: MOVE_OUT_OPERATION,
+          lastTaskId: 7,
+          hostsToDelete: [{ name: PAYMENTS_HOST.name }],
+          hasOnlyTheseHosts: undefined,
         },
-        {},
+        { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
       ],
-      { strategies: [{ scope: 'the cluster' }] },
-      { clusterId: 4, status: 'STOPPED' },
-      { clusterId: 4, params: { keepClusterInfo: false } },
-    ],
-    [
-      'records that a strategy was deleted since the form',
-      { ...PREPARED, hz: { ...managing(), backups: { strategies: [] } } },
-      'save-backups',
-      { type: 'strategies-read', cluster: PAYMENTS, strategies: [] },
-      'operation-intended',
-      'move-out',
-    ],
-    [
-      'keeps a strategy that the cluster has lost by leaving and returning',
-      withEvents(
-        { ...PREPARED, hz: { ...managing(), backups: { strategies: [] } } },
-        { type: 'cluster-returned', cluster: PAYMENTS },
-      ),
-      ...MOVES_OUT,
-    ],
-    [
-      'of a standby also saves the backups of its primary',
-      [APPROVED_PAIR, { isRefreshed: true }],
-      'save-backups',
-      ...MOVES_OUT,
-    ],
-    [
-      'does not count as a host deletion in an old OCP',
-      { ...PREPARED, hz: { ...managing(), overrides: { 'move-out-options': false } } },
-      'save-backups',
-      { hostsToDelete: undefined },
-      'move-out',
-    ],
-    [
-      'skips and keeps an unchecked offline host',
-      {
-        ...PREPARED,
+    },
+    // The first pass only records the new ID. The source never keeps the address of a standby, whatever was requested.
+    {
+      title: 'uses the current ID, status and role of the cluster instead of the approved ones',
+      given: {
+        ...READY_TO_MOVE_OUT,
+        spec: { keepClusterInfo: true },
+        hz: managing({ id: 4, status: 'STOPPED', type: 'STANDBY' }),
+      },
+      later: [NEXT_PASS],
+      plans: [
+        { kind: 'save-backups', strategies: [{ scope: 'the cluster' }] },
+        { type: 'operation-intended', clusterId: 4, status: 'STOPPED' },
+        { kind: 'move-out', clusterId: 4, params: { keepClusterInfo: false } },
+      ],
+    },
+    {
+      title: 'first records that the approved backup strategy has since been deleted',
+      given: WITHOUT_STRATEGIES,
+      plans: [
+        'save-backups',
+        { type: 'strategies-read', cluster: PAYMENTS, strategies: [] },
+        'operation-intended',
+        'move-out',
+      ],
+    },
+    {
+      title: 'does not record a strategy as deleted that the cluster has lost by leaving and returning',
+      given: withEvents(WITHOUT_STRATEGIES, { type: 'cluster-returned', cluster: PAYMENTS }),
+      plans: MOVES_OUT,
+    },
+    {
+      title: 'does not count as a request to delete the hosts if OCP is too old to have that option',
+      given: { ...READY_TO_MOVE_OUT, hz: { ...managing(), overrides: { 'move-out-options': false } } },
+      plans: ['save-backups', { type: 'operation-intended', hostsToDelete: undefined }, 'move-out'],
+    },
+    {
+      title:
+        'deletes no retained host, and skips the one that is offline (11), but not the one that is online (12)',
+      given: {
+        ...READY_TO_MOVE_OUT,
         hz: managing({ hosts: [OFFLINE_HOST, ...REPLICA_CLUSTER.hosts] }),
         spec: approving({
           hostsToDelete: [],
           retainedHosts: [{ ...PAYMENTS_HOST, deleteIfOnline: true }, ...REPLICA_CLUSTER.hosts],
         }),
       },
-      'save-backups',
-      'operation-intended',
-      { params: { deleteHostIds: [], skipHostIds: [11] } },
-    ],
-    [
-      'of a primary follows its standby without another precheck or a third OCP',
-      { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: UNREACHABLE_OCP },
-      'save-backups',
-      'operation-intended',
-      { params: { deleteHostIds: [11] } },
-    ],
-    [
-      'of a primary retains a host that is now in use',
-      { ...STANDBY_MOVED_OUT, bj: { hosts: [SHARED_HOST] } },
-      'hosts-retained',
-    ],
-    [
-      'of a primary waits for its details',
-      [{ ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { cluster: undefined } } }, { atSecond: 120 }],
-      stalls('unreachable', 'not-listed'),
-    ],
-    [
-      'is tracked by its task',
-      [PREPARED, writeAccepted({ task: { id: 8 } })],
-      { type: 'operation-accepted', taskId: 8 },
-    ],
-    ['is not repeated after a lost response', [PREPARED, UNANSWERED, { atSecond: 299 }], RETRIES],
-    [
-      'stalls after five minutes without a trace',
-      [PREPARED, UNANSWERED, { atSecond: 300 }],
-      buildEarlierStall('outcome-unknown'),
-    ],
-    ['is withdrawn if it was not sent', [PREPARED, NOT_SENT], 'operation-deferred'],
-    [
-      'stalls if it is rejected',
-      [PREPARED, writeRejected()],
-      { type: 'operation-rejected', failure: EXAMPLE_FAILURE },
-    ],
-    [
-      'is tracked if only a duplicate was rejected',
-      [PREPARED, { ...writeRejected(), hz: movingOut('running') }],
-      'operation-accepted',
-    ],
-    [
-      'does not count as rejected if the cluster is gone',
-      [PREPARED, { ...writeRejected(), hz: {} }],
-      RETRIES,
-    ],
-    [
-      'does not count as rejected while the source is down',
-      [PREPARED, { ...writeRejected({ kind: 'not-found' }), hz: UNREACHABLE_OCP }],
-      RETRIES,
-    ],
-    [
-      'counts as rejected once the source confirms it',
-      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { hz: managing(), sh: UNREACHABLE_OCP }],
-      'operation-rejected',
-    ],
-    [
-      'counts as rejected at once for a known reason',
-      [PREPARED, { ...writeRejected({ kind: 'permission-denied' }), hz: UNREACHABLE_OCP }],
-      'operation-rejected',
-    ],
-    [
-      'of a metadata cluster ends the migration',
-      [PREPARED, writeRejected({ kind: 'metadata-cluster' })],
-      'operation-rejected',
-      { type: 'ended', outcome: 'not-migrated' },
-    ],
-    [
-      'of a metadata cluster does not abandon its standby',
-      [STANDBY_MOVED_OUT, writeRejected({ kind: 'metadata-cluster' })],
-      'operation-rejected',
-    ],
-    [
-      'does not count as rejected on the read of another lane',
-      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { hz: managing(), lane: 'waiting' }],
-    ],
-    [
-      'does not count as rejected after a stall',
-      [PREPARED, { ...writeRejected(), hz: UNREACHABLE_OCP }, { atSecond: 300 }, { hz: managing() }],
-      'stall-cleared',
-      'refresh',
-    ],
-    [
-      'forgets the rejection once it has a task',
-      [
-        PREPARED,
+      plans: [
+        'save-backups',
+        'operation-intended',
+        { kind: 'move-out', params: { deleteHostIds: [], skipHostIds: [11] } },
+      ],
+    },
+  ]);
+});
+
+describe('in a pair, the move-out', () => {
+  testPlans([
+    {
+      title:
+        "of the standby also saves the primary's strategies, since an operator may move the primary manually",
+      given: APPROVED_PAIR,
+      later: [{ isRefreshed: true }],
+      plans: [
+        { kind: 'save-backups', cluster: REPLICA_KEY },
+        { kind: 'save-backups', cluster: PAYMENTS },
+        { type: 'operation-intended', intent: { cluster: REPLICA_KEY } },
+        { kind: 'move-out', clusterId: REPLICA_CLUSTER.id },
+      ],
+    },
+    {
+      title:
+        'of the primary waits for neither another precheck nor a third OCP, because the standby is unmanaged',
+      given: { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: UNREACHABLE_OCP },
+      plans: ['save-backups', 'operation-intended', { kind: 'move-out', params: { deleteHostIds: [11] } }],
+    },
+    {
+      title: 'of the primary first retains a host on which a third OCP now runs another cluster',
+      given: { ...STANDBY_MOVED_OUT, bj: { hosts: [SHARED_HOST] } },
+      plans: ['hosts-retained'],
+    },
+    {
+      title: 'of the primary waits while the source has no details for it, and stalls after two minutes',
+      given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { cluster: undefined } } },
+      later: [{ atSecond: 120 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'not-listed' } } }],
+    },
+  ]);
+});
+
+describe('a move-out that was sent', () => {
+  testPlans([
+    {
+      title: 'is tracked by the task that OCP returns',
+      given: READY_TO_MOVE_OUT,
+      later: [writeAccepted({ task: { id: 8 } })],
+      plans: [{ type: 'operation-accepted', taskId: 8 }],
+    },
+    {
+      title: 'is looked for, but not sent again, for five minutes after a lost response',
+      given: READY_TO_MOVE_OUT,
+      later: [WRITE_UNANSWERED, { atSecond: 299 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'stalls with an unknown outcome if OCP shows no trace of it five minutes after a lost response',
+      given: READY_TO_MOVE_OUT,
+      later: [WRITE_UNANSWERED, { atSecond: 300 }],
+      plans: [{ type: 'stalled', reason: 'outcome-unknown' }],
+    },
+    {
+      title: 'is withdrawn if the call never reached OCP',
+      given: READY_TO_MOVE_OUT,
+      later: [WRITE_NOT_SENT],
+      plans: ['operation-deferred'],
+    },
+  ]);
+});
+
+// A gateway may send a call twice, and OCP then rejects only the duplicate. Believing that rejection would leave the
+// cluster unmanaged, so a read of the source must confirm it.
+describe('the rejection of a move-out', () => {
+  const REJECTED_WHILE_SOURCE_IS_DOWN = { ...writeRejected(), hz: UNREACHABLE_OCP };
+
+  testPlans([
+    {
+      title: "is recorded with OCP's reason if the source still has the cluster and no new task",
+      given: READY_TO_MOVE_OUT,
+      later: [writeRejected(EXAMPLE_FAILURE)],
+      plans: [{ type: 'operation-rejected', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'is ignored if a move-out task is running, which is tracked instead',
+      given: READY_TO_MOVE_OUT,
+      later: [{ ...writeRejected(), hz: movingOut('running') }],
+      plans: ['operation-accepted'],
+    },
+    {
+      title: 'is not believed if the cluster is gone from the source',
+      given: READY_TO_MOVE_OUT,
+      later: [{ ...writeRejected(), hz: {} }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title:
+        'as "not found" is not believed while the source is unreachable, since a duplicate would get that too',
+      given: READY_TO_MOVE_OUT,
+      later: [{ ...writeRejected({ kind: 'not-found' }), hz: UNREACHABLE_OCP }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is recorded once the source is back with the cluster, even if the target is then unreachable',
+      given: READY_TO_MOVE_OUT,
+      later: [REJECTED_WHILE_SOURCE_IS_DOWN, { hz: managing(), sh: UNREACHABLE_OCP }],
+      plans: ['operation-rejected'],
+    },
+    {
+      title: 'for a missing permission needs no confirmation, since the first call would have failed too',
+      given: READY_TO_MOVE_OUT,
+      later: [{ ...writeRejected({ kind: 'permission-denied' }), hz: UNREACHABLE_OCP }],
+      plans: ['operation-rejected'],
+    },
+    {
+      title: 'is not confirmed by the waiting lane, whose reads may be older than the call',
+      given: READY_TO_MOVE_OUT,
+      later: [REJECTED_WHILE_SOURCE_IS_DOWN, { hz: managing(), lane: 'waiting' }],
+      plans: [],
+    },
+    {
+      title:
+        'is not recorded while the migration is stalled on the outage, so the return of the source first ends that stall',
+      given: READY_TO_MOVE_OUT,
+      later: [REJECTED_WHILE_SOURCE_IS_DOWN, { atSecond: 300 }, { hz: managing() }],
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    {
+      title:
+        'is forgotten once a task was found, even if that task is later unreadable and the cluster is listed',
+      given: READY_TO_MOVE_OUT,
+      later: [
         { ...writeRejected(), hz: movingOut('running') },
         { hz: { ...managing(), failing: ['task'] }, atSecond: 60 },
       ],
-      RETRIES,
-    ],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'of a metadata cluster ends the migration, because such a cluster can never move out',
+      given: READY_TO_MOVE_OUT,
+      later: [writeRejected({ kind: 'metadata-cluster' })],
+      plans: ['operation-rejected', { type: 'ended', outcome: 'not-migrated' }],
+    },
+    {
+      title: 'of a metadata cluster does not end the migration if that would leave its standby unmanaged',
+      given: STANDBY_MOVED_OUT,
+      later: [writeRejected({ kind: 'metadata-cluster' })],
+      plans: ['operation-rejected'],
+    },
   ]);
 });
 
 describe('a takeover', () => {
-  const THROTTLED = [HOSTS_DELETED, { response: { ...NOT_SENT.response, retryAfterMs: 10_000 } }];
-  const secrets = {
-    'root@sys': { [PAYMENTS]: 'root' },
-    'proxyro@sys': { [PAYMENTS]: 'proxyro' },
-    hosts: { sh: { credentialId: 3 } },
-  };
   testPlans([
-    [
-      'is sent after its intent is stored',
-      { ...HOSTS_DELETED, sh: { tasks: [buildTask(6, 'failed')] } },
-      { intent: TAKEOVER_OPERATION, lastTaskId: 0 },
-      { kind: 'takeover', ocp: 'sh', params: TAKEOVER_PARAMS },
-    ],
-    [
-      'excludes the task of an aborted one',
-      { ...HOSTS_DELETED, sh: takingOver('aborted') },
-      { lastTaskId: 9 },
-      'takeover',
-    ],
-    [
-      'goes to the source in a rollback',
-      withEvents(
-        { ...MOVED_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
+    // The target does not list the cluster yet, so task 6 cannot be one of its tasks.
+    {
+      title: "is sent with the precheck's parameters, after an intent that names no earlier task",
+      given: { ...READY_TO_TAKE_OVER, sh: { tasks: [buildTask(6, 'failed')] } },
+      plans: [
+        { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
+        { kind: 'takeover', ocp: 'sh', params: TAKEOVER_PARAMS },
+      ],
+    },
+    {
+      title:
+        'names the task of an aborted takeover in its intent, so that it is not mistaken for the new one',
+      given: { ...READY_TO_TAKE_OVER, sh: takingOver('aborted', { id: 9 }) },
+      plans: [{ type: 'operation-intended', lastTaskId: 9 }, 'takeover'],
+    },
+    {
+      title: 'goes to the source in a rollback, without waiting for the deletion of the host there',
+      given: withEvents(
+        { ...AFTER_MOVE_OUT, hz: { ...EMPTY_OCP, hosts: [PAYMENTS_HOST] } },
         buildRecoveryEvent('roll-back'),
       ),
-      'operation-intended',
-      { kind: 'takeover', ocp: 'hz' },
-    ],
-    [
-      'stalls on a failed precheck',
-      { ...HOSTS_DELETED, sh: objecting('before-takeover') },
-      buildEarlierStall('rejected', EXAMPLE_FAILURE),
-    ],
-    ['needs new reads after a slow precheck', { ...HOSTS_DELETED, readSeconds: 3 }, REFRESHES],
-    ['needs new reads only once', { ...HOSTS_DELETED, readSeconds: 3, isRefreshed: true }, ...TAKES_OVER],
-    [
-      'reports the secrets that were rejected',
-      [HOSTS_DELETED, { ...writeRejected(), sh: UNREACHABLE_OCP }],
-      { kind: 'discard-secret', sent: { secrets } },
-      'operation-rejected',
-    ],
-    [
-      'names the stale record that it was rejected for',
-      [HOSTS_DELETED, { ...writeRejected({ kind: 'record-exists' }), sh: managing({ status: 'MOVED_OUT' }) }],
-      'discard-secret',
-      { failure: { cause: { code: 'stale-record', ocp: 'sh' } } },
-    ],
-    ['waits as long as OCP asks', [...THROTTLED, { atSecond: 10 }], RETRIES],
-    ['is sent again after that wait', [...THROTTLED, { atSecond: 11 }], ...TAKES_OVER],
-    [
-      'waits twice as long the next time',
-      [...THROTTLED, { atSecond: 11 }, NOT_SENT, { atSecond: 31 }],
-      RETRIES,
-    ],
-    [
-      'does not wait after a decision',
-      [...THROTTLED, { events: [buildRecoveryEvent('retry')] }],
-      ...TAKES_OVER,
-    ],
-    [
-      'does not resume during the wait',
-      [...THROTTLED, { events: [buildEarlierStall('unreachable')] }],
-      STAYS_STALLED,
-    ],
-    [
-      'stalls if it cannot be sent for two minutes',
-      [...THROTTLED, { atSecond: 120 }, NOT_SENT, {}],
-      buildEarlierStall('unreachable', { ocp: 'sh' }),
-    ],
-    [
-      'needs no SSH credential for known hosts',
-      { ...HOSTS_DELETED, sh: { overrides: { precheck: { ...TAKEOVER_PARAMS, newHosts: undefined } } } },
-      ...TAKES_OVER,
-    ],
-    [
-      'has its own two minutes after an earlier delay',
-      [
-        { ...HOSTS_DELETED, sh: UNREACHABLE_OCP },
-        { sh: {}, atSecond: 119 },
-        { ...UNANSWERED, atSecond: 120 },
+      plans: ['operation-intended', { kind: 'takeover', ocp: 'hz' }],
+    },
+    {
+      title: "is not sent, but stalls as rejected, if the target's precheck fails",
+      given: { ...READY_TO_TAKE_OVER, sh: objecting('before-takeover', EXAMPLE_FAILURE) },
+      plans: [{ type: 'stalled', reason: 'rejected', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title:
+        'needs new reads if they took over two seconds, as someone may have taken the cluster over meanwhile',
+      given: { ...READY_TO_TAKE_OVER, readSeconds: 3 },
+      plans: [READS_AGAIN],
+    },
+    {
+      title: 'is sent after the reads were repeated once, even if they were slow again',
+      given: { ...READY_TO_TAKE_OVER, readSeconds: 3, isRefreshed: true },
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'is sent without an SSH credential if the target already knows all hosts',
+      given: {
+        ...READY_TO_TAKE_OVER,
+        sh: { overrides: { precheck: { ...TAKEOVER_PARAMS, newHosts: undefined } } },
+      },
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'that is rejected reports the secrets that it used, so that a wrong one can be discarded',
+      given: READY_TO_TAKE_OVER,
+      later: [{ ...writeRejected(), sh: UNREACHABLE_OCP }],
+      plans: [
+        {
+          kind: 'discard-secret',
+          sent: {
+            secrets: {
+              'root@sys': { [PAYMENTS]: TAKEOVER_PARAMS.rootSysPassword },
+              'proxyro@sys': { [PAYMENTS]: TAKEOVER_PARAMS.proxyroPassword },
+              hosts: { sh: { credentialId: TAKEOVER_PARAMS.newHosts.credentialId } },
+            },
+          },
+        },
+        'operation-rejected',
       ],
-      RETRIES,
-    ],
+    },
+    {
+      title: "that is rejected because the cluster exists blames the target's old Moved Out record",
+      given: READY_TO_TAKE_OVER,
+      later: [{ ...writeRejected({ kind: 'record-exists' }), sh: managing({ status: 'MOVED_OUT' }) }],
+      plans: [
+        'discard-secret',
+        { type: 'operation-rejected', failure: { cause: { code: 'stale-record', ocp: 'sh' } } },
+      ],
+    },
+    {
+      title: 'that is sent after 119 seconds of an outage gets two minutes of its own before it stalls',
+      given: { ...READY_TO_TAKE_OVER, sh: UNREACHABLE_OCP },
+      later: [
+        { sh: {}, atSecond: 119 },
+        { ...WRITE_UNANSWERED, atSecond: 120 },
+      ],
+      plans: [LOOKS_AGAIN],
+    },
   ]);
+});
+
+describe('a takeover that a busy OCP has turned away', () => {
+  /** OCP does not process the write, and asks Moveout to wait. */
+  const askToWait = (seconds: number): PlannerSituation => ({
+    response: { outcome: 'not-sent', failure: EXAMPLE_FAILURE, retryAfterMs: seconds * 1_000 },
+  });
+
+  testPlans([
+    {
+      title: 'is not sent again during the wait that OCP asked for',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { atSecond: 10 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is sent again after the wait that OCP asked for',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { atSecond: 11 }],
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'waits twice as long if the second attempt is not sent either',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { atSecond: 11 }, WRITE_NOT_SENT, { atSecond: 11 + 2 * 10 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is sent again at once if an operator clicks Retry during the wait',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { events: [buildRecoveryEvent('retry')] }],
+      plans: TAKES_OVER,
+    },
+    {
+      title: 'does not end a stall during the wait, although the reads succeed',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { events: [{ type: 'stalled', reason: 'unreachable' }] }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'stalls on the target if it still cannot be sent two minutes after the first attempt',
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(10), { atSecond: 120 }, WRITE_NOT_SENT, NEXT_PASS],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { ocp: 'sh' } }],
+    },
+  ]);
+
+  it('waits for more than five minutes if OCP asks for that', () => {
+    const { memory, now } = runPlanner({ given: READY_TO_TAKE_OVER, later: [askToWait(400)] }).context;
+
+    expect(memory.backoff?.until).toBe(now + 400_000);
+  });
+
+  it('doubles its wait to at most five minutes', () => {
+    const { memory, now } = runPlanner({
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(400), { atSecond: 401 }, WRITE_NOT_SENT],
+    }).context;
+
+    expect(memory.backoff?.until).toBe(now + 5 * 60_000);
+  });
 });
 
 describe('a stall on an outage', () => {
-  const UNREACHABLE = withEvents(HOSTS_DELETED, buildEarlierStall('unreachable'));
-  testPlans([
-    ['ends with a new attempt', UNREACHABLE, 'stall-cleared', 'refresh'],
-    [
-      'ends when the task is readable',
-      withEvents(DURING_MOVE_OUT, buildEarlierStall('unreachable')),
-      'stall-cleared',
-      'refresh',
-    ],
-    [
-      'lasts while the next step still fails',
-      [{ ...UNREACHABLE, sh: { failing: ['precheck'] } }, { atSecond: 300 }],
-      STAYS_STALLED,
-    ],
-    [
-      'lasts until the credentials are delivered',
-      withEvents(STARTED, buildEarlierStall('unreachable')),
-      'deliver-credentials',
-    ],
-    [
-      'ends before the start despite old hosts in the target',
-      withEvents({ ...APPROVED, sh: { hosts: [PAYMENTS_HOST] } }, buildEarlierStall('unreachable')),
-      'stall-cleared',
-      'refresh',
-    ],
-  ]);
-});
+  const stallOnOutage = (situation: PlannerSituation) =>
+    withEvents(situation, { type: 'stalled', reason: 'unreachable' });
 
-it('backs off for at most five minutes, unless OCP asks for more', () => {
-  const throttled = [HOSTS_DELETED, { response: { ...NOT_SENT.response, retryAfterMs: 400_000 } }];
-  const getWaitMs = (...changes: PlannerCase[]) => {
-    const { memory, now } = runPlanner([...throttled, ...changes]).context;
-    return Number(memory.backoff?.until) - now;
-  };
-  expect([getWaitMs(), getWaitMs({ atSecond: 401 }, NOT_SENT)]).toEqual([400_000, 300_000]);
+  testPlans([
+    {
+      title: 'ends before a takeover once the OCPs respond again',
+      given: stallOnOutage(READY_TO_TAKE_OVER),
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    {
+      title: 'ends during a move-out once its task can be read again',
+      given: stallOnOutage(DURING_MOVE_OUT),
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    {
+      title:
+        'lasts, and is not reported again, while the lists can be read but the precheck gets no response',
+      given: stallOnOutage({ ...READY_TO_TAKE_OVER, sh: { failing: ['precheck'] } }),
+      later: [{ atSecond: 300 }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title:
+        'lasts while the credentials are sent, because only a delivery shows that Slack accepts the file',
+      given: stallOnOutage(JUST_STARTED),
+      plans: ['deliver-credentials'],
+    },
+    {
+      title: 'ends before the start, even if an old host in the target still names the cluster',
+      given: stallOnOutage({ ...JUST_APPROVED, sh: { hosts: [PAYMENTS_HOST] } }),
+      plans: STARTS_NEW_ATTEMPT,
+    },
+  ]);
 });

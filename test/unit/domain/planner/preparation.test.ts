@@ -1,6 +1,14 @@
+/**
+ * What the planner checks and delivers before the first move-out of `payments` (ID 1, on host 11) from `hz` to `sh`.
+ * `bj` is a third OCP. In a pair, `replica` (ID 2) was approved as the standby. A failed check stalls as `blocked`.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ */
 import { describe, expect, it } from 'vitest';
+import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
-import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
 import {
   buildExampleHost,
   PAYMENTS_CLUSTER,
@@ -8,94 +16,76 @@ import {
   REPLICA_CLUSTER,
 } from '../../../support/domain/clusters.ts';
 import {
-  EMPTY_OCP,
   EXAMPLE_FAILURE,
   managing,
   movingOut,
   objecting,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
+import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { isoAtSecond, runPlanner, testPlans } from './harness.ts';
 import {
-  APPROVED,
   APPROVED_PAIR,
   approving,
-  buildEarlierStall,
-  HOSTS_DELETED,
-  type PlannerCase,
-  PREPARED,
-  REFRESHES,
-  RETRIES,
-  runPlanner,
-  STARTED,
-  STAYS_STALLED,
-  stalls,
-  testPlans,
-  UNANSWERED,
+  JUST_APPROVED,
+  JUST_STARTED,
+  NEXT_PASS,
+  READY_TO_MOVE_OUT,
+  READY_TO_TAKE_OVER,
+  REPLICA_KEY,
+  WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
   writeRejected,
-} from '../../../support/domain/planner.ts';
-import { atMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import { LOOKS_AGAIN, READS_AGAIN, STARTS_NEW_ATTEMPT, STAYS_STALLED } from './steps.ts';
 
-describe('a migration that has not started', () => {
-  const SCHEDULED: PlannerCase = {
-    ...APPROVED,
-    lane: 'active',
-    spec: { start: { kind: 'at', at: atMinute(40).toISOString() } },
-  };
-  const PAUSED: PlannerCase = { ...APPROVED, isPaused: true };
+describe('the checks before a move-out', () => {
   testPlans([
-    ['starts once it is approved', { ...APPROVED, spec: approving({ proxyClusters: [] }) }, 'started'],
-    [
-      'does nothing while an approval is missing',
-      { ...APPROVED, spec: { requiredApprovals: 2 }, lane: 'waiting' },
-    ],
-    ['is left alone by the other lanes', { ...APPROVED, lane: 'waiting' }],
-    ['announces its start time', SCHEDULED, 'scheduled'],
-    ['waits for its start time', [SCHEDULED, {}], { waitMs: 600_000 }],
-    ['starts at its start time', { ...SCHEDULED, atSecond: 600 }, 'started'],
-    [
-      'ends if its start was missed',
-      { ...SCHEDULED, atSecond: 9_000 },
-      { type: 'ended', outcome: 'not-migrated', reason: { cause: { code: 'start-missed' } } },
-    ],
-    [
-      'does not end unless the source confirms that it has the cluster',
-      { ...SCHEDULED, atSecond: 9_000, hz: UNREACHABLE_OCP },
-      RETRIES,
-    ],
-    ['does not start during a pause', { ...PAUSED, lane: 'active' }],
-    ['is observed once a minute during a pause', PAUSED, { waitMs: 60_000 }],
-    ['ignores an outage during a pause', { ...PAUSED, hz: UNREACHABLE_OCP }, { waitMs: 60_000 }],
-    [
-      'stalls during a pause if the source lists nothing',
-      [{ ...PAUSED, hz: EMPTY_OCP }, { atSecond: 300 }],
-      stalls('unreachable', 'empty-lists'),
-    ],
-    ['looks again soon if its cluster is missing', { ...PAUSED, hz: {} }, { waitMs: 15_000 }],
-    [
-      'notices a manual move during a pause',
-      [{ ...APPROVED_PAIR, ...PAUSED }, { atSecond: 60 }],
-      buildEarlierStall('moved-externally'),
-    ],
-    ['does nothing once it has ended', withEvents(APPROVED, { type: 'ended', outcome: 'not-migrated' })],
+    {
+      title: 'block a cluster on which an earlier task has failed',
+      given: { ...JUST_APPROVED, hz: movingOut('failed') },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: { cause: { code: 'other-task-failed' } } }],
+    },
+    {
+      title: 'block a cluster that the source lists, but has no details for',
+      given: { ...JUST_APPROVED, hz: { ...managing(), overrides: { cluster: undefined } } },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: { cause: { code: 'not-listed' } } }],
+    },
+    {
+      title: "block the migration if the target's precheck fails, even if it passed at the start",
+      given: { ...READY_TO_MOVE_OUT, sh: objecting('before-move-out', EXAMPLE_FAILURE) },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'block a cluster that has gained a host since the approval',
+      given: { ...JUST_APPROVED, hz: managing({ hosts: [PAYMENTS_HOST, buildExampleHost(20)] }) },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: { cause: { code: 'hosts-added' } } }],
+    },
+    {
+      title: 'wait for a backup strategy that has become unreadable, and stall after five minutes',
+      given: { ...JUST_APPROVED, hz: { ...managing(), backups: { unreadable: ['pay'] } } },
+      later: [{ atSecond: 300 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'backups-unreported' } } }],
+    },
+    {
+      title: 'wait for an unreachable third OCP, because it may use one of the hosts',
+      given: { ...JUST_APPROVED, bj: UNREACHABLE_OCP },
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'retain the hosts instead of waiting for an unreachable third OCP if the request has no target',
+      given: { ...JUST_STARTED, bj: UNREACHABLE_OCP, spec: { target: undefined } },
+      plans: ['hosts-retained'],
+    },
   ]);
-
-  it('is due again a minute after it was observed', () => {
-    const { context } = runPlanner({ ...PAUSED, spec: TWO_MIGRATIONS });
-    expect(getTimeUntilWatch(context, 'waiting', [context.memory])).toBe(0);
-    expect(getTimeUntilWatch(context, 'waiting', [context.memory, context.memory])).toBe(60_000);
-    expect(getTimeUntilWatch(context, 'blocked', {})).toBe(Number.POSITIVE_INFINITY);
-  });
 });
 
-describe('the preparation of a move-out', () => {
-  const PROXIED = { ...APPROVED, hz: managing({ proxyClusters: ['odp'] }) };
-  const PROXIES_UNREAD = { ...APPROVED, hz: managing({ proxyClusters: undefined }) };
+describe('the checks of a primary and its standby', () => {
   testPlans([
-    [
-      'puts the current standby first',
-      {
+    {
+      title: 'put the current standby first if the two have switched roles since the approval',
+      given: {
         ...APPROVED_PAIR,
         hz: {
           clusters: [
@@ -104,175 +94,224 @@ describe('the preparation of a move-out', () => {
           ],
         },
       },
-      { clusters: [PAYMENTS, 'replica:1001'] },
-    ],
-    ['is blocked by a preflight check', { hz: movingOut('failed') }, stalls('blocked', 'other-task-failed')],
-    [
-      'is blocked if the cluster has no details',
-      { hz: { ...managing(), overrides: { cluster: undefined } } },
-      stalls('blocked', 'not-listed'),
-    ],
-    [
-      'is blocked by a failed precheck, even after the start',
-      { ...PREPARED, sh: objecting('before-move-out') },
-      buildEarlierStall('blocked', EXAMPLE_FAILURE),
-    ],
-    [
-      'is blocked by a new host',
-      { hz: managing({ hosts: [PAYMENTS_HOST, buildExampleHost(20)] }) },
-      stalls('blocked', 'hosts-added'),
-    ],
-    [
-      'is blocked by a new OBProxy',
-      { ...PROXIED, spec: { proxied: [PAYMENTS] } },
-      stalls('blocked', 'proxy-linked'),
-    ],
-    ['accepts an approved OBProxy', { ...PROXIED, spec: approving({ proxyClusters: ['odp'] }) }, 'started'],
-    [
-      'accepts the OBProxy of a request from version 4',
-      { ...PROXIED, spec: { proxied: [PAYMENTS], hasUnwatchedProxy: true } },
-      'started',
-    ],
-    ['ignores OBProxies without a target', { ...PROXIED, spec: { target: undefined } }, 'started'],
-    ['accepts unreadable OBProxies that the approvers knew of', PROXIES_UNREAD, 'started'],
-    [
-      'accepts unreadable OBProxies if one was approved',
-      { ...PROXIES_UNREAD, spec: approving({ proxyClusters: ['odp'] }) },
-      'started',
-    ],
-    [
-      'waits for OBProxies that have become unreadable',
-      [
-        { ...PROXIES_UNREAD, spec: { ...approving({ proxyClusters: [] }), proxied: [PAYMENTS] } },
-        { atSecond: 300 },
-      ],
-      stalls('unreachable', 'proxies-unreported'),
-    ],
-    [
-      'waits for unreadable backups',
-      [{ hz: { ...managing(), backups: { unreadable: ['pay'] } } }, { atSecond: 300 }],
-      stalls('unreachable', 'backups-unreported'),
-    ],
-    ['waits for a third OCP that may use a host', { ...APPROVED, bj: UNREACHABLE_OCP }, RETRIES],
-    [
-      'retains such a host without a target',
-      { ...STARTED, bj: UNREACHABLE_OCP, spec: { target: undefined } },
-      'hosts-retained',
-    ],
-    ['delivers the credentials first', STARTED, { kind: 'deliver-credentials', ocp: 'hz' }],
-    [
-      'records the delivery',
-      [STARTED, writeAccepted({ file: 'a.zip' })],
-      { type: 'credentials-delivered', file: 'a.zip' },
-    ],
-    [
-      'delivers a file for each cluster',
-      [
-        { ...APPROVED_PAIR, spec: { ...APPROVED_PAIR.spec, exportedInConsole: undefined } },
-        {},
-        writeAccepted(),
-        {},
-      ],
-      { kind: 'deliver-credentials', entry: { id: 1 } },
-    ],
-    [
-      'is blocked by a rejected delivery',
-      [STARTED, writeRejected()],
-      buildEarlierStall('blocked', EXAMPLE_FAILURE),
-    ],
-    ['retries an unanswered delivery', [STARTED, UNANSWERED], RETRIES],
-    [
-      'delivers nothing after an export in the console',
-      { ...STARTED, spec: { exportedInConsole: true } },
-      REFRESHES,
-    ],
-    ['reads everything again before the move-out', { ...PREPARED, isRefreshed: false }, REFRESHES],
-    [
-      'prechecks each cluster',
-      { ...APPROVED_PAIR, sh: objecting('before-move-out') },
-      buildEarlierStall('blocked'),
-    ],
-    [
-      'keeps a standby that was moved manually',
-      [
-        { ...APPROVED_PAIR, hz: managing(), sh: { clusters: [REPLICA_CLUSTER] } },
-        { atSecond: 60 },
-        { events: [{ type: 'stall-cleared' }] },
-      ],
-      { type: 'started', clusters: ['replica:1001', PAYMENTS] },
-    ],
+      plans: [{ type: 'started', clusters: [PAYMENTS, REPLICA_KEY] }],
+    },
+    // `objecting` fails only the precheck of `payments`, which is checked second.
+    {
+      title: "block both if only the primary fails the target's precheck",
+      given: { ...APPROVED_PAIR, sh: objecting('before-move-out') },
+      plans: [{ type: 'stalled', reason: 'blocked' }],
+    },
+    // The manual move stalls the migration after a minute. The last pass follows the end of that stall.
+    {
+      title: 'keep a standby in the migration that someone has already moved to the target',
+      given: { ...APPROVED_PAIR, hz: managing(), sh: { clusters: [REPLICA_CLUSTER] } },
+      later: [{ atSecond: 60 }, { events: [{ type: 'stall-cleared' }] }],
+      plans: [{ type: 'started', clusters: [REPLICA_KEY, PAYMENTS] }],
+    },
+  ]);
+
+  it("tell the target's precheck the current role of a cluster, and that two clusters are coming", () => {
+    const promotedStandby: Cluster = { ...REPLICA_CLUSTER, type: 'PRIMARY' };
+
+    const { queries } = runPlanner({
+      given: { ...APPROVED_PAIR, hz: { clusters: [promotedStandby, PAYMENTS_CLUSTER] } },
+    });
+
+    expect(queries.find(({ kind }) => kind === 'precheck')).toMatchObject({
+      clusterSpec: { id: promotedStandby.id, type: 'PRIMARY' },
+      stage: { clusterCount: 2 },
+    });
+  });
+});
+
+// `proxyClusters` names a cluster's OBProxies, and is undefined if OCP did not report them. `proxied` only says that the
+// request has the cluster's proxyro password.
+describe("the check of a cluster's OBProxies", () => {
+  const USES_ODP = { ...JUST_APPROVED, hz: managing({ proxyClusters: ['odp'] }) };
+  const PROXIES_UNREADABLE = { ...JUST_APPROVED, hz: managing({ proxyClusters: undefined }) };
+
+  testPlans([
+    {
+      title: 'blocks on an OBProxy that the approvers did not see, even if the proxyro password was supplied',
+      given: { ...USES_ODP, spec: { proxied: [PAYMENTS] } },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: { cause: { code: 'proxy-linked' } } }],
+    },
+    {
+      title: 'passes with an OBProxy that the approvers saw',
+      given: { ...USES_ODP, spec: approving({ proxyClusters: ['odp'] }) },
+      plans: ['started'],
+    },
+    {
+      title: 'passes for a request from version 4, which approved an OBProxy without recording its name',
+      given: { ...USES_ODP, spec: { proxied: [PAYMENTS], hasUnwatchedProxy: true } },
+      plans: ['started'],
+    },
+    {
+      title: 'is skipped if the request has no target',
+      given: { ...USES_ODP, spec: { target: undefined } },
+      plans: ['started'],
+    },
+    {
+      title: 'passes with unreadable OBProxies if the approvers were warned that they were unreadable',
+      given: { ...PROXIES_UNREADABLE, spec: approving({ proxyClusters: undefined }) },
+      plans: ['started'],
+    },
+    {
+      title: 'passes with unreadable OBProxies if the approvers already saw that the cluster uses one',
+      given: { ...PROXIES_UNREADABLE, spec: approving({ proxyClusters: ['odp'] }) },
+      plans: ['started'],
+    },
+    {
+      title: 'waits for unreadable OBProxies if the approvers saw none, and stalls after five minutes',
+      given: { ...PROXIES_UNREADABLE, spec: { ...approving({ proxyClusters: [] }), proxied: [PAYMENTS] } },
+      later: [{ atSecond: 300 }],
+      plans: [{ type: 'stalled', reason: 'unreachable', failure: { cause: { code: 'proxies-unreported' } } }],
+    },
   ]);
 });
 
-describe('a blocked migration', () => {
-  const blockedBy = (failure: Failure) => withEvents(APPROVED, buildEarlierStall('blocked', failure));
-  const BLOCKED = blockedBy({ cause: { code: 'proxy-linked', cluster: PAYMENTS } });
-  const FAILED_LOGIN: Failure = { kind: 'wrong-password', certainty: 'definite' };
-  const DUE = { atSecond: 600 };
+describe('the delivery of the credentials', () => {
   testPlans([
-    ['is not checked for ten minutes', [BLOCKED, { atSecond: 599 }], STAYS_STALLED],
-    ['continues once its checks pass', [{ ...BLOCKED, lane: 'blocked' }, DUE], 'stall-cleared', 'refresh'],
-    [
-      'is also checked after a rejected move-out',
-      [PREPARED, writeRejected(), {}, DUE],
-      'stall-cleared',
-      'refresh',
-    ],
-    ['is not checked after a rejected takeover', [HOSTS_DELETED, writeRejected(), {}, DUE], STAYS_STALLED],
-    ['never repeats a failed login', [blockedBy(FAILED_LOGIN), DUE], STAYS_STALLED],
-    ['stays blocked if a read fails', [BLOCKED, { ...DUE, bj: UNREACHABLE_OCP }], STAYS_STALLED],
-    [
-      'does not report the same blocker twice',
-      [BLOCKED, { ...DUE, hz: managing({ proxyClusters: ['odp'] }) }],
-      STAYS_STALLED,
-    ],
-    [
-      'reports a failure of another kind',
-      [
-        blockedBy({ kind: 'idc-mismatch' }),
-        { ...DUE, sh: objecting('before-move-out', { kind: 'record-exists' }) },
-      ],
-      'stalled',
-    ],
-    [
-      'does not report a rejected SSH credential again as missing',
-      [
-        blockedBy({ kind: 'wrong-ssh-credential' }),
+    {
+      title: 'from the source is the first step after the start',
+      given: JUST_STARTED,
+      plans: [{ kind: 'deliver-credentials', ocp: 'hz' }],
+    },
+    {
+      title: 'is recorded with the name of the file',
+      given: JUST_STARTED,
+      later: [writeAccepted({ file: 'a.zip' })],
+      plans: [{ type: 'credentials-delivered', file: 'a.zip' }],
+    },
+    // The passes start the migration, deliver the standby's file, record that, and go on.
+    {
+      title: "continues with the primary's file after the standby's",
+      given: { ...APPROVED_PAIR, spec: { ...APPROVED_PAIR.spec, exportedInConsole: undefined } },
+      later: [NEXT_PASS, writeAccepted(), NEXT_PASS],
+      plans: [{ kind: 'deliver-credentials', entry: { id: PAYMENTS_CLUSTER.id } }],
+    },
+    {
+      title: 'blocks the migration if it is rejected',
+      given: JUST_STARTED,
+      later: [writeRejected(EXAMPLE_FAILURE)],
+      plans: [{ type: 'stalled', reason: 'blocked', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'is tried again shortly if its response is lost',
+      given: JUST_STARTED,
+      later: [WRITE_UNANSWERED],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'is skipped after an export in the console, so only the last reads remain before the move-out',
+      given: { ...JUST_STARTED, spec: { exportedInConsole: true } },
+      plans: [READS_AGAIN],
+    },
+    {
+      title: 'is followed by new reads, so that the move-out does not rely on old ones',
+      given: { ...READY_TO_MOVE_OUT, isRefreshed: false },
+      plans: [READS_AGAIN],
+    },
+  ]);
+});
+
+// Its checks are repeated every ten minutes. They now pass, unless a row changes what an OCP reports.
+describe('a blocked migration', () => {
+  /** Returns a migration that this failure has blocked at second 0. */
+  const blockOn = (failure: Failure) =>
+    withEvents(JUST_APPROVED, { type: 'stalled', reason: 'blocked', failure, at: isoAtSecond(0) });
+
+  const BLOCKED_BY_PROXY = blockOn({ cause: { code: 'proxy-linked', cluster: PAYMENTS } });
+  const FAILED_LOGIN: Failure = { kind: 'wrong-password', certainty: 'definite' };
+  /** Without a certainty, OCP has not tried the password. */
+  const MISSING_PASSWORD: Failure = { kind: 'wrong-password' };
+
+  testPlans([
+    {
+      title: 'is not checked again within ten minutes',
+      given: BLOCKED_BY_PROXY,
+      later: [{ atSecond: 599 }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'continues if its checks pass after ten minutes',
+      given: { ...BLOCKED_BY_PROXY, lane: 'blocked' },
+      later: [{ atSecond: 600 }],
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    {
+      title: 'is never checked again after a failed login, which could lock the account',
+      given: blockOn(FAILED_LOGIN),
+      later: [{ atSecond: 600 }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'stays blocked for the same reason if a read fails during the check',
+      given: BLOCKED_BY_PROXY,
+      later: [{ atSecond: 600, bj: UNREACHABLE_OCP }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'does not report the same blocker twice',
+      given: BLOCKED_BY_PROXY,
+      later: [{ atSecond: 600, hz: managing({ proxyClusters: ['odp'] }) }],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'reports another blocker that has replaced the first',
+      given: BLOCKED_BY_PROXY,
+      later: [{ atSecond: 600, sh: objecting('before-move-out', EXAMPLE_FAILURE) }],
+      plans: [{ type: 'stalled', reason: 'blocked', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'reports a precheck that now fails with another kind of failure',
+      given: blockOn({ kind: 'idc-mismatch' }),
+      later: [{ atSecond: 600, sh: objecting('before-move-out', { kind: 'record-exists' }) }],
+      plans: [{ type: 'stalled', failure: { kind: 'record-exists' } }],
+    },
+    {
+      title:
+        'does not report an SSH credential as missing that Moveout has discarded because it was rejected',
+      given: blockOn({ kind: 'wrong-ssh-credential' }),
+      later: [
         {
-          ...DUE,
+          atSecond: 600,
           sh: objecting('before-move-out', {
             kind: 'wrong-ssh-credential',
             cause: { code: 'ssh-credential-missing', ocp: 'sh', hosts: [] },
           }),
         },
       ],
-      STAYS_STALLED,
-    ],
-    [
-      'reports another blocker',
-      [BLOCKED, { ...DUE, sh: objecting('before-move-out') }],
-      buildEarlierStall('blocked', EXAMPLE_FAILURE),
-    ],
-    [
-      'reports a failed login after a missing password',
-      [blockedBy({ kind: 'wrong-password' }), { ...DUE, sh: objecting('before-move-out', FAILED_LOGIN) }],
-      'stalled',
-    ],
-    [
-      'ends after two hours',
-      { ...blockedBy(EXAMPLE_FAILURE), atSecond: 7_200 },
-      { type: 'ended', reason: EXAMPLE_FAILURE },
-    ],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'records a failed login after a missing password, so that the login is not repeated',
+      given: blockOn(MISSING_PASSWORD),
+      later: [{ atSecond: 600, sh: objecting('before-move-out', FAILED_LOGIN) }],
+      plans: [{ type: 'stalled', failure: FAILED_LOGIN }],
+    },
+    {
+      title: 'ends after two hours, with its blocker as the reason',
+      given: { ...blockOn(EXAMPLE_FAILURE), atSecond: 2 * 3_600 },
+      plans: [{ type: 'ended', outcome: 'not-migrated', reason: EXAMPLE_FAILURE }],
+    },
   ]);
 });
 
-it('prechecks each cluster of a pair in its current role', () => {
-  const { queries } = runPlanner({
-    ...APPROVED_PAIR,
-    hz: { clusters: [{ ...REPLICA_CLUSTER, type: 'PRIMARY' }, PAYMENTS_CLUSTER] },
-  });
-  expect(queries.find(({ kind }) => kind === 'precheck')).toMatchObject({
-    clusterSpec: { id: 2, type: 'PRIMARY' },
-    stage: { clusterCount: 2 },
-  });
+describe('ten minutes after a rejection, the planner', () => {
+  testPlans([
+    {
+      title: 'repeats the checks and tries a move-out again, because the cluster has not left the source',
+      given: READY_TO_MOVE_OUT,
+      later: [writeRejected(), NEXT_PASS, { atSecond: 600 }],
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    {
+      title: 'still leaves a takeover to an operator',
+      given: READY_TO_TAKE_OVER,
+      later: [writeRejected(), NEXT_PASS, { atSecond: 600 }],
+      plans: [STAYS_STALLED],
+    },
+  ]);
 });

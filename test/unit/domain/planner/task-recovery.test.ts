@@ -1,3 +1,11 @@
+/**
+ * How the planner reports a failed OCP task, and carries out what an operator chooses. The move-out of `payments` is
+ * task 8 in the source `hz`. Its takeover is task 9 in the target `sh`, where the cluster has ID 5.
+ *
+ * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
+ * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
+ * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ */
 import { describe, expect } from 'vitest';
 import { buildTask, OFFLINE_HOST, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
 import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
@@ -10,204 +18,289 @@ import {
   takingOver,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
+import { TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+import { testPlans } from './harness.ts';
 import {
-  buildEarlierStall,
+  AFTER_MOVE_OUT,
   DURING_MOVE_OUT,
   DURING_TAKEOVER,
-  MOVED_OUT,
-  NOT_SENT,
-  POLLS,
-  REFRESHES,
-  RETRIES,
-  STAYS_STALLED,
-  testPlans,
-  UNANSWERED,
+  NEXT_PASS,
+  WRITE_NOT_SENT,
+  WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
   writeRejected,
-} from '../../../support/domain/planner.ts';
-import { TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+} from './situations.ts';
+import { LOOKS_AGAIN, POLLS_TASK, READS_AGAIN, STAYS_STALLED } from './steps.ts';
 
-const SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: PAYMENTS_HOST.address };
-const subtasks = [SUBTASK, { ...SUBTASK, id: 2, status: 'SUCCESSFUL' }];
+const FAILED_SUBTASK = { id: 1, name: 'Stop agent', status: 'FAILED', host: PAYMENTS_HOST.address };
+/** Subtask 1 has failed, and subtask 2 has succeeded. */
+const subtasks = [FAILED_SUBTASK, { ...FAILED_SUBTASK, id: 2, status: 'SUCCESSFUL' }];
 
 describe('the report of a failed task', () => {
-  const LOG: OcpState = { overrides: { 'subtask-failure': { ...EXAMPLE_FAILURE, kind: 'clock-skew' } } };
-  const HOST_CHECK = takingOver('failed', {
-    subtasks: [{ ...SUBTASK, failureKind: 'host-check-failed', prohibitSkip: true }],
+  const LOG_BLAMES_CLOCKS: OcpState = {
+    overrides: { 'subtask-failure': { detail: 'From the log', kind: 'clock-skew' } },
+  };
+  const FAILED_HOST_CHECK = takingOver('failed', {
+    subtasks: [{ ...FAILED_SUBTASK, failureKind: 'host-check-failed', prohibitSkip: true }],
   });
+
   testPlans([
-    [
-      'has the failed subtasks and the log',
-      { ...DURING_MOVE_OUT, hz: { ...movingOut('failed', { subtasks }), ...LOG } },
-      {
-        ...buildEarlierStall('task-failed', EXAMPLE_FAILURE),
-        task: {
-          isGone: undefined,
-          subtasks: [{ host: PAYMENTS_HOST.name, isOffline: undefined, prohibitSkip: undefined }],
+    {
+      title:
+        'has the reason from the log of a move-out, and only the failed subtask, with the name of its host',
+      given: { ...DURING_MOVE_OUT, hz: { ...movingOut('failed', { subtasks }), ...LOG_BLAMES_CLOCKS } },
+      plans: [
+        {
+          type: 'stalled',
+          reason: 'task-failed',
+          failure: { detail: 'From the log' },
+          task: {
+            isGone: undefined,
+            subtasks: [{ id: 1, host: PAYMENTS_HOST.name, isOffline: undefined, prohibitSkip: undefined }],
+          },
         },
-      },
-    ],
-    [
-      'marks an offline host',
-      {
+      ],
+    },
+    {
+      title: 'marks the subtask on an offline host, but not one on an unknown host',
+      given: {
         ...DURING_MOVE_OUT,
         hz: {
-          ...movingOut('failed', { subtasks: [SUBTASK, { ...SUBTASK, host: '10.9.9.9' }] }),
           ...managing({ hosts: [OFFLINE_HOST] }),
+          tasks: [
+            buildTask(8, 'failed', { subtasks: [FAILED_SUBTASK, { ...FAILED_SUBTASK, host: '10.9.9.9' }] }),
+          ],
         },
       },
-      { task: { subtasks: [{ isOffline: true }, { isOffline: undefined }] } },
-    ],
-    [
-      'finds the hosts of a takeover by the ID in the target',
-      {
+      plans: [{ type: 'stalled', task: { subtasks: [{ isOffline: true }, { isOffline: undefined }] } }],
+    },
+    {
+      title: "finds the offline host of a takeover under the cluster's new ID in the target",
+      given: {
         ...DURING_TAKEOVER,
-        sh: { ...HOST_CHECK, ...managing({ id: 5, status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }) },
+        sh: { ...FAILED_HOST_CHECK, ...managing({ id: 5, status: 'TAKINGOVER', hosts: [OFFLINE_HOST] }) },
       },
-      { task: { subtasks: [{ isOffline: true }] } },
-    ],
-    [
-      'does not say that the cluster has left if its details are unreadable',
-      { ...DURING_MOVE_OUT, hz: { tasks: [buildTask(8, 'failed')], failing: ['cluster'] } },
-      { task: { isGone: undefined } },
-    ],
-    [
-      'does not say that the cluster has left during a takeover',
-      { ...DURING_TAKEOVER, sh: { tasks: [buildTask(9, 'failed')] } },
-      { task: { isGone: undefined } },
-    ],
-    [
-      'says that the cluster has left anyway',
-      { ...DURING_MOVE_OUT, hz: { tasks: [buildTask(8, 'failed')] } },
-      { task: { isGone: true } },
-    ],
-    [
-      'omits the log of a takeover, which may contain passwords',
-      { ...DURING_TAKEOVER, sh: { ...takingOver('failed', { subtasks }), ...LOG } },
-      { failure: expect.not.objectContaining(EXAMPLE_FAILURE) },
-    ],
-    [
-      'blames the clocks if the host check does',
-      { ...DURING_TAKEOVER, sh: { ...HOST_CHECK, ...LOG } },
-      buildEarlierStall('task-failed', { kind: 'clock-skew', certainty: 'probable' }),
-    ],
-    [
-      'is made even if the details are unreadable',
-      { ...DURING_TAKEOVER, sh: { ...HOST_CHECK, failing: ['cluster', 'subtask-failure'] } },
-      { failure: { kind: 'host-check-failed' }, task: { subtasks: [{ prohibitSkip: true }] } },
-    ],
-    [
-      'does not say that a listed cluster has left',
-      { ...DURING_MOVE_OUT, hz: { ...movingOut('failed'), overrides: { cluster: undefined } } },
-      { task: { isGone: undefined } },
-    ],
+      plans: [{ type: 'stalled', task: { subtasks: [{ isOffline: true }] } }],
+    },
+    {
+      title: 'omits the log of a takeover, which may contain passwords',
+      given: { ...DURING_TAKEOVER, sh: { ...takingOver('failed', { subtasks }), ...LOG_BLAMES_CLOCKS } },
+      plans: [{ type: 'stalled', failure: expect.not.objectContaining({ detail: 'From the log' }) }],
+    },
+    {
+      title: "names the clocks as the probable cause if the log of a takeover's host check does",
+      given: { ...DURING_TAKEOVER, sh: { ...FAILED_HOST_CHECK, ...LOG_BLAMES_CLOCKS } },
+      plans: [
+        { type: 'stalled', reason: 'task-failed', failure: { kind: 'clock-skew', certainty: 'probable' } },
+      ],
+    },
+    {
+      title: "is made from the task alone if the cluster's details and the log cannot be read",
+      given: { ...DURING_TAKEOVER, sh: { ...FAILED_HOST_CHECK, failing: ['cluster', 'subtask-failure'] } },
+      plans: [
+        {
+          type: 'stalled',
+          failure: { kind: 'host-check-failed' },
+          task: { subtasks: [{ prohibitSkip: true }] },
+        },
+      ],
+    },
+    {
+      title:
+        'says that the cluster is gone if the source neither lists it nor has its details after a failed move-out',
+      given: { ...DURING_MOVE_OUT, hz: { tasks: [buildTask(8, 'failed')] } },
+      plans: [{ type: 'stalled', task: { isGone: true } }],
+    },
+    {
+      title: 'does not say that an unlisted cluster is gone if the read of its details fails',
+      given: { ...DURING_MOVE_OUT, hz: { tasks: [buildTask(8, 'failed')], failing: ['cluster'] } },
+      plans: [{ type: 'stalled', task: { isGone: undefined } }],
+    },
+    {
+      title: 'does not say that a cluster without details is gone if the source still lists it',
+      given: { ...DURING_MOVE_OUT, hz: { ...movingOut('failed'), overrides: { cluster: undefined } } },
+      plans: [{ type: 'stalled', task: { isGone: undefined } }],
+    },
+    {
+      title:
+        'does not say that an unlisted cluster is gone after a failed takeover, as that applies only to move-outs',
+      given: { ...DURING_TAKEOVER, sh: { tasks: [buildTask(9, 'failed')] } },
+      plans: [{ type: 'stalled', task: { isGone: undefined } }],
+    },
   ]);
 });
 
-describe('the recovery of a failed task', () => {
-  const FAILED = withEvents(
-    { ...DURING_TAKEOVER, sh: takingOver('failed', { subtasks }) },
-    buildEarlierStall('task-failed'),
-  );
-  const RETRY = withEvents(FAILED, buildRecoveryEvent('retry'));
-  const SKIP = withEvents(FAILED, buildRecoveryEvent('skip', { skip: [1, 2] }));
-  const ROLLBACK = withEvents(FAILED, buildRecoveryEvent('roll-back'));
-  const ABORT = { ...ROLLBACK, sh: takingOver('failed', { prohibitRollback: true }) };
-  const SENT = 'task-recovery-sent';
+const TAKEOVER_FAILED = withEvents(
+  { ...DURING_TAKEOVER, sh: takingOver('failed', { subtasks }) },
+  { type: 'stalled', reason: 'task-failed' },
+);
+const RETRY_CHOSEN = withEvents(TAKEOVER_FAILED, buildRecoveryEvent('retry'));
+const SKIP_OF_BOTH_CHOSEN = withEvents(TAKEOVER_FAILED, buildRecoveryEvent('skip', { skip: [1, 2] }));
+const ROLLBACK_CHOSEN = withEvents(TAKEOVER_FAILED, buildRecoveryEvent('roll-back'));
+
+// `task-recovery-sent` uses up the operator's choice. It is stored before the call, so that the call is made only once.
+describe('after a failed task, the planner', () => {
   testPlans([
-    ['waits for an operator', FAILED, STAYS_STALLED],
-    [
-      'retries it',
-      RETRY,
-      SENT,
-      { kind: 'recover-task', ocp: 'sh', taskId: 9, action: 'retry', subtaskIds: [] },
-    ],
-    [
-      'retries a task that is only listed',
-      {
-        ...RETRY,
+    { title: 'sends nothing until an operator has chosen', given: TAKEOVER_FAILED, plans: [STAYS_STALLED] },
+    {
+      title: 'asks OCP to retry the task after Retry',
+      given: RETRY_CHOSEN,
+      plans: [
+        'task-recovery-sent',
+        { kind: 'recover-task', ocp: 'sh', taskId: 9, action: 'retry', subtaskIds: [] },
+      ],
+    },
+    {
+      title: 'retries its own task, and not a newer one, if OCP lists it but has no details for it',
+      given: {
+        ...RETRY_CHOSEN,
         sh: {
-          ...FAILED.sh,
+          ...TAKEOVER_FAILED.sh,
           tasks: [buildTask(10, 'succeeded'), buildTask(9, 'failed')],
           overrides: { task: undefined },
         },
       },
-      SENT,
-      { taskId: 9 },
-    ],
-    ['skips only subtasks that are still failed', SKIP, SENT, { action: 'skip', subtaskIds: [1] }],
-    [
-      'rolls it back without a precheck',
-      { ...ROLLBACK, hz: objecting('before-abort') },
-      SENT,
-      { action: 'roll-back' },
-    ],
-    [
-      'retries a failed rollback',
-      { ...ROLLBACK, sh: takingOver('failed', { isRollback: true }) },
-      SENT,
-      { action: 'retry' },
-    ],
-    ['aborts a takeover that cannot be rolled back', ABORT, SENT, { action: 'abort' }],
-    [
-      'never aborts a move-out',
-      withEvents(
+      plans: ['task-recovery-sent', { kind: 'recover-task', taskId: 9 }],
+    },
+    {
+      title: 'skips only those of the chosen subtasks that are still failed',
+      given: SKIP_OF_BOTH_CHOSEN,
+      plans: [
+        'task-recovery-sent',
+        { kind: 'recover-task', action: 'skip', subtaskIds: [FAILED_SUBTASK.id] },
+      ],
+    },
+    {
+      title: "rolls the task back after Roll Back, without the source's precheck that only an abort needs",
+      given: { ...ROLLBACK_CHOSEN, hz: objecting('before-abort') },
+      plans: ['task-recovery-sent', { kind: 'recover-task', action: 'roll-back' }],
+    },
+    {
+      title: 'retries the task after Roll Back if it is a rollback that has failed',
+      given: { ...ROLLBACK_CHOSEN, sh: takingOver('failed', { isRollback: true }) },
+      plans: ['task-recovery-sent', { kind: 'recover-task', action: 'retry' }],
+    },
+    {
+      title: 'believes at once that a retried task has succeeded',
+      given: RETRY_CHOSEN,
+      later: [{ sh: takingOver('succeeded') }],
+      plans: ['operation-succeeded'],
+    },
+    {
+      title: 'keeps a chosen retry, and only watches, while someone rolls the task back in the console',
+      given: { ...RETRY_CHOSEN, sh: takingOver('running', { isRollback: true }) },
+      plans: [POLLS_TASK],
+    },
+  ]);
+});
+
+// An abort cannot be undone, so the source must first confirm with a precheck that it can take the cluster back.
+describe('if OCP prohibits the rollback of a failed task, the planner', () => {
+  const CANNOT_ROLL_BACK = takingOver('failed', { prohibitRollback: true });
+  const ABORT_NEEDED = { ...ROLLBACK_CHOSEN, sh: CANNOT_ROLL_BACK };
+
+  testPlans([
+    {
+      title: 'aborts a takeover after Roll Back',
+      given: ABORT_NEEDED,
+      plans: ['task-recovery-sent', { kind: 'recover-task', action: 'abort' }],
+    },
+    {
+      title: 'still asks for the rollback of a move-out, which it never aborts',
+      given: withEvents(
         { ...DURING_MOVE_OUT, hz: movingOut('failed', { prohibitRollback: true }) },
         buildRecoveryEvent('roll-back'),
       ),
-      SENT,
-      { action: 'roll-back' },
-    ],
-    [
-      'does not abort if the source objects',
-      { ...ABORT, hz: objecting('before-abort') },
-      SENT,
-      buildEarlierStall('task-failed', EXAMPLE_FAILURE),
-    ],
-    ['does not abort if the source is down', { ...ABORT, hz: UNREACHABLE_OCP }, SENT, 'stalled'],
-    ['needs new reads after a slow precheck', { ...ABORT, readSeconds: 3 }, REFRESHES],
-    [
-      'keeps the choice if it was not sent',
-      [SKIP, NOT_SENT],
-      { type: 'operation-deferred', pendingAction: 'retry', skip: [1, 2] },
-    ],
-    ['backs off if it was not sent', [RETRY, NOT_SENT, {}], RETRIES],
-    ['gives OCP ten seconds to restart the task', [RETRY, writeAccepted(), { atSecond: 9 }], POLLS],
-    ['is sent only once', [RETRY, UNANSWERED, { atSecond: 10 }], buildEarlierStall('task-failed')],
-    ['stalls if it is rejected', [RETRY, writeRejected()], buildEarlierStall('task-failed', EXAMPLE_FAILURE)],
-    ['stays stalled after a rejection', [RETRY, writeRejected(), {}], STAYS_STALLED],
-    [
-      'ignores the rejection of a duplicate',
-      [RETRY, { ...writeRejected(), sh: takingOver('running') }],
-      POLLS,
-    ],
-    [
-      'stalls if it is rejected and the task has an unknown status',
-      [RETRY, { ...writeRejected(), sh: takingOver('unknown') }],
-      buildEarlierStall('task-failed', EXAMPLE_FAILURE),
-    ],
-    ['believes a success at once', [RETRY, { sh: takingOver('succeeded') }], 'operation-succeeded'],
-    [
-      'stalls if it is rejected and the task is gone',
-      [RETRY, { ...writeRejected(), sh: {} }],
-      buildEarlierStall('task-failed', EXAMPLE_FAILURE),
-    ],
-    [
-      'keeps the choice during a manual rollback',
-      { ...RETRY, sh: takingOver('running', { isRollback: true }) },
-      POLLS,
-    ],
-    [
-      'aborts a return without asking the source',
-      withEvents(
-        { ...MOVED_OUT, hz: { ...ABORT.sh, ...objecting('before-abort') } },
+      plans: ['task-recovery-sent', { kind: 'recover-task', action: 'roll-back' }],
+    },
+    {
+      title: "stalls again instead of aborting if the source's precheck fails",
+      given: { ...ABORT_NEEDED, hz: objecting('before-abort', EXAMPLE_FAILURE) },
+      plans: ['task-recovery-sent', { type: 'stalled', reason: 'task-failed', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'stalls again instead of aborting if the source is unreachable',
+      given: { ...ABORT_NEEDED, hz: UNREACHABLE_OCP },
+      plans: ['task-recovery-sent', 'stalled'],
+    },
+    {
+      title: 'repeats its reads before an abort if they took over two seconds',
+      given: { ...ABORT_NEEDED, readSeconds: 3 },
+      plans: [READS_AGAIN],
+    },
+    {
+      title:
+        "aborts a failed return to the source without the source's precheck if the cluster is to go to the target",
+      given: withEvents(
+        { ...AFTER_MOVE_OUT, hz: { ...CANNOT_ROLL_BACK, ...objecting('before-abort') } },
         { type: 'operation-intended', intent: { ...TAKEOVER_OPERATION, ocp: 'source' }, lastTaskId: 0 },
         { type: 'operation-accepted', taskId: 9 },
         buildRecoveryEvent('roll-forward'),
       ),
-      SENT,
-      { ocp: 'hz', action: 'abort' },
-    ],
+      plans: ['task-recovery-sent', { kind: 'recover-task', ocp: 'hz', action: 'abort' }],
+    },
+  ]);
+});
+
+describe('a call to recover a task', () => {
+  testPlans([
+    // A skip is stored as a retry with subtasks to skip.
+    {
+      title: "restores the operator's choice if it was not sent",
+      given: SKIP_OF_BOTH_CHOSEN,
+      later: [WRITE_NOT_SENT],
+      plans: [{ type: 'operation-deferred', pendingAction: 'retry', skip: [1, 2] }],
+    },
+    {
+      title: 'is not tried again at once if it was not sent',
+      given: RETRY_CHOSEN,
+      later: [WRITE_NOT_SENT, NEXT_PASS],
+      plans: [LOOKS_AGAIN],
+    },
+    {
+      title: 'gives OCP ten seconds in which it may still show the task as failed',
+      given: RETRY_CHOSEN,
+      later: [writeAccepted(), { atSecond: 9 }],
+      plans: [POLLS_TASK],
+    },
+    {
+      title:
+        'is not repeated after a lost response, so a task that is still failed after ten seconds stalls again',
+      given: RETRY_CHOSEN,
+      later: [WRITE_UNANSWERED, { atSecond: 10 }],
+      plans: [{ type: 'stalled', reason: 'task-failed' }],
+    },
+    {
+      title: "stalls the migration with OCP's reason if it is rejected",
+      given: RETRY_CHOSEN,
+      later: [writeRejected(EXAMPLE_FAILURE)],
+      plans: [{ type: 'stalled', reason: 'task-failed', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'does not get the ten seconds after a rejection, so the migration stays stalled',
+      given: RETRY_CHOSEN,
+      later: [writeRejected(), NEXT_PASS],
+      plans: [STAYS_STALLED],
+    },
+    {
+      title: 'does not count as rejected if the task is running, because OCP has only rejected a duplicate',
+      given: RETRY_CHOSEN,
+      later: [{ ...writeRejected(), sh: takingOver('running') }],
+      plans: [POLLS_TASK],
+    },
+    {
+      title:
+        'counts as rejected if the task has an unknown status, which does not show that it was restarted',
+      given: RETRY_CHOSEN,
+      later: [{ ...writeRejected(EXAMPLE_FAILURE), sh: takingOver('unknown') }],
+      plans: [{ type: 'stalled', reason: 'task-failed', failure: EXAMPLE_FAILURE }],
+    },
+    {
+      title: 'counts as rejected if the task is gone, which does not show that it was restarted',
+      given: RETRY_CHOSEN,
+      later: [{ ...writeRejected(EXAMPLE_FAILURE), sh: {} }],
+      plans: [{ type: 'stalled', reason: 'task-failed', failure: EXAMPLE_FAILURE }],
+    },
   ]);
 });

@@ -1,0 +1,131 @@
+/**
+ * What Moveout finds out when an operator clicks a recovery button, while `payments` moves from `hz` to `sh`. `bj` is a
+ * third OCP. In a pair, `replica` was approved as the standby. An OCP given as `{}` lists only an unrelated cluster.
+ *
+ * `unreachableOcps` are those that might also manage the cluster, which the operator must agree to continue without.
+ * `isUnconfirmed` means that the cluster may be moving right now.
+ */
+import { describe, expect, it } from 'vitest';
+import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
+import type { ActionKind } from '../../../../src/domain/events/events.ts';
+import {
+  getQueryKey,
+  IncompleteSnapshotError,
+  type ReadResult,
+} from '../../../../src/domain/observation/snapshot.ts';
+import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
+import { answerQuery, managing, takingOver, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
+import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildPlannerContext, type PlannerSituation } from './harness.ts';
+import { APPROVED_PAIR, DURING_TAKEOVER, REPLICA_KEY, withEvents } from './situations.ts';
+
+/** Observes a situation for a click, and checks that the user waits at most 20 seconds for each read. */
+function observeForClick(action: ActionKind, situation: PlannerSituation): CurrentLocations {
+  const reads = new Map<string, ReadResult<unknown>>();
+  for (;;) {
+    try {
+      return observeForAction(buildPlannerContext(situation, reads), action).current;
+    } catch (error) {
+      if (!(error instanceof IncompleteSnapshotError)) throw error;
+      for (const query of error.queries) {
+        expect(query).toMatchObject({ timeoutMs: 20_000 });
+        reads.set(getQueryKey(query), answerQuery(situation, query));
+      }
+    }
+  }
+}
+
+describe('the observation before a click', () => {
+  const TAKEOVER_FAILED = withEvents(
+    { ...DURING_TAKEOVER, sh: takingOver('failed') },
+    { type: 'stalled', reason: 'task-failed' },
+  );
+
+  it('does not offer to roll back without the source, which must take the cluster, but without a third OCP', () => {
+    const current = observeForClick('roll-back', {
+      ...TAKEOVER_FAILED,
+      hz: UNREACHABLE_OCP,
+      bj: UNREACHABLE_OCP,
+    });
+
+    expect(current).toMatchObject({
+      unreachableOcps: ['bj'],
+      isOperationOcpUnreachable: false,
+      isUnconfirmed: false,
+    });
+  });
+
+  it('does not offer to continue without the target, which must take the cluster, but without the source', () => {
+    const current = observeForClick('roll-forward', {
+      ...TAKEOVER_FAILED,
+      hz: UNREACHABLE_OCP,
+      sh: UNREACHABLE_OCP,
+    });
+
+    expect(current.unreachableOcps).toEqual(['hz']);
+  });
+
+  it('names no unreachable OCP while the migration is not stalled', () => {
+    const current = observeForClick('roll-back', { ...DURING_TAKEOVER, bj: UNREACHABLE_OCP });
+
+    expect(current.unreachableOcps).toEqual([]);
+  });
+
+  it('says that the OCP with the failed task is unreachable', () => {
+    const current = observeForClick('roll-back', { ...TAKEOVER_FAILED, sh: UNREACHABLE_OCP });
+
+    expect(current.isOperationOcpUnreachable).toBe(true);
+  });
+
+  it("is unconfirmed while someone is taking the cluster over in the source's console", () => {
+    const current = observeForClick('roll-back', { ...TAKEOVER_FAILED, hz: takingOver('running') });
+
+    expect(current.isUnconfirmed).toBe(true);
+  });
+
+  it("is confirmed if only Moveout's own task is running, and the one in the source has failed", () => {
+    const current = observeForClick('roll-back', {
+      ...DURING_TAKEOVER,
+      hz: takingOver('failed'),
+      bj: UNREACHABLE_OCP,
+    });
+
+    expect(current.isUnconfirmed).toBe(false);
+  });
+
+  it('is unconfirmed if a third OCP has only just begun to list the cluster', () => {
+    const current = observeForClick('roll-back', { ...TAKEOVER_FAILED, bj: managing() });
+
+    expect(current.isUnconfirmed).toBe(true);
+  });
+});
+
+describe('the order of a pair before a click, which has the standby first,', () => {
+  it.each<{ title: string; given: PlannerSituation; order: string[] }>([
+    {
+      title: 'stays as approved if no OCP lists the clusters',
+      given: withEvents({ ...APPROVED_PAIR, hz: {} }, { type: 'stalled', reason: 'rejected' }),
+      order: [REPLICA_KEY, PAYMENTS],
+    },
+    {
+      title: 'changes if the source now lists the approved primary as a standby',
+      given: { ...APPROVED_PAIR, hz: managing({ type: 'STANDBY' }) },
+      order: [PAYMENTS, REPLICA_KEY],
+    },
+    {
+      title: 'follows the target if the two OCPs report different roles for `payments`',
+      given: { ...APPROVED_PAIR, hz: managing({ type: 'PRIMARY' }), sh: managing({ type: 'STANDBY' }) },
+      order: [PAYMENTS, REPLICA_KEY],
+    },
+    {
+      title: 'changes if OCP has rejected the approved primary because it needs the actual primary first',
+      given: withEvents(
+        { ...APPROVED_PAIR, hz: {} },
+        { type: 'stalled', reason: 'rejected', failure: { kind: 'primary-first' } },
+      ),
+      order: [PAYMENTS, REPLICA_KEY],
+    },
+  ])('$title', ({ given, order }) => {
+    expect(observeForClick('roll-back', given).clusters).toEqual(order);
+  });
+});
