@@ -1,17 +1,19 @@
 /** How the composition root connects the lease and the settings to the rest. */
 import { readFile, writeFile } from 'node:fs/promises';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runShutdownHooks, startMoveout } from '../../../src/app/app.ts';
 import { connectStorage } from '../../../src/app/storage.ts';
 import { loadConfig } from '../../../src/config/config.ts';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
-import { ADA, buildClusterSpec, foldEventBodies } from '../../support/domain/requests.ts';
+import { buildRequest } from '../../support/domain/request-builder.ts';
+import { ADA, buildClusterSpec } from '../../support/domain/requests.ts';
 import { findFreePort } from '../../support/system/free-port.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
+/** Returns the options that start Moveout with a simulated Slack, simulated OCPs and an empty data directory. */
 async function prepareApp(env = {}) {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   onTestFinished(slack.stop);
@@ -33,53 +35,75 @@ async function prepareApp(env = {}) {
   return options;
 }
 
-it('calls no OCP and sends no file without the lease, but still looks up users', async () => {
-  const options = await prepareApp();
-  const { context } = await startMoveout(options);
-  await options.storage.lease.release();
-  await expect(context.ocps[1]?.listClusters()).rejects.toThrow('storage');
-  const file = { name: 'payments.zip', bytes: Buffer.from('zip') };
-  await expect(context.delivery.deliver(foldEventBodies([]), buildClusterSpec(), file, '')).rejects.toThrow(
-    'storage',
-  );
-  expect(await context.users.checkRole(ADA, 'requester')).toBeUndefined();
-});
+// Starting Moveout is slow, so each test checks several connections.
+describe('a running Moveout', () => {
+  it('calls no OCP and sends no file without the lease, but still looks up users', async () => {
+    const options = await prepareApp();
+    const { context } = await startMoveout(options);
+    const file = { name: 'payments.zip', bytes: Buffer.from('zip') };
 
-it("checks hourly in the configured time zone, ignores clock changes in timeouts, and hides Moveout's settings from the password command", async (testContext) => {
-  skipWithout(testContext, 'executable scripts');
+    await options.storage.lease.release();
 
-  const program = `${await createTempDir()}/password`;
-  await writeFile(program, '#!/bin/sh\necho "$1$SLACK_BOT_TOKEN"', { mode: 0o700 });
-  vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');
-  onTestFinished(() => void vi.unstubAllEnvs().useRealTimers());
-  const options = await prepareApp({
-    MOVEOUT_TIMEZONE: 'Asia/Kolkata',
-    MOVEOUT_PASSWORD_COMMAND: program,
+    // Both errors say that Moveout cannot reach its storage, or is no longer the leader.
+    await expect(context.ocps[1]?.listClusters()).rejects.toThrow('storage');
+    await expect(
+      context.delivery.deliver(buildRequest().request, buildClusterSpec(), file, ''),
+    ).rejects.toThrow('storage');
+
+    const denial = await context.users.checkRole(ADA, 'requester');
+    expect(denial).toBeUndefined();
   });
-  const { context } = await startMoveout(options);
-  expect(options.scheduleHourly).toHaveBeenCalledWith(expect.anything(), 'Asia/Kolkata');
-  expect(await context.readPassword?.('hz', buildClusterSpec(), 'root@sys')).toBe('hz');
-  vi.setSystemTime(0);
-  expect(context.monotonicClock.now()).not.toEqual(new Date());
-});
 
-it('serves health as a standby, and as the leader deletes stale secrets and reports damage and a lost lease', async () => {
-  const port = await findFreePort();
-  const fetchHealth = async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).text();
-  const options = await prepareApp({ MOVEOUT_METRICS_PORT: String(port) });
-  const { lease, backend, secretStore } = options.storage;
-  const { acquire } = lease;
-  lease.acquire = async (callbacks) => {
-    expect(await fetchHealth()).toContain('waiting');
-    await acquire(callbacks);
-    await secretStore.put('MO-BBBBBB', 'stale');
-    callbacks.onLost();
-  };
-  await startMoveout({ ...options, timeouts: { ...DEFAULT_TIMEOUTS, monitorCacheMs: 0 } });
-  await backend.write('active/MO-AAAAAA.json', '{');
-  expect(await fetchHealth()).toMatch(/failing.*"runs".*MO-AAAAAA/s);
-  expect(await secretStore.listIds()).toEqual([]);
-  expect(options.onFatalError).toHaveBeenCalledOnce();
-  // Hooks run in reverse order, so the lease is released last.
-  expect(options.shutdownHooks[0]).toBe(options.storage.close);
+  it('gets its time zone and password command from the settings, and has a monotonic clock', async (testContext) => {
+    skipWithout(testContext, 'executable scripts');
+    const program = `${await createTempDir()}/password`;
+    await writeFile(program, '#!/bin/sh\necho "$1$SLACK_BOT_TOKEN"', { mode: 0o700 });
+    vi.stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');
+    onTestFinished(() => void vi.unstubAllEnvs().useRealTimers());
+    const options = await prepareApp({ MOVEOUT_TIMEZONE: 'Asia/Kolkata', MOVEOUT_PASSWORD_COMMAND: program });
+
+    const { context } = await startMoveout(options);
+
+    expect(options.scheduleHourly).toHaveBeenCalledWith(expect.anything(), 'Asia/Kolkata');
+
+    // The command prints the OCP's name and the bot token, which must be hidden from it.
+    expect(await context.readPassword?.('hz', buildClusterSpec(), 'root@sys')).toBe('hz');
+
+    // The clock for timeouts does not follow a change of the system time.
+    vi.setSystemTime(0);
+    expect(context.monotonicClock.now()).not.toEqual(new Date());
+  });
+
+  it('serves health as a standby, and as the leader deletes stale secrets and reports damage and a lost lease', async () => {
+    const port = await findFreePort();
+    const fetchHealth = async () =>
+      JSON.parse(await (await fetch(`http://127.0.0.1:${port}/healthz`)).text());
+    const options = await prepareApp({ MOVEOUT_METRICS_PORT: String(port) });
+    const { lease, backend, secretStore } = options.storage;
+    const { acquire } = lease;
+    let healthAsStandby: unknown;
+    lease.acquire = async (callbacks) => {
+      healthAsStandby = await fetchHealth();
+      await acquire(callbacks);
+      await secretStore.put('MO-BBBBBB', 'the secret of a request that does not exist');
+      // This only reports a loss. The process keeps the lease, so that the startup completes.
+      callbacks.onLost();
+    };
+
+    await startMoveout({ ...options, timeouts: { ...DEFAULT_TIMEOUTS, monitorCacheMs: 0 } });
+
+    expect(healthAsStandby).toMatchObject({ status: 'waiting' });
+    expect(await secretStore.listIds()).toEqual([]);
+    expect(options.onFatalError).toHaveBeenCalledOnce();
+
+    // A damaged request fails the health check, which names it.
+    await backend.write('active/MO-AAAAAA.json', '{');
+    expect(await fetchHealth()).toMatchObject({
+      status: 'failing',
+      faults: { runs: expect.stringContaining('MO-AAAAAA') },
+    });
+
+    // Hooks run in reverse order, so the lease is released last.
+    expect(options.shutdownHooks[0]).toBe(options.storage.close);
+  });
 });

@@ -1,7 +1,7 @@
 /** Doctor's check of a data directory. Owners and denials are faked, so that any user can run these tests. */
 import fs from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createStorageChecks } from '../../../src/app/storage-checks.ts';
 import { type CheckResult, runChecks } from '../../../src/lib/diagnostics.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
@@ -21,6 +21,7 @@ async function createDataDirectory(): Promise<string> {
   return directory;
 }
 
+/** Makes `fs.access` fail for one path and these modes, and succeed for everything else. */
 function failAccess(failingPath: string, failingMode: number, code = 'EACCES'): void {
   replaceBuiltin(fs, 'access', async (path: string, mode: number) => {
     if (path === failingPath && (mode & failingMode) !== 0) {
@@ -29,49 +30,84 @@ function failAccess(failingPath: string, failingMode: number, code = 'EACCES'): 
   });
 }
 
-async function checkStorage(directory: string, hasLease = false): Promise<CheckResult | undefined> {
+/** Runs the check as `moveout doctor` does in a terminal, or with the lease as the running Moveout does. */
+async function checkStorage(directory: string, { hasLease = false } = {}): Promise<CheckResult | undefined> {
   const backend = createFilesystemBackend(directory, () => hasLease);
   const [result] = await runChecks(createStorageChecks(backend, hasLease), String);
   return result;
 }
 
-it.each([
-  { path: 'active', deniedMode: W_OK },
-  { path: 'archive', deniedMode: W_OK },
-  { path: 'sealed', deniedMode: W_OK },
-  { path: 'unfinished', deniedMode: W_OK },
-  { path: 'alive.json', deniedMode: R_OK },
-  { path: 'lease-3', deniedMode: R_OK },
-  { path: 'sealed/MO-AAAAAA', deniedMode: R_OK },
-])('fails and names $path if this user lacks access to it', async ({ path, deniedMode }) => {
-  const directory = await createDataDirectory();
-  failAccess(join(directory, path), deniedMode);
+describe("the check of this user's access", () => {
+  it.each(['active', 'archive', 'sealed', 'unfinished'])(
+    "fails and names Moveout's folder %s if that is not writable",
+    async (folder) => {
+      const directory = await createDataDirectory();
+      failAccess(join(directory, folder), W_OK);
 
-  expect(await checkStorage(directory)).toMatchObject({
-    kind: 'failed',
-    message: expect.stringContaining(join(directory, path)),
+      expect(await checkStorage(directory)).toMatchObject({
+        kind: 'failed',
+        message: expect.stringContaining(join(directory, folder)),
+      });
+    },
+  );
+
+  it.each(['alive.json', 'lease-3', 'sealed/MO-AAAAAA'])(
+    "fails and names Moveout's file %s if that is not readable",
+    async (file) => {
+      const directory = await createDataDirectory();
+      failAccess(join(directory, file), R_OK);
+
+      expect(await checkStorage(directory)).toMatchObject({
+        kind: 'failed',
+        message: expect.stringContaining(join(directory, file)),
+      });
+    },
+  );
+
+  it("passes although a volume's lost+found, which Moveout does not use, is closed", async () => {
+    const directory = await createDataDirectory();
+    failAccess(join(directory, 'lost+found'), R_OK | W_OK);
+
+    expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
+  });
+
+  it('passes although the running Moveout removes a file meanwhile', async () => {
+    const directory = await createDataDirectory();
+    failAccess(join(directory, 'sealed/MO-AAAAAA'), R_OK | W_OK, 'ENOENT');
+
+    expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
   });
 });
 
-it.each([
-  { situation: "a volume's lost+found is closed to this user", path: 'lost+found', code: 'EACCES' },
-  { situation: 'the running Moveout removes a file meanwhile', path: 'sealed/MO-AAAAAA', code: 'ENOENT' },
-])('passes if $situation', async ({ path, code }) => {
-  const directory = await createDataDirectory();
-  failAccess(join(directory, path), R_OK | W_OK, code);
+// Doctor may run with sudo, and then its own access says nothing about the service's.
+describe('an accessible folder that belongs to root', () => {
+  const ROOT_UID = 0;
+  const SERVICE_UID = 1000;
 
-  expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
-});
+  /** Creates a data directory in which root owns the folder `active`, and this user all the rest. */
+  async function createDirectoryOwnedBy(uid: number): Promise<string> {
+    const directory = await createDataDirectory();
+    replaceBuiltin(fs, 'stat', async (path: string) => ({
+      uid: path === join(directory, 'active') ? ROOT_UID : uid,
+    }));
+    return directory;
+  }
 
-it.each([
-  { situation: 'another user owns the rest', ownerId: 1000, hasLease: false, kind: 'warning' },
-  { situation: 'root owns the rest too', ownerId: 0, hasLease: false, kind: 'passed' },
-  { situation: 'the running Moveout can use it', ownerId: 1000, hasLease: true, kind: 'passed' },
-])("reports an accessible folder of root's as $kind if $situation", async ({ ownerId, hasLease, kind }) => {
-  const directory = await createDataDirectory();
-  replaceBuiltin(fs, 'stat', async (path: string) => ({
-    uid: path === join(directory, 'active') ? 0 : ownerId,
-  }));
+  it('causes a warning if another user owns the data directory', async () => {
+    const directory = await createDirectoryOwnedBy(SERVICE_UID);
 
-  expect(await checkStorage(directory, hasLease)).toHaveProperty('kind', kind);
+    expect(await checkStorage(directory)).toHaveProperty('kind', 'warning');
+  });
+
+  it('passes if root owns the data directory too', async () => {
+    const directory = await createDirectoryOwnedBy(ROOT_UID);
+
+    expect(await checkStorage(directory)).toHaveProperty('kind', 'passed');
+  });
+
+  it('passes if the running Moveout makes the check, because its own access is what counts', async () => {
+    const directory = await createDirectoryOwnedBy(SERVICE_UID);
+
+    expect(await checkStorage(directory, { hasLease: true })).toHaveProperty('kind', 'passed');
+  });
 });

@@ -1,38 +1,91 @@
-import { expect, it, vi } from 'vitest';
+/** How Moveout connects to its storage and loads it as the leader. A key is configured in every test. */
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { connectStorage, createStorage } from '../../../src/app/storage.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesystem-lease.ts';
+import { CALLBACKS } from '../../support/storage/backend-contract.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
-const connect = (directory: string, botToken = 'xoxb-1') => connectStorage(directory, 'key', botToken);
-const SILENT = createLogger('error', vi.fn());
+async function connect(location: string, botToken = 'xoxb-1') {
+  const connection = await connectStorage(location, 'key', botToken);
+  onTestFinished(connection.close);
+  return connection;
+}
 
-it("logs a damaged file once, and keeps its secrets and the lease's mark when the bot token changes", async () => {
-  const connection = await connect(await createTempDir());
-  const [acquire, write] = [vi.spyOn(connection.lease, 'acquire'), vi.fn()];
-  const { stores } = await createStorage(connection, createLogger('warn', write), vi.fn());
-  await stores.secretStore.put('A', 'secret');
-  await connection.backend.write('active/MO-AAAAAA.json', '{');
-  await stores.requestStore.listActive().then(stores.requestStore.listActive);
-  const { readHolder } = createFilesystemLeaseStore(connection.backend.location, '');
-  const holder = await readHolder();
-  await connection.close();
-  acquire.mock.lastCall?.[0].onWaiting('Down.', true);
-  expect(write.mock.calls.join('')).toMatch(/^.*"error".*MO-AAAAAA.*\n.*"warn".*Down.*\n$/);
-  const { secretStore, lease, close } = await connect(connection.backend.location, 'xoxb-2');
-  expect(await secretStore.get('A')).toBe('secret');
-  await lease.acquire({ onWaiting: vi.fn(), onLost: vi.fn() });
-  expect(await readHolder()).toHaveProperty('mark', holder?.mark);
-  await close();
+/** Acquires the lease and loads the stores. `logLines` gets each warning and error. */
+async function load(connection: Awaited<ReturnType<typeof connect>>) {
+  const logLines: string[] = [];
+  const log = createLogger('warn', (line) => logLines.push(line));
+  const { stores } = await createStorage(connection, log, vi.fn());
+  return { ...stores, logLines };
+}
+
+describe('the log', () => {
+  it('has one error for a damaged file, however often that is skipped', async () => {
+    const connection = await connect(await createTempDir());
+    const { requestStore, logLines } = await load(connection);
+    await connection.backend.write('active/MO-AAAAAA.json', '{');
+
+    await requestStore.listActive();
+    await requestStore.listActive();
+
+    expect(logLines).toEqual([expect.stringMatching(/"error".*MO-AAAAAA/)]);
+  });
+
+  it('has a warning with the reason while the lease waits for the end of an outage', async () => {
+    const connection = await connect(await createTempDir());
+    const { acquire } = connection.lease;
+    connection.lease.acquire = (callbacks) => {
+      const isOutage = true;
+      callbacks.onWaiting('Down.', isOutage);
+      return acquire(callbacks);
+    };
+
+    const { logLines } = await load(connection);
+
+    expect(logLines).toEqual([expect.stringMatching(/"warn".*Down/)]);
+  });
 });
 
-it.each([
-  ['ENOSPC', '/data', /disk space/],
-  ['ER_DISK_FULL', 'mysql://db/moveout', /^Failed\.$/],
-])('adds advice only for a directory, after %s in %s', async (code, location, advice) => {
-  const connection = await connect(location);
-  const cause = Object.assign(new Error(), { code, errno: -1 });
-  connection.lease.acquire = () => Promise.reject(new StorageError('Failed.', { cause }));
-  await expect(createStorage(connection, SILENT, vi.fn())).rejects.toThrow(advice);
+describe('a new bot token, with the same key,', () => {
+  it('still decrypts the stored secrets', async () => {
+    const directory = await createTempDir();
+    const { secretStore } = await load(await connect(directory, 'xoxb-old'));
+    await secretStore.put('A', 'secret');
+
+    const withNewToken = await connect(directory, 'xoxb-new');
+
+    expect(await withNewToken.secretStore.get('A')).toBe('secret');
+  });
+
+  it("does not change the lease's mark, by which processes recognize that they share a key", async () => {
+    const directory = await createTempDir();
+    const { readHolder } = createFilesystemLeaseStore(directory, '');
+    const withOldToken = await connect(directory, 'xoxb-old');
+    await withOldToken.lease.acquire(CALLBACKS);
+    const oldHolder = await readHolder();
+    await withOldToken.close();
+
+    const withNewToken = await connect(directory, 'xoxb-new');
+    await withNewToken.lease.acquire(CALLBACKS);
+
+    expect(await readHolder()).toHaveProperty('mark', oldHolder?.mark);
+  });
+});
+
+describe('a storage error at startup', () => {
+  async function loadWithError(location: string) {
+    const connection = await connect(location);
+    connection.lease.acquire = () => Promise.reject(new StorageError('Failed.'));
+    return load(connection);
+  }
+
+  it('gets advice about disk space for a directory', async () => {
+    await expect(loadWithError('/data')).rejects.toThrow('disk space');
+  });
+
+  it('stays as it is for a database, whose errors have their own advice', async () => {
+    await expect(loadWithError('mysql://db/moveout')).rejects.toHaveProperty('message', 'Failed.');
+  });
 });

@@ -1,7 +1,10 @@
-/** Practice sandboxes, against a stub OCP that rejects some reads. */
+/**
+ * A practice sandbox is an in-memory copy of a real OCP, which is only ever read. A stub server plays the real OCP hz.
+ * It has the clusters `crm`, `shop` (ID 6) and the moved-out `old` (ID 5), and one host.
+ */
 
 import assert from 'node:assert';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openSandboxes } from '../../../src/practice/sandbox.ts';
 import { buildSettings, S3_KEY } from '../../support/ocp/ocp-strategy.ts';
 import {
@@ -15,6 +18,9 @@ import {
 
 const SHOP = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING' };
 
+const SHOP_PATH = '/api/v2/ob/clusters/6';
+
+/** Copies the stub OCP. Returns the sandbox's client, the requests that reach the real OCP, and a spy on the log. */
 async function openSandbox(routes?: StubRoutes) {
   const { port, requests } = await startStubOcpServer({
     '/api/v2/info': { buildVersion: '4.3.5' },
@@ -24,25 +30,7 @@ async function openSandbox(routes?: StubRoutes) {
       SHOP,
     ],
     '/api/v2/compute/hosts': [{ id: 3, innerIpAddress: 'a', status: 'ONLINE' }],
-    '/api/v2/compute/hostTypes': [{ id: 31 }],
-    '/api/v2/profiles/me/credentials': [{ id: 32 }],
-    '/api/v2/arbitration/services': [{}],
-    '/api/v2/ob/clusters/6/servers': replyInTurn(
-      denyAccess,
-      [
-        { ip: 'b', zoneName: 'z1' },
-        { ip: 'a', hostId: 3, zoneName: 'z2' },
-      ],
-      denyAccess,
-    ),
-    '/api/v2/ob/clusters/6/tenants': replyInTurn(
-      replyWithPage([{ id: 1, name: 'sys' }], { totalElements: 2 }),
-      replyWithPage([{ id: 9, name: 'pay' }], { totalElements: 2 }),
-    ),
-    '/api/v2/ob/clusters/6/backup/config/backupStrategy': buildSettings(),
-    '/api/v2/ob/clusters/6/tenants/9/backup/config/backupStrategy': buildSettings({
-      storage: { s3AccessKey: { ...S3_KEY, accessKeySecret: 'SK**88' } },
-    }),
+    '/api/v2/obproxy/clusters': [],
     ...routes,
   });
   const connection = {
@@ -51,8 +39,7 @@ async function openSandbox(routes?: StubRoutes) {
     login: { kind: 'user', username: 'reader', password: 'pass' },
     credentialExport: { path: '/own?name={clusterName}' },
   } as const;
-  const write = vi.fn();
-  const log = { debug: write, info: write, warn: write, error: write };
+  const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
   const clock = { now: () => new Date() };
   const { ocps, stop } = await openSandboxes([connection], {
     subtaskDurationMs: 0,
@@ -63,60 +50,150 @@ async function openSandbox(routes?: StubRoutes) {
   });
   onTestFinished(stop);
   assert(ocps[0]);
-  return { ocp: ocps[0], requests, lines: write.mock.calls };
+  return { ocp: ocps[0], requests, log };
 }
 
-it('reads each path until it succeeds once, and manages without the OBProxies', async () => {
-  const { ocp, lines, requests } = await openSandbox();
-  expect(lines.join()).toContain('OBProxies');
-  await expect(ocp.fetchCluster(6)).rejects.toThrow('No permission');
-  await Promise.all([ocp.fetchCluster(6), ocp.fetchCluster(6)]);
-  expect(await ocp.fetchCluster(6)).toMatchObject({ ...SHOP, hosts: [{ address: 'a', zone: 'z2' }] });
-  expect(await ocp.fetchHostOptions()).toMatchObject({ types: [{ id: 31 }], credentials: [{ id: 32 }] });
-  expect(requests.join()).toContain('targetType=HOST');
-  expect(await ocp.fetchResources()).toMatchObject({ arbitration: ['unknown'] });
-});
+describe('the copy at startup', () => {
+  it('includes the OBProxies', async () => {
+    const { ocp } = await openSandbox({ '/api/v2/obproxy/clusters': [{ id: 1, name: 'edge' }] });
 
-it('copies backup strategies without their keys, but knows which keys OCP masks', async () => {
-  const { ocp } = await openSandbox();
-  const report = await ocp.fetchBackups(6);
-  expect(report).toMatchObject({
-    strategies: [{ isKeyMissing: false }, { isKeyMissing: true }],
+    expect(await ocp.listProxies()).toMatchObject([{ name: 'edge' }]);
   });
-  expect(JSON.stringify(report)).not.toContain('hidden');
-});
 
-it("asks the real OCP for its version, but not for an export or a moved-out cluster's details", async () => {
-  const { ocp, requests, lines } = await openSandbox();
-  await ocp.exportCredentials(SHOP, 'Correct-horse-7');
-  await Promise.allSettled([ocp.listTenantNames(5), ocp.fetchVersion()]);
-  expect(ocp.notice).toContain('Practice');
-  expect(await ocp.formatImportInstructions('shop.osf')).toContain('shop.osf');
-  expect(requests.slice(3)).toEqual(['GET /api/v2/info']);
-  expect(lines[1]).toContainEqual({ ocp: 'hz', call: 'POST /own', body: "{ secret: '***' }" });
-});
+  it('goes on without the OBProxies, with a warning, if they cannot be read', async () => {
+    const { ocp, log } = await openSandbox({ '/api/v2/obproxy/clusters': denyAccess });
 
-it('tries a wrong password only once', async () => {
-  const rejectLogin = vi.fn(replyWithError(401, 0, 'No.'));
-  await expect(
-    openSandbox({ '/api/v2/ob/clusters': rejectLogin, '/api/v2/compute/hosts': rejectLogin }),
-  ).rejects.toMatchObject({
-    code: 'setup-invalid',
-    message: expect.stringMatching(/OCP_HZ_PASSWORD/),
+    expect(await ocp.listProxies()).toEqual([]);
+    expect(log.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('OBProxies'));
   });
-  expect(rejectLogin).toHaveBeenCalledOnce();
+
+  it('tries a wrong password only once, because OCP locks accounts, and names its setting', async () => {
+    const rejectLogin = vi.fn(replyWithError(401, 0, 'No.'));
+
+    const opening = openSandbox({ '/api/v2/ob/clusters': rejectLogin, '/api/v2/compute/hosts': rejectLogin });
+
+    await expect(opening).rejects.toMatchObject({
+      code: 'setup-invalid',
+      message: expect.stringContaining('OCP_HZ_PASSWORD'),
+    });
+    expect(rejectLogin).toHaveBeenCalledOnce();
+  });
 });
 
-it('copies the OBProxies, and gives a taken-over cluster a new ID that the real OCP is never asked about', async () => {
-  const { ocp } = await openSandbox({
-    '/api/v2/compute/hosts': [{ id: 70, innerIpAddress: 'a' }],
-    '/api/v2/ob/clusters/6/servers': [{ ip: 'a', hostId: 70 }],
-    '/api/v2/obproxy/clusters': [{ id: 1 }],
+describe('a read in the sandbox', () => {
+  it("fetches a cluster's servers from the real OCP until that has succeeded once", async () => {
+    const servers = [
+      { ip: 'b', zoneName: 'z1' },
+      { ip: 'a', hostId: 3, zoneName: 'z2' },
+    ];
+    const { ocp } = await openSandbox({
+      [`${SHOP_PATH}/servers`]: replyInTurn(denyAccess, servers, denyAccess),
+    });
+    await expect(ocp.fetchCluster(SHOP.id)).rejects.toThrow('No permission');
+
+    // A third request would be denied again, so all three of these reads use the second.
+    await Promise.all([ocp.fetchCluster(SHOP.id), ocp.fetchCluster(SHOP.id)]);
+    expect(await ocp.fetchCluster(SHOP.id)).toMatchObject({ ...SHOP, hosts: [{ address: 'a', zone: 'z2' }] });
   });
-  expect((await ocp.fetchResources()).proxies).toHaveLength(1);
-  await ocp.fetchCluster(6);
-  await ocp.moveOut(6, { deleteHostIds: [], skipHostIds: [] });
-  await expect.poll(() => ocp.fetchCluster(6)).toBeUndefined();
-  await ocp.takeOver({ address: 'a', port: 2881, rootSysPassword: 'any' });
-  expect(await ocp.fetchCluster(71)).toHaveProperty('name', 'shop');
+
+  it('gets the host types and the SSH credentials from the real OCP, with the same query', async () => {
+    const { ocp, requests } = await openSandbox({
+      '/api/v2/compute/hostTypes': [{ id: 31 }],
+      '/api/v2/profiles/me/credentials': [{ id: 32 }],
+    });
+
+    expect(await ocp.fetchHostOptions()).toMatchObject({ types: [{ id: 31 }], credentials: [{ id: 32 }] });
+    expect(requests).toContainEqual(expect.stringContaining('targetType=HOST'));
+  });
+
+  it('gets the arbitration services from the real OCP', async () => {
+    const { ocp } = await openSandbox({ '/api/v2/arbitration/services': [{ svrIp: 'c', svrPort: 2882 }] });
+
+    expect(await ocp.fetchResources()).toMatchObject({ arbitration: ['c:2882'] });
+  });
+
+  it('gets the version from the real OCP', async () => {
+    const { ocp } = await openSandbox({ '/api/v2/info': { buildVersion: '4.3.3' } });
+
+    expect(await ocp.fetchVersion()).toBe('4.3.3');
+  });
+
+  it('copies backup strategies without their keys, but knows which keys OCP has masked', async () => {
+    const maskedKey = { ...S3_KEY, accessKeySecret: 'SK**88' };
+    const { ocp } = await openSandbox({
+      [`${SHOP_PATH}/tenants`]: replyInTurn(
+        replyWithPage([{ id: 1, name: 'sys' }], { totalElements: 2 }),
+        replyWithPage([{ id: 9, name: 'pay' }], { totalElements: 2 }),
+      ),
+      [`${SHOP_PATH}/backup/config/backupStrategy`]: buildSettings(),
+      [`${SHOP_PATH}/tenants/9/backup/config/backupStrategy`]: buildSettings({
+        storage: { s3AccessKey: maskedKey },
+      }),
+    });
+
+    const report = await ocp.fetchBackups(SHOP.id);
+
+    expect(report.strategies).toMatchObject([
+      { scope: 'the cluster', isKeyMissing: false },
+      { scope: 'pay', isKeyMissing: true },
+    ]);
+    // Each key in these settings contains this word.
+    expect(JSON.stringify(report)).not.toContain('hidden');
+  });
+
+  it('does not ask the real OCP about a cluster that has moved out', async () => {
+    const { ocp, requests } = await openSandbox();
+    const requestsAtStartup = [...requests];
+
+    await Promise.allSettled([ocp.listTenantNames(5)]);
+
+    expect(requests).toEqual(requestsAtStartup);
+  });
+});
+
+describe('a write in the sandbox', () => {
+  it('is logged without its secret, and never reaches the real OCP', async () => {
+    const { ocp, requests, log } = await openSandbox();
+    const requestsAtStartup = [...requests];
+
+    await ocp.exportCredentials(SHOP, 'Correct-horse-7');
+
+    expect(requests).toEqual(requestsAtStartup);
+    expect(log.info).toHaveBeenCalledExactlyOnceWith(expect.any(String), {
+      ocp: 'hz',
+      call: 'POST /own',
+      body: "{ secret: '***' }",
+    });
+  });
+
+  it('gives a taken-over cluster an ID above all copied ones, so the real OCP is never asked about it', async () => {
+    const highestId = 70;
+    const { ocp } = await openSandbox({
+      '/api/v2/compute/hosts': [{ id: highestId, innerIpAddress: 'a' }],
+      [`${SHOP_PATH}/servers`]: [{ ip: 'a', hostId: highestId }],
+      '/api/v2/obproxy/clusters': [{ id: 1 }],
+    });
+    await ocp.fetchCluster(SHOP.id);
+    await ocp.moveOut(SHOP.id, { deleteHostIds: [], skipHostIds: [] });
+    await expect.poll(() => ocp.fetchCluster(SHOP.id)).toBeUndefined();
+
+    await ocp.takeOver({ address: 'a', port: 2881, rootSysPassword: 'any' });
+
+    // The real OCP would say that there is no such cluster.
+    expect(await ocp.fetchCluster(highestId + 1)).toHaveProperty('name', 'shop');
+  });
+});
+
+describe("the sandbox's texts for users", () => {
+  it('say that this is practice', async () => {
+    const { ocp } = await openSandbox();
+
+    expect(ocp.notice).toContain('Practice');
+  });
+
+  it('name the credential file in the instructions for it', async () => {
+    const { ocp } = await openSandbox();
+
+    expect(await ocp.formatImportInstructions('shop.osf')).toContain('shop.osf');
+  });
 });

@@ -1,7 +1,10 @@
-/** Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. */
+/**
+ * Runs real shell scripts as MOVEOUT_PASSWORD_COMMAND. The command's arguments are the OCP, the cluster's name, its
+ * OceanBase ID and the account, and it prints the password.
+ */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
@@ -12,8 +15,10 @@ beforeEach((context) => skipWithout(context, 'executable scripts'));
 afterEach(() => vi.unstubAllEnvs());
 
 const PAY = { name: 'pay', obClusterId: 7 };
+/** Long enough for a busy machine. */
 const TIMEOUT_MS = 60_000;
 
+/** Writes a script that runs in a folder of its own. `read` fetches a password with it. */
 async function createCommand(script: string) {
   const folder = await createTempDir();
   const program = join(folder, 'password');
@@ -21,78 +26,151 @@ async function createCommand(script: string) {
   return { folder, program, read: createPasswordCommand(program, getChildProcessEnv, TIMEOUT_MS) };
 }
 
-it("uses the first line of output as it is, and passes on the environment without Moveout's settings", async () => {
-  vi.stubEnv('VAULT_ADDR', 'vault').stubEnv('SLACK_BOT_TOKEN', 'ours');
-  // The command reads its input, floods stderr, and leaves the second byte of a character to a child.
-  const { read } = await createCommand(String.raw`cat; seq 99999 >&2; printf " \303"
-    (sleep 0.05; printf "\244 $* $VAULT_ADDR $SLACK_BOT_TOKEN\r\nmore") &`);
-  expect(await read('hz', { ...PAY, name: '$(pay)' }, 'root@sys')).toBe(' ä hz $(pay) 7 root@sys vault ');
-});
+describe('the command', () => {
+  it('gets its arguments as they are, without a shell that could interpret them', async () => {
+    const { read } = await createCommand('echo "$*"');
 
-it('kills a command and its children after ten seconds, even if they ignore signals', async (context) => {
-  skipWithout(context, '/proc');
-
-  const { folder, program } = await createCommand(
-    `trap '' TERM INT HUP\n(trap '' TERM INT HUP; while :; do sleep 1; done) & echo $! > child\necho $$ > self\nwait`,
-  );
-  const expireTimeout = watchTimeouts(10_000);
-  const read = createPasswordCommand(program, getChildProcessEnv);
-  const result = read('hz', PAY, 'root@sys').catch((error: Error) => error.message);
-  await expect.poll(() => readFile(`${folder}/self`, 'utf8')).toBeTruthy();
-  await expireTimeout();
-  expect(await result).toContain('took longer');
-  const isRunning = async (name: string) => {
-    const pid = Number(await readFile(join(folder, name), 'utf8'));
-    const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ') X');
-    // A zombie process counts as dead.
-    return !/\) [XZ]/.test(stat);
-  };
-  for (const name of ['self', 'child']) await expect.poll(() => isRunning(name)).toBe(false);
-});
-
-it.each([
-  ['starts with an empty line', 'echo; echo secret', 'first line is empty'],
-  ['prints an error and fails', 'echo secret; echo secret >&2; exit 3', 'code 3'],
-  ['prints without end', 'yes secret', 'SIGKILL'],
-])('keeps the output out of the error when the command %s', async (_, script, expected) => {
-  const { read } = await createCommand(script);
-  const result = await read('hz', PAY, 'root@sys').catch(String);
-  expect(result).toMatch(new RegExp(`^PreconditionError.*root@sys.*pay:7.*hz.*${expected}`));
-  expect(result).not.toContain('secret');
-});
-
-it('runs at most four commands concurrently', async () => {
-  // No command finishes before four have started, however slowly a busy machine starts them.
-  const { folder, read } = await createCommand(
-    'printf + >> runs; while [ "$(wc -c < runs)" -lt 4 ]; do sleep 0.05; done; sleep 0.1; printf - >> runs; echo "$2"',
-  );
-  const names = Array.from({ length: 12 }, (_, index) => `pay${index}`);
-  const passwords = await Promise.all(names.map((name) => read('hz', { ...PAY, name }, 'root@sys')));
-  expect(passwords).toEqual(names);
-  let running = 0;
-  const counts = [...(await readFile(join(folder, 'runs'), 'utf8'))].map((marker) => {
-    running += marker === '+' ? 1 : -1;
-    return running;
+    expect(await read('hz', { name: '$(pay)', obClusterId: 7 }, 'root@sys')).toBe('hz $(pay) 7 root@sys');
   });
-  expect(Math.max(...counts)).toBe(4);
+
+  it("gets the environment without Moveout's settings", async () => {
+    vi.stubEnv('VAULT_ADDR', 'vault').stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');
+    const { read } = await createCommand('echo "address=$VAULT_ADDR token=$SLACK_BOT_TOKEN"');
+
+    expect(await read('hz', PAY, 'root@sys')).toBe('address=vault token=');
+  });
+
+  it('does not hang if it reads its input or floods its error output', async () => {
+    const { read } = await createCommand('cat; seq 99999 >&2; echo password');
+
+    expect(await read('hz', PAY, 'root@sys')).toBe('password');
+  });
+
+  it('runs at most four times at once', async () => {
+    // Each run notes its start with + and its end with -. None ends before four have started, however slowly.
+    const { folder, read } = await createCommand(
+      'printf + >> runs; while [ "$(wc -c < runs)" -lt 4 ]; do sleep 0.05; done; sleep 0.1; printf - >> runs; echo "$2"',
+    );
+    const names = Array.from({ length: 12 }, (_, index) => `pay${index}`);
+
+    const passwords = await Promise.all(names.map((name) => read('hz', { ...PAY, name }, 'root@sys')));
+
+    // Each run has printed its own cluster's name.
+    expect(passwords).toEqual(names);
+
+    let running = 0;
+    let mostRunning = 0;
+    for (const marker of await readFile(join(folder, 'runs'), 'utf8')) {
+      running += marker === '+' ? 1 : -1;
+      mostRunning = Math.max(mostRunning, running);
+    }
+    expect(mostRunning).toBe(4);
+  });
+
+  it('is killed with its children after ten seconds, even if they ignore signals', async (context) => {
+    skipWithout(context, '/proc');
+    const { folder, program } = await createCommand(`
+      trap '' TERM INT HUP
+      (trap '' TERM INT HUP; while :; do sleep 1; done) &
+      echo $! > child.pid
+      echo $$ > self.pid
+      wait`);
+    async function isRunning(pidFile: string): Promise<boolean> {
+      const pid = Number(await readFile(join(folder, pidFile), 'utf8'));
+      const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => undefined);
+      // The states X and Z mean that the process is dead or a zombie.
+      return stat !== undefined && !/\) [XZ]/.test(stat);
+    }
+    const expireTimeout = watchTimeouts(10_000);
+    const read = createPasswordCommand(program, getChildProcessEnv);
+
+    const result = read('hz', PAY, 'root@sys').catch((error: Error) => error.message);
+    await expect.poll(() => readFile(join(folder, 'self.pid'), 'utf8')).toBeTruthy();
+    await expireTimeout();
+
+    expect(await result).toContain('took longer');
+    await expect.poll(() => isRunning('self.pid')).toBe(false);
+    await expect.poll(() => isRunning('child.pid')).toBe(false);
+  });
 });
 
-it('reuses a prefetched password for the same account, until its first regular use or for ten minutes', async () => {
-  // The command prints how often it has run, and fails the first time.
-  const { read } = await createCommand('echo >> runs; grep -c "" runs | grep -vx 1');
-  const fetchPassword = (isPrefetch?: boolean) => read('hz', PAY, 'proxyro@sys', isPrefetch);
-  const expirePrefetch = watchTimeouts(600_000);
-  const passwords = [
-    await fetchPassword(true).catch(() => 'failed'),
-    await fetchPassword(true),
-    await fetchPassword(true),
-    await read('hz', { ...PAY, obClusterId: 8 }, 'proxyro@sys'),
-    await read('hz', { ...PAY, name: 'shop' }, 'proxyro@sys'),
-    await read('sh', PAY, 'proxyro@sys'),
-    await read('hz', PAY, 'root@sys'),
-    await fetchPassword(),
-    await fetchPassword(true),
-    await expirePrefetch().then(() => fetchPassword()),
-  ];
-  expect(passwords.join(' ')).toBe('failed 2 2 3 4 5 6 2 7 8');
+describe('the password', () => {
+  it('is the first line of output, with its spaces but without a carriage return', async () => {
+    const { read } = await createCommand(String.raw`printf " two words \r\nsecond line"`);
+
+    expect(await read('hz', PAY, 'root@sys')).toBe(' two words ');
+  });
+
+  it('is complete even if a child process prints the second byte of a character later', async () => {
+    // In UTF-8, ä is the octal bytes 303 and 244.
+    const { read } = await createCommand(String.raw`printf "\303"; (sleep 0.05; printf "\244") &`);
+
+    expect(await read('hz', PAY, 'root@sys')).toBe('ä');
+  });
+});
+
+describe('the error', () => {
+  it.each([
+    { behavior: 'starts with an empty line', script: 'echo; echo secret', reason: 'first line is empty' },
+    {
+      behavior: 'prints an error and fails',
+      script: 'echo secret; echo secret >&2; exit 3',
+      reason: 'code 3',
+    },
+    { behavior: 'is killed for printing without end', script: 'yes secret', reason: 'SIGKILL' },
+  ])(
+    'names the account and the reason, but not the output, if the command $behavior',
+    async ({ script, reason }) => {
+      const { read } = await createCommand(script);
+
+      const error = await read('hz', PAY, 'root@sys').catch(String);
+
+      expect(error).toMatch(new RegExp(`^PreconditionError.*root@sys.*pay:7.*hz.*${reason}`));
+      expect(error).not.toContain('secret');
+    },
+  );
+});
+
+// Moveout prefetches a password while a user fills in the form.
+describe('a prefetched password', () => {
+  const AS_PREFETCH = true;
+  /** Prints `run 1` the first time, `run 2` the second time, and so on. */
+  const COUNT_RUNS = 'echo >> runs; echo "run $(grep -c "" runs)"';
+
+  it('is reused until its first regular use', async () => {
+    const { read } = await createCommand(COUNT_RUNS);
+    expect(await read('hz', PAY, 'root@sys', AS_PREFETCH)).toBe('run 1');
+
+    expect(await read('hz', PAY, 'root@sys', AS_PREFETCH)).toBe('run 1');
+    expect(await read('hz', PAY, 'root@sys')).toBe('run 1');
+    expect(await read('hz', PAY, 'root@sys')).toBe('run 2');
+  });
+
+  it('is kept for its own OCP, cluster and account, and used for no other', async () => {
+    const { read } = await createCommand(COUNT_RUNS);
+    await read('hz', PAY, 'root@sys', AS_PREFETCH);
+
+    expect(await read('sh', PAY, 'root@sys')).toBe('run 2');
+    expect(await read('hz', { ...PAY, name: 'shop' }, 'root@sys')).toBe('run 3');
+    expect(await read('hz', { ...PAY, obClusterId: 8 }, 'root@sys')).toBe('run 4');
+    expect(await read('hz', PAY, 'proxyro@sys')).toBe('run 5');
+    expect(await read('hz', PAY, 'root@sys')).toBe('run 1');
+  });
+
+  it('is forgotten after ten minutes', async () => {
+    const { read } = await createCommand(COUNT_RUNS);
+    const expirePrefetch = watchTimeouts(10 * 60_000);
+    await read('hz', PAY, 'root@sys', AS_PREFETCH);
+
+    await expirePrefetch();
+
+    expect(await read('hz', PAY, 'root@sys')).toBe('run 2');
+  });
+
+  it('is fetched again if the command has failed', async () => {
+    const { read } = await createCommand(`${COUNT_RUNS} | grep -vx "run 1"`);
+    await expect(read('hz', PAY, 'root@sys', AS_PREFETCH)).rejects.toThrow('code 1');
+
+    expect(await read('hz', PAY, 'root@sys', AS_PREFETCH)).toBe('run 2');
+  });
 });

@@ -1,12 +1,16 @@
+/** How the Bolt app opens and reopens its Socket Mode connection, for which it first asks Slack's Web API. */
 import { SocketModeReceiver } from '@slack/bolt';
-import { assert, expect, it, onTestFinished, vi } from 'vitest';
+import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createBoltApp } from '../../../src/slack/app.ts';
 import { createBoltLogger, toBotIdentity } from '../../../src/slack/client/web-client.ts';
 import { startHttpProxy } from '../../support/system/http-proxy.ts';
 import { HOUR, runInVirtualTime, sleep } from '../../support/system/virtual-time.ts';
 import { toResponse } from '../../support/world/slack.ts';
 
-/** Starts an app that always gets this response when it asks Slack for a connection. */
+/**
+ * Starts an app that always gets this response when it asks Slack for a connection. `fetch` has a call for each attempt,
+ * `warn` gets everything that is logged above debug level, and `started` resolves to the startup's error, if any.
+ */
 function connect(status: number, body = {}, options = {}) {
   const start = vi.spyOn(SocketModeReceiver.prototype, 'start');
   const fetch = vi.fn(async () => toResponse(status, body));
@@ -27,35 +31,60 @@ function connect(status: number, body = {}, options = {}) {
   return { client: receiver.client, started, fetch, warn };
 }
 
-it('tries to connect at least every 30 seconds throughout an outage', () =>
-  runInVirtualTime(async () => {
-    const { fetch } = connect(503);
-    await sleep(HOUR);
-    expect(fetch.mock.calls.length).toBeGreaterThan(120);
-  }));
+describe('the connection to Slack', () => {
+  it('is attempted at least every 30 seconds throughout an outage', () =>
+    runInVirtualTime(async () => {
+      const { fetch } = connect(503);
 
-it('retries a refused connection every ten seconds, but not at startup or shutdown', () =>
-  runInVirtualTime(async () => {
-    const { client, started, fetch, warn } = connect(200, { error: 'invalid_auth' });
-    expect(await started).toContain('SLACK_APP_TOKEN');
-    client.emit('connected');
-    const reconnected = client.start();
-    await sleep(25_000);
-    await client.disconnect();
-    client.emit('error');
-    await reconnected;
-    expect(fetch).toHaveBeenCalledTimes(4);
-    expect(warn.mock.calls).toEqual(
-      Array(3).fill([expect.anything(), { error: expect.stringContaining('SLACK_APP_TOKEN') }]),
+      await sleep(HOUR);
+
+      expect(fetch.mock.calls.length).toBeGreaterThan(HOUR / 30_000);
+    }));
+
+  it('is not retried if Slack refuses it at startup, and the error names the token', () =>
+    runInVirtualTime(async () => {
+      const { started, fetch, warn } = connect(200, { error: 'invalid_auth' });
+
+      expect(await started).toContain('SLACK_APP_TOKEN');
+      expect(fetch).toHaveBeenCalledOnce();
+      expect(warn).not.toHaveBeenCalled();
+    }));
+
+  it('is retried every ten seconds if Slack refuses it later, until the shutdown', () =>
+    runInVirtualTime(async () => {
+      const { client, started, fetch, warn } = connect(200, { error: 'invalid_auth' });
+      await started;
+      fetch.mockClear();
+
+      // The client believes that it was connected once, and connects again.
+      client.emit('connected');
+      const reconnection = client.start();
+      await sleep(25_000);
+
+      // Closing a socket that is still connecting raises an error, which is not worth a warning.
+      await client.disconnect();
+      client.emit('error');
+      await reconnection;
+
+      // The attempts were after 0, 10 and 20 seconds.
+      const warning = [expect.anything(), { error: expect.stringContaining('SLACK_APP_TOKEN') }];
+      expect(fetch).toHaveBeenCalledTimes(3);
+      expect(warn.mock.calls).toEqual([warning, warning, warning]);
+    }));
+
+  it('goes through the proxy, and a warning names the proxy setting if that refuses it', async () => {
+    const { url, stop, tunnels } = await startHttpProxy('refuse');
+    onTestFinished(stop);
+
+    const { client, warn } = connect(
+      200,
+      { ok: true, url: 'wss://slack.test' },
+      { proxy: { url: url.href } },
     );
-  }));
+    await new Promise((resolve) => client.once('error', resolve));
+    void client.disconnect();
 
-it('opens the WebSocket through the proxy, and logs its failure', async () => {
-  const { url, stop, tunnels } = await startHttpProxy('refuse');
-  onTestFinished(stop);
-  const { client, warn } = connect(200, { ok: true, url: 'wss://slack.test' }, { proxy: { url: url.href } });
-  await new Promise((resolve) => client.once('error', resolve));
-  void client.disconnect();
-  expect(tunnels).toEqual(['slack.test:443']);
-  expect(warn.mock.calls.join()).toContain('HTTPS_PROXY');
+    expect(tunnels).toEqual(['slack.test:443']);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('HTTPS_PROXY'), expect.anything());
+  });
 });

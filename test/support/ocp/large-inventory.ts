@@ -1,3 +1,4 @@
+/** Builds inventories of any size for the simulated source OCP. */
 import type { SimulatedProxy } from '../../../src/simulators/ocp/operations/proxies.ts';
 import {
   createBackupStrategy,

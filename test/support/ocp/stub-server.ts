@@ -84,7 +84,7 @@ export async function startStubOcpServer(
   };
 }
 
-/** Starts a server, and connects a client whose time is `clock.nowMs`. */
+/** Starts a server, and connects a client for OCP hz, which logs in with an access key. Its time is `clock.nowMs`. */
 export async function stubOcp(
   handlers: StubHandler | StubRoutes,
   overrides?: Partial<OcpConnection>,
@@ -95,7 +95,9 @@ export async function stubOcp(
   return { ...server, ...server.createClient(overrides, limits, () => new Date(clock.nowMs)), clock };
 }
 
+/** Closes the connection without a response. */
 export const dropConnection: StubHandler = (response) => response.destroy();
+/** Responds with OCP's error for a missing permission. */
 export const denyAccess = replyWithError(403, 'IAM11000', 'No permission.');
 
 /** Creates a handler that responds with a raw body, by default a web page. */
@@ -116,8 +118,9 @@ function toHandler(reply: StubReply = replyWithError(404, 'COM10002', 'not found
 /** Returns the `OcpError` that a call rejects with. Throws if the call ends in any other way. */
 export async function captureOcpError(call: Promise<unknown>): Promise<OcpError> {
   const result = await call.catch((error: unknown) => error);
-  if (!(result instanceof OcpError))
+  if (!(result instanceof OcpError)) {
     throw new Error(`Expected an OcpError, but got: ${JSON.stringify(result)}`);
+  }
   return result;
 }
 

@@ -1,9 +1,14 @@
-/** Checks that the inventory in docs/examples works as docs/tutorial.md describes it. */
-import { expect, it } from 'vitest';
+/**
+ * Checks that the inventory in docs/examples works as docs/tutorial.md describes it. OCP hz has the clusters `accounts`
+ * and `reporting`, with three hosts each. The tenant `profiles` of `accounts` has a backup strategy, and the host
+ * `reporting-3` also runs OMS.
+ */
+import { describe, expect, it } from 'vitest';
 import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
 import { runStory, waitAndExpect } from '../../../support/stories/story.ts';
 import { fillForm } from '../../../support/world/actors/slack-user.ts';
 
+/** Migrates one cluster from hz to sh with this password, and returns the story after its end. */
 async function migrate(cluster: string, password: string) {
   const inventory = await loadInventory('docs/examples/inventory.json');
   return runStory({ inventory }, async (story) => {
@@ -17,14 +22,18 @@ async function migrate(cluster: string, password: string) {
   });
 }
 
-it('migrates `accounts` with its backup strategy', async () => {
-  const { hz, sh } = await migrate('accounts:2001', 'example-accounts');
-  expect(hz.state().hosts.map(({ name }) => name)).toEqual(['reporting-1', 'reporting-2', 'reporting-3']);
-  expect(sh.state().backups).toMatchObject([{ clusterName: 'accounts', tenantName: 'profiles' }]);
-});
+describe('the example inventory', () => {
+  it('migrates `accounts` with its backup strategy, and deletes its hosts from the source', async () => {
+    const { hz, sh } = await migrate('accounts:2001', 'example-accounts');
 
-it('migrates `reporting`, and retains the host that runs another service', async () => {
-  const { hz } = await migrate('reporting:2002', 'example-reporting');
-  const hostNames = hz.state().hosts.map(({ name }) => name);
-  expect(hostNames).toEqual(['accounts-1', 'accounts-2', 'accounts-3', 'reporting-3']);
+    expect(hz.state().hosts.map(({ name }) => name)).toEqual(['reporting-1', 'reporting-2', 'reporting-3']);
+    expect(sh.state().backups).toMatchObject([{ clusterName: 'accounts', tenantName: 'profiles' }]);
+  });
+
+  it('migrates `reporting`, and retains the host that runs another service', async () => {
+    const { hz } = await migrate('reporting:2002', 'example-reporting');
+
+    const hostNames = hz.state().hosts.map(({ name }) => name);
+    expect(hostNames).toEqual(['accounts-1', 'accounts-2', 'accounts-3', 'reporting-3']);
+  });
 });

@@ -1,51 +1,97 @@
-/** The MOVEOUT_INVENTORY file may contain passwords, so errors must not quote its values. */
+/** The MOVEOUT_INVENTORY file, which describes the simulated source OCP, hz. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { assert, describe, expect, it, onTestFinished } from 'vitest';
 import { createInProcessTransport } from '../../../../src/simulators/ocp/simulator.ts';
 import { loadInventory } from '../../../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../../../support/ocp/large-inventory.ts';
 import { openInProcessOcps } from '../../../support/ocp/ocp-harness.ts';
 import { createTempDir } from '../../../support/system/temp-directory.ts';
 
-it.each([
-  [
-    'a password that is a number',
-    '{"clusters":[],"hosts":[],"credentials":[{"password":4711}]}',
-    /password$/m,
-  ],
-  ['a cluster without its ID', '{"clusters":[{"id":4711,"name":"shop"}]}', /obClusterId$/m],
-  ['an incomplete version', '{"clusters":[],"version":"4711"}', /version$/m],
-  ['a missing file', undefined, /ENOENT/],
-  ['truncated JSON', '{"credentials":[{"password":"4711"', /not valid JSON/],
-])('rejects an inventory with %s without revealing its values', async (_name, content, expectedMessage) => {
+async function writeInventoryFile(content: string): Promise<string> {
   const file = join(await createTempDir(), 'inventory.json');
-  if (content !== undefined) await writeFile(file, content);
-  const message = await loadInventory(file).catch((error: unknown) => String(error));
-  expect(message).toMatch(expectedMessage);
-  expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
-  expect(message).not.toContain('4711');
+  await writeFile(file, content);
+  return file;
+}
+
+describe('the error for an unusable file', () => {
+  /** The file may contain passwords, so an error must not quote any value. */
+  const VALUE = 471_147_114_711;
+
+  it.each([
+    {
+      flaw: 'a password that is a number',
+      content: `{"clusters":[],"hosts":[],"credentials":[{"password":${VALUE}}]}`,
+      problem: /password$/m,
+    },
+    {
+      flaw: 'a cluster without its OceanBase ID',
+      content: `{"clusters":[{"id":${VALUE},"name":"shop"}]}`,
+      problem: /obClusterId$/m,
+    },
+    { flaw: 'an incomplete version', content: `{"clusters":[],"version":"${VALUE}"}`, problem: /version$/m },
+    { flaw: 'truncated JSON', content: `{"credentials":[{"password":"${VALUE}"`, problem: /not valid JSON/ },
+  ])('names the file and the problem, but no value, for $flaw', async ({ content, problem }) => {
+    const file = await writeInventoryFile(content);
+
+    const message = await loadInventory(file).catch(String);
+
+    expect(message).toMatch(problem);
+    expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
+    expect(message).not.toContain('47114711');
+  });
+
+  it('names a file that is missing', async () => {
+    const file = join(await createTempDir(), 'inventory.json');
+
+    const message = await loadInventory(file).catch(String);
+
+    expect(message).toContain('ENOENT');
+    expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
+  });
 });
 
-it.each([
-  { version: undefined, reported: '4.3.5', deleteHostIds: [3_000_001] },
-  { version: '4.3.3', reported: '4.3.3', deleteHostIds: [] },
-])(
-  'simulates a source of $reported if the version is $version',
-  async ({ version, reported, deleteHostIds }) => {
-    const file = join(await createTempDir(), 'inventory.json');
-    await writeFile(file, JSON.stringify({ ...buildInventory(['shop']), version }));
-    const { simulators, stop } = await openInProcessOcps(file);
-    onTestFinished(stop);
-    const { hz, sh } = simulators;
-    expect(await hz.ocp.fetchVersion()).toBe(reported);
-    expect(await sh.ocp.fetchVersion()).toBe('4.4.1');
+describe("the file's version", () => {
+  const inventory = buildInventory(['shop']);
+  const [shop] = inventory.clusters;
+  const [host] = inventory.hosts;
+  assert(shop && host);
+  /** Sent directly, because Moveout's client would leave out what an old version does not accept. */
+  const moveOutThatDeletesHost = {
+    method: 'POST',
+    path: `/api/v2/ob/clusters/${shop.id}/moveOut`,
+    body: { deleteHostIds: [host.id] },
+  } as const;
 
-    const path = '/api/v2/ob/clusters/1000000/moveOut';
-    await createInProcessTransport(hz).send(
-      { method: 'POST', path, body: { deleteHostIds: [3_000_001] } },
-      1_000,
+  async function openWithVersion(version: string | undefined) {
+    const { simulators, stop } = await openInProcessOcps(
+      await writeInventoryFile(JSON.stringify({ ...inventory, version })),
     );
-    expect(hz.state().tasks).toMatchObject([{ deleteHostIds }]);
-  },
-);
+    onTestFinished(stop);
+    return simulators;
+  }
+
+  it('defaults to 4.3.5, the first version whose move-out accepts the hosts to delete', async () => {
+    const { hz } = await openWithVersion(undefined);
+
+    await createInProcessTransport(hz).send(moveOutThatDeletesHost, 1_000);
+
+    expect(await hz.ocp.fetchVersion()).toBe('4.3.5');
+    expect(hz.state().tasks).toMatchObject([{ deleteHostIds: [host.id] }]);
+  });
+
+  it('makes a source before 4.3.5 ignore the hosts to delete', async () => {
+    const { hz } = await openWithVersion('4.3.3');
+
+    await createInProcessTransport(hz).send(moveOutThatDeletesHost, 1_000);
+
+    expect(await hz.ocp.fetchVersion()).toBe('4.3.3');
+    expect(hz.state().tasks).toMatchObject([{ deleteHostIds: [] }]);
+  });
+
+  it('does not affect the target, which is always 4.4.1', async () => {
+    const { sh } = await openWithVersion('4.3.3');
+
+    expect(await sh.ocp.fetchVersion()).toBe('4.4.1');
+  });
+});

@@ -1,10 +1,14 @@
-/** The Web API must reject invalid calls with the same error codes as Slack. */
-import { afterAll, expect, it } from 'vitest';
+/**
+ * The simulator's Web API must reject invalid calls with the same error codes as Slack. The bot, U0MOVEOUT, is a member of
+ * the channel C0ONCALL and the private G0DBA.
+ */
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import { startSlackSimulator } from '../../../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../../../src/simulators/slack/workspace-seed.ts';
 import { callApi, MANIFEST, startSlackHarness } from '../../../support/slack/simulator-harness.ts';
 
+/** The example workspace, with an archived channel and a private one that the bot is not in. */
 const seed = {
   ...exampleWorkspace,
   channels: [
@@ -23,57 +27,155 @@ const botMessageTs = String((await harness.call('chat.postMessage', { ...ONCALL,
 await harness.ada.postMessage('C0ONCALL', 'from Ada');
 const userMessageTs = (await harness.ada.waitForMessage('C0ONCALL', /^from Ada$/)).ts;
 
-it.each<readonly [method: string, args: JsonObject, error: string]>([
-  ['chat.postMessage', { channel: 'G0SECRET', text: 'x' }, 'channel_not_found'],
-  ['chat.postMessage', { channel: 'C0GENERAL', text: 'x' }, 'not_in_channel'],
-  ['chat.postMessage', { channel: 'C0OLD', text: 'x' }, 'is_archived'],
-  ['chat.postMessage', { ...ONCALL, text: 'x', thread_ts: '1.000001' }, 'thread_not_found'],
-  ['chat.update', { ...ONCALL, ts: '1.000001', text: 'x' }, 'message_not_found'],
-  ['chat.update', { ...ONCALL, ts: 'USER_MESSAGE_TS', text: 'x' }, 'cant_update_message'],
-  ['chat.update', { ...ONCALL, ts: 'BOT_MESSAGE_TS', text: 'x'.repeat(4_001) }, 'msg_too_long'],
-  ['chat.update', { ...ONCALL, ts: 'BOT_MESSAGE_TS', text: '库'.repeat(1_334) }, 'msg_too_long'],
-  ['conversations.open', { users: 'U0GONE' }, 'user_disabled'],
-  ['users.info', { user: 'U0NOBODY' }, 'user_not_found'],
-  ['usergroups.users.list', { usergroup: 'S0OLD' }, 'no_such_subteam'],
-])('rejects %s %o with %s', async (method, args, error) => {
-  const resolved = JSON.parse(
-    JSON.stringify(args).replace('BOT_MESSAGE_TS', botMessageTs).replace('USER_MESSAGE_TS', userMessageTs),
-  ) as JsonObject;
-  expect(await harness.call(method, resolved)).toMatchObject({ ok: false, error });
-  expect((await harness.controls.listCalls()).at(-1)).toMatchObject({
-    method,
-    ok: false,
-    error,
-    args: resolved,
+const UNKNOWN_TS = '1.000001';
+
+describe('an invalid call', () => {
+  it.each<{ mistake: string; method: string; args: JsonObject; error: string }>([
+    {
+      mistake: 'posts in a private channel that the bot cannot see',
+      method: 'chat.postMessage',
+      args: { channel: 'G0SECRET', text: 'x' },
+      error: 'channel_not_found',
+    },
+    {
+      mistake: 'posts in a public channel that the bot has not joined',
+      method: 'chat.postMessage',
+      args: { channel: 'C0GENERAL', text: 'x' },
+      error: 'not_in_channel',
+    },
+    {
+      mistake: 'posts in an archived channel',
+      method: 'chat.postMessage',
+      args: { channel: 'C0OLD', text: 'x' },
+      error: 'is_archived',
+    },
+    {
+      mistake: 'replies to a message that does not exist',
+      method: 'chat.postMessage',
+      args: { ...ONCALL, text: 'x', thread_ts: UNKNOWN_TS },
+      error: 'thread_not_found',
+    },
+    {
+      mistake: 'updates a message that does not exist',
+      method: 'chat.update',
+      args: { ...ONCALL, ts: UNKNOWN_TS, text: 'x' },
+      error: 'message_not_found',
+    },
+    {
+      mistake: "updates a user's message",
+      method: 'chat.update',
+      args: { ...ONCALL, ts: userMessageTs, text: 'x' },
+      error: 'cant_update_message',
+    },
+    {
+      mistake: 'updates a message with more than 4,000 bytes of text',
+      method: 'chat.update',
+      args: { ...ONCALL, ts: botMessageTs, text: 'x'.repeat(4_001) },
+      error: 'msg_too_long',
+    },
+    {
+      mistake: 'exceeds those 4,000 bytes with only 1,334 characters of three bytes each',
+      method: 'chat.update',
+      args: { ...ONCALL, ts: botMessageTs, text: '库'.repeat(1_334) },
+      error: 'msg_too_long',
+    },
+    {
+      mistake: 'opens a conversation with a deactivated user',
+      method: 'conversations.open',
+      args: { users: 'U0GONE' },
+      error: 'user_disabled',
+    },
+    {
+      mistake: 'looks up a user who does not exist',
+      method: 'users.info',
+      args: { user: 'U0NOBODY' },
+      error: 'user_not_found',
+    },
+    {
+      mistake: 'lists the members of a disabled user group',
+      method: 'usergroups.users.list',
+      args: { usergroup: 'S0OLD' },
+      error: 'no_such_subteam',
+    },
+  ])('that $mistake fails with $error, and is recorded', async ({ method, args, error }) => {
+    const response = await harness.call(method, args);
+
+    expect(response).toMatchObject({ ok: false, error });
+    expect((await harness.controls.listCalls()).at(-1)).toMatchObject({ method, args, ok: false, error });
   });
 });
 
-it.each([
-  ['auth.test', 'xoxb-wrong', 'invalid_auth'],
-  ['apps.connections.open', 'bot', 'not_allowed_token_type'],
-  ['chat.postMessage', 'app', 'not_allowed_token_type'],
-])('rejects %s using the %s token with %s', async (method, token, error) => {
+describe('the token', () => {
   const { slack } = harness;
-  const resolved = { bot: slack.botToken, app: slack.appToken }[token] ?? token;
-  expect(await callApi(slack, method, {}, resolved)).toEqual({ ok: false, error });
+
+  it('must be one that Slack has issued', async () => {
+    expect(await callApi(slack, 'auth.test', {}, 'xoxb-wrong')).toEqual({ ok: false, error: 'invalid_auth' });
+  });
+
+  it('must not be the bot token for a Socket Mode connection', async () => {
+    const response = await callApi(slack, 'apps.connections.open', {}, slack.botToken);
+
+    expect(response).toEqual({ ok: false, error: 'not_allowed_token_type' });
+  });
+
+  it('must not be the app token for a message', async () => {
+    const response = await callApi(slack, 'chat.postMessage', {}, slack.appToken);
+
+    expect(response).toEqual({ ok: false, error: 'not_allowed_token_type' });
+  });
+
+  it('must be only in the header, not also in the body, for a Socket Mode connection', async () => {
+    const response = await callApi(slack, 'apps.connections.open', { token: slack.appToken }, slack.appToken);
+
+    expect(response).toHaveProperty('ok', false);
+  });
 });
 
-it.each<readonly [method: string, args: JsonObject, needed: string]>([
-  ['chat.postMessage', { ...ONCALL, text: 'x' }, 'chat:write'],
-  ['users.info', { user: 'U0ADA' }, 'users:read'],
-  ['usergroups.users.list', { usergroup: 'S0DBA' }, 'usergroups:read'],
-  ['conversations.members', ONCALL, 'channels:read'],
-  ['conversations.members', { channel: 'G0DBA' }, 'groups:read'],
-  ['conversations.open', { users: 'U0ADA' }, 'im:write'],
-  ['files.getUploadURLExternal', { filename: 'a', length: 1 }, 'files:write'],
-])('rejects %s %o without the %s scope', async (method, args, needed) => {
-  const unscoped = await startSlackSimulator({ manifest: MANIFEST.replace(`      - ${needed}\n`, '') });
-  const response = await callApi(unscoped, method, args);
-  await unscoped.stop();
-  expect(response).toMatchObject({ ok: false, error: 'missing_scope', needed });
-});
+describe("a scope that is missing from the app's manifest", () => {
+  it.each<{ purpose: string; method: string; args: JsonObject; scope: string }>([
+    {
+      purpose: 'post a message',
+      method: 'chat.postMessage',
+      args: { ...ONCALL, text: 'x' },
+      scope: 'chat:write',
+    },
+    { purpose: 'look up a user', method: 'users.info', args: { user: 'U0ADA' }, scope: 'users:read' },
+    {
+      purpose: "list a user group's members",
+      method: 'usergroups.users.list',
+      args: { usergroup: 'S0DBA' },
+      scope: 'usergroups:read',
+    },
+    {
+      purpose: "list a public channel's members",
+      method: 'conversations.members',
+      args: ONCALL,
+      scope: 'channels:read',
+    },
+    {
+      purpose: "list a private channel's members",
+      method: 'conversations.members',
+      args: { channel: 'G0DBA' },
+      scope: 'groups:read',
+    },
+    {
+      purpose: 'open a direct message',
+      method: 'conversations.open',
+      args: { users: 'U0ADA' },
+      scope: 'im:write',
+    },
+    {
+      purpose: 'upload a file',
+      method: 'files.getUploadURLExternal',
+      args: { filename: 'a', length: 1 },
+      scope: 'files:write',
+    },
+  ])('is named when the bot tries to $purpose without $scope', async ({ method, args, scope }) => {
+    const slack = await startSlackSimulator({ manifest: MANIFEST.replace(`      - ${scope}\n`, '') });
+    onTestFinished(slack.stop);
 
-it('rejects the app token in the body of apps.connections.open', async () => {
-  const token = harness.slack.appToken;
-  expect(await callApi(harness.slack, 'apps.connections.open', { token }, token)).toHaveProperty('ok', false);
+    const response = await callApi(slack, method, args);
+
+    expect(response).toMatchObject({ ok: false, error: 'missing_scope', needed: scope });
+  });
 });

@@ -1,8 +1,8 @@
 /**
- * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's
- * UI.
+ * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's UI. The numbers
+ * are from Slack's Block Kit reference. Like Slack, the simulator names an invalid field with a JSON pointer.
  */
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
   actions,
@@ -23,81 +23,155 @@ afterAll(() => harness.stop());
 
 /** Each emoji is two UTF-16 units, which verifies that lengths are counted in code points. */
 const createText = (length: number): string => '🚢'.repeat(length);
-const section = (accessory: JsonObject): JsonObject => ({ type: 'section', text: plain('x'), accessory });
-const checkbox = (text: string, value: string): JsonObject =>
+const buildCheckbox = (text: string, value: string): JsonObject =>
   actions({ type: 'checkboxes', options: [{ text: plain(text), value }] });
+const buildDividers = (count: number): JsonObject[] => many(count, () => ({ type: 'divider' }));
 
 function post(...blocks: Json[]): Promise<JsonObject> {
   return harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
 }
 
-const invalidBlocksError = (pointer: string) => ({
-  error: 'invalid_blocks',
-  errors: expect.arrayContaining([expect.stringContaining(`[json-pointer:/blocks${pointer}]`)]),
-});
+function expectInvalidBlocks(response: JsonObject, pointer: string): void {
+  expect(response).toMatchObject({
+    error: 'invalid_blocks',
+    errors: expect.arrayContaining([expect.stringContaining(`[json-pointer:${pointer}]`)]),
+  });
+}
 
-it.each<readonly [name: string, build: (size: number) => Json, limit: number, pointer: string]>([
-  ['section text', (n) => ({ type: 'section', text: mrkdwn(createText(n)) }), 3000, '/text/text'],
-  ['button text', (n) => actions(button({ text: plain(createText(n)) })), 75, '/elements/0/text/text'],
-  ['a button value', (n) => actions(button({ value: createText(n) })), 2000, '/elements/0/value'],
-  ['an action_id', (n) => actions(button({ action_id: createText(n) })), 255, '/elements/0/action_id'],
-  ['option text', (n) => checkbox(createText(n), 'v'), 75, '/elements/0/options/0/text/text'],
-  ['an option value', (n) => checkbox('x', createText(n)), 150, '/elements/0/options/0/value'],
-  ['a context block', (n) => ({ type: 'context', elements: many(n, () => mrkdwn('x')) }), 10, '/elements'],
-  [
-    'an actions block',
-    (n) => actions(...many(n, (index) => button({ action_id: `${index}` }))),
-    25,
-    '/elements',
-  ],
-  ['a checkbox group', (n) => actions(choices('checkboxes', n)), 10, '/elements/0/options'],
-  ['an overflow menu', (n) => section(choices('overflow', n)), 5, '/accessory/options'],
-  ['a select menu', (n) => actions(choices('static_select', n)), 100, '/elements/0/options'],
-])('accepts %s at its size limit and rejects it above the limit', async (_name, build, limit, pointer) => {
-  expect(await post(build(limit))).toMatchObject({ ok: true });
-  expect(await post(build(limit + 1))).toMatchObject(invalidBlocksError(`/0${pointer}`));
-});
+describe('a message', () => {
+  it.each<{ limit: number; unit: string; buildBlock(size: number): Json; pointer: string }>([
+    {
+      limit: 3_000,
+      unit: "characters in a section's text",
+      buildBlock: (size) => ({ type: 'section', text: mrkdwn(createText(size)) }),
+      pointer: '/blocks/0/text/text',
+    },
+    {
+      limit: 75,
+      unit: "characters in a button's text",
+      buildBlock: (size) => actions(button({ text: plain(createText(size)) })),
+      pointer: '/blocks/0/elements/0/text/text',
+    },
+    {
+      limit: 2_000,
+      unit: "characters in a button's value",
+      buildBlock: (size) => actions(button({ value: createText(size) })),
+      pointer: '/blocks/0/elements/0/value',
+    },
+    {
+      limit: 255,
+      unit: 'characters in an action_id',
+      buildBlock: (size) => actions(button({ action_id: createText(size) })),
+      pointer: '/blocks/0/elements/0/action_id',
+    },
+    {
+      limit: 75,
+      unit: "characters in an option's text",
+      buildBlock: (size) => buildCheckbox(createText(size), 'v'),
+      pointer: '/blocks/0/elements/0/options/0/text/text',
+    },
+    {
+      limit: 150,
+      unit: "characters in an option's value",
+      buildBlock: (size) => buildCheckbox('x', createText(size)),
+      pointer: '/blocks/0/elements/0/options/0/value',
+    },
+    {
+      limit: 10,
+      unit: 'elements in a context block',
+      buildBlock: (size) => ({ type: 'context', elements: many(size, () => mrkdwn('x')) }),
+      pointer: '/blocks/0/elements',
+    },
+    {
+      limit: 25,
+      unit: 'elements in an actions block',
+      buildBlock: (size) => actions(...many(size, (index) => button({ action_id: `${index}` }))),
+      pointer: '/blocks/0/elements',
+    },
+    {
+      limit: 10,
+      unit: 'checkboxes in a group',
+      buildBlock: (size) => actions(choices('checkboxes', size)),
+      pointer: '/blocks/0/elements/0/options',
+    },
+    {
+      limit: 5,
+      unit: 'options in an overflow menu',
+      buildBlock: (size) => ({ type: 'section', text: plain('x'), accessory: choices('overflow', size) }),
+      pointer: '/blocks/0/accessory/options',
+    },
+    {
+      limit: 100,
+      unit: 'options in a select menu',
+      buildBlock: (size) => actions(choices('static_select', size)),
+      pointer: '/blocks/0/elements/0/options',
+    },
+  ])('may have $limit $unit, but no more', async ({ limit, buildBlock, pointer }) => {
+    expect(await post(buildBlock(limit))).toMatchObject({ ok: true });
+    expectInvalidBlocks(await post(buildBlock(limit + 1)), pointer);
+  });
 
-it('allows at most 50 blocks in a message and 100 in a modal', async () => {
-  const dividers = (count: number): JsonObject[] => many(count, () => ({ type: 'divider' }));
-  expect(await post(...dividers(50))).toMatchObject({ ok: true });
-  expect(await post(...dividers(51))).toMatchObject(invalidBlocksError(''));
-  expect(await harness.openModal(modal({ blocks: dividers(100) }))).toMatchObject({ ok: true });
-  expect(await harness.openModal(modal({ blocks: dividers(101) }))).toMatchObject({
-    error: 'invalid_arguments',
+  it('may have 50 blocks, but no more', async () => {
+    expect(await post(...buildDividers(50))).toMatchObject({ ok: true });
+    expectInvalidBlocks(await post(...buildDividers(51)), '/blocks');
+  });
+
+  it.each<{ flaw: string; block: Json; pointer: string }>([
+    { flaw: 'empty text', block: { type: 'section', text: plain('') }, pointer: '/blocks/0/text/text' },
+    { flaw: 'an unknown field', block: { type: 'divider', color: 'red' }, pointer: '/blocks/0' },
+    {
+      flaw: 'a multi-select in an actions block',
+      block: actions(choices('multi_static_select')),
+      pointer: '/blocks/0/elements/0/type',
+    },
+    {
+      flaw: 'an initial option that is not among the options',
+      block: actions({ ...choices('checkboxes'), initial_options: [option('other')] }),
+      pointer: '/blocks/0/elements/0/initial_options',
+    },
+    {
+      flaw: 'the same action_id twice in a block',
+      block: actions(button({ action_id: 'same' }), button({ action_id: 'same' })),
+      pointer: '/blocks/0/elements/1/action_id',
+    },
+  ])('is rejected if it has $flaw', async ({ block, pointer }) => {
+    expectInvalidBlocks(await post(block), pointer);
   });
 });
 
-const unknownInitialOption = { ...choices('checkboxes'), initial_options: [option('other')] };
-it.each<readonly [string, Json, string]>([
-  ['empty text', { type: 'section', text: plain('') }, '/text/text'],
-  ['an unknown field', { type: 'divider', color: 'red' }, ''],
-  ['a multi-select in an actions block', actions(choices('multi_static_select')), '/elements/0/type'],
-  [
-    'an initial option that is not among the options',
-    actions(unknownInitialOption),
-    '/elements/0/initial_options',
-  ],
-  ['a duplicate action_id in a block', actions(button(), button()), '/elements/1/action_id'],
-])('rejects a message with %s', async (_name, block, pointer) => {
-  expect(await post(block)).toMatchObject(invalidBlocksError(`/0${pointer}`));
-});
+describe('a modal', () => {
+  it('may have 100 blocks, but no more', async () => {
+    expect(await harness.openModal(modal({ blocks: buildDividers(100) }))).toMatchObject({ ok: true });
+    expect(await harness.openModal(modal({ blocks: buildDividers(101) }))).toMatchObject({
+      error: 'invalid_arguments',
+    });
+  });
 
-it.each<readonly [string, JsonObject, string]>([
-  ['an overlong title', { title: plain(createText(25)) }, 'invalid_arguments'],
-  ['an overlong submit label', { submit: plain(createText(25)) }, 'invalid_arguments'],
-  ['oversized private_metadata', { private_metadata: createText(3_001) }, 'invalid_arguments'],
-  ['a duplicate block_id', { blocks: [actions(button()), actions(button())] }, 'invalid_arguments'],
-  [
-    'more than 250 kB of JSON',
-    { blocks: many(95, () => ({ type: 'section', text: mrkdwn('x'.repeat(2_700)) })) },
-    'view_too_large',
-  ],
-])('rejects a modal with %s', async (_name, overrides, error) => {
-  expect(await harness.openModal(modal(overrides))).toMatchObject({ error });
-});
+  it.each<{ flaw: string; fields: JsonObject }>([
+    { flaw: 'more than 24 characters in its title', fields: { title: plain(createText(25)) } },
+    { flaw: 'more than 24 characters on its submit button', fields: { submit: plain(createText(25)) } },
+    {
+      flaw: 'more than 3,000 characters of private_metadata',
+      fields: { private_metadata: createText(3_001) },
+    },
+    {
+      flaw: 'the same block_id twice',
+      fields: { blocks: many(2, () => ({ ...actions(button()), block_id: 'same' })) },
+    },
+  ])('is rejected if it has $flaw', async ({ fields }) => {
+    expect(await harness.openModal(modal(fields))).toMatchObject({ error: 'invalid_arguments' });
+  });
 
-it('rejects a modal that has input blocks but no submit button', async () => {
-  const { submit: _submit, ...view } = modal({ blocks: [input('i', textInput())] });
-  expect(await harness.openModal(view)).toMatchObject({ error: 'invalid_arguments' });
+  it('is rejected if it has input blocks but no submit button', async () => {
+    const { submit: _submit, ...view } = modal({ blocks: [input('i', textInput())] });
+
+    expect(await harness.openModal(view)).toMatchObject({ error: 'invalid_arguments' });
+  });
+
+  it('is too large above 250 kB of JSON, even if each block is within its limits', async () => {
+    // The text alone is 95 * 2,700 = 256,500 bytes.
+    const blocks = many(95, () => ({ type: 'section', text: mrkdwn('x'.repeat(2_700)) }));
+
+    expect(await harness.openModal(modal({ blocks }))).toMatchObject({ error: 'view_too_large' });
+  });
 });

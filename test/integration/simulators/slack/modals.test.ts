@@ -1,4 +1,8 @@
-import { afterAll, expect, it } from 'vitest';
+/**
+ * The simulator's modals must behave like Slack's. Ada is the user, and a minimal client plays the bot. Unless a test says
+ * otherwise, a modal has the title "One", an input is optional, and its element has the action ID `a`.
+ */
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
   actions,
@@ -18,89 +22,137 @@ async function listModalTitles(): Promise<string[]> {
   return (await harness.ada.fetchWorkspace()).views.map(({ title }) => title);
 }
 
-it('accepts a trigger ID only once and only within three seconds', async () => {
-  const args = { trigger_id: await harness.createTrigger(), view: modal() };
-  expect(await harness.call('views.open', args)).toMatchObject({ ok: true });
-  expect(await harness.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
-  const late = { trigger_id: await harness.createTrigger(), view: modal() };
-  now += 3_001;
-  expect(await harness.call('views.open', late)).toMatchObject({ error: 'expired_trigger_id' });
+describe('a trigger ID', () => {
+  it('opens only one modal', async () => {
+    const args = { trigger_id: await harness.createTrigger(), view: modal() };
+
+    expect(await harness.call('views.open', args)).toMatchObject({ ok: true });
+    expect(await harness.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
+  });
+
+  it('expires after three seconds', async () => {
+    const args = { trigger_id: await harness.createTrigger(), view: modal() };
+
+    now += 3_001;
+
+    expect(await harness.call('views.open', args)).toMatchObject({ error: 'expired_trigger_id' });
+  });
 });
 
-it('requires the latest hash to update a view, and keeps input whose block and action IDs are unchanged', async () => {
-  const blocks = [input('retained', textInput()), input('removed', textInput())];
-  const { view } = await harness.openModal(modal({ blocks }));
-  const { id, hash } = view as JsonObject;
-  const modalView = await harness.ada.waitForView();
-  await modalView.type('retained', 'a');
-  await modalView.type('removed', 'b');
-  const next = {
-    view_id: id,
-    hash,
-    view: modal({ blocks: [input('retained', textInput()), input('new', textInput())] }),
-  };
-  expect(await harness.call('views.update', next)).toMatchObject({ ok: true });
-  expect(await harness.call('views.update', next)).toMatchObject({ error: 'hash_conflict' });
-  await modalView.refresh();
-  expect(modalView.values).toMatchObject({ retained: { a: { value: 'a' } }, new: { a: { value: null } } });
+describe('an update of a modal', () => {
+  it('needs the latest hash, which each update changes', async () => {
+    const { view } = await harness.openModal(modal());
+    const { id, hash } = view as JsonObject;
+    const update = { view_id: id, hash, view: modal({ title: plain('Two') }) };
+
+    expect(await harness.call('views.update', update)).toMatchObject({ ok: true });
+    expect(await harness.call('views.update', update)).toMatchObject({ error: 'hash_conflict' });
+  });
+
+  it('keeps what was typed only where the block and action IDs are unchanged', async () => {
+    const blocks = [input('retained', textInput()), input('removed', textInput())];
+    const { view } = await harness.openModal(modal({ blocks }));
+    const { id, hash } = view as JsonObject;
+    const openView = await harness.ada.waitForView();
+    await openView.type('retained', 'first text');
+    await openView.type('removed', 'second text');
+
+    const newBlocks = [input('retained', textInput()), input('new', textInput())];
+    await harness.call('views.update', { view_id: id, hash, view: modal({ blocks: newBlocks }) });
+    await openView.refresh();
+
+    expect(openView.values).toMatchObject({
+      retained: { a: { value: 'first text' } },
+      new: { a: { value: null } },
+    });
+  });
 });
 
-it.each<readonly [string, JsonObject, string, string | undefined]>([
-  ['an empty required field', { optional: false }, '', 'Please complete this required field.'],
-  [
-    'text below min_length',
-    { element: textInput({ min_length: 3 }) },
-    'é🚢',
-    'Please enter at least 3 characters.',
-  ],
-  [
-    'text above max_length',
-    { element: textInput({ max_length: 2 }) },
-    'abc',
-    'Please enter at most 2 characters.',
-  ],
-])('rejects %s without sending the submission to the bot', async (_name, overrides, typed, error) => {
-  await harness.openModal(modal({ blocks: [{ ...input('text', textInput()), ...overrides }] }));
-  const view = await harness.ada.waitForView();
-  await view.type('text', typed);
-  const countBefore = harness.bot.envelopes.length;
-  expect((await view.submit()).errors).toEqual(error === undefined ? undefined : { text: error });
-  expect(harness.bot.envelopes.length - countBefore).toBe(error === undefined ? 1 : 0);
+describe('a submission', () => {
+  it.each<{ flaw: string; block: JsonObject; typed: string; error: string }>([
+    {
+      flaw: 'an empty required field',
+      block: input('text', textInput(), { optional: false }),
+      typed: '',
+      error: 'Please complete this required field.',
+    },
+    {
+      flaw: 'text below min_length, in which an emoji counts as one character',
+      block: input('text', textInput({ min_length: 3 })),
+      typed: 'é🚢',
+      error: 'Please enter at least 3 characters.',
+    },
+    {
+      flaw: 'text above max_length',
+      block: input('text', textInput({ max_length: 2 })),
+      typed: 'abc',
+      error: 'Please enter at most 2 characters.',
+    },
+  ])('is rejected before it reaches the bot if it has $flaw', async ({ block, typed, error }) => {
+    await harness.openModal(modal({ blocks: [block] }));
+    const view = await harness.ada.waitForView();
+    await view.type('text', typed);
+    const countBefore = harness.bot.envelopes.length;
+
+    const { errors } = await view.submit();
+
+    expect(errors).toEqual({ text: error });
+    expect(harness.bot.envelopes).toHaveLength(countBefore);
+  });
 });
 
-it.each<readonly [string, JsonObject, object, string[]]>([
-  [
-    'a view update',
-    { response_action: 'update', view: modal({ title: plain('Two') }) },
-    { ok: true },
-    ['Two'],
-  ],
-  [
-    'field errors',
-    { response_action: 'errors', errors: { text: 'No.' } },
-    { ok: true, errors: { text: 'No.' } },
-    ['One'],
-  ],
-  [
-    'errors for a block that is not an input',
-    { response_action: 'errors', errors: { row: 'No.' } },
-    { ok: false },
-    ['One'],
-  ],
-])('handles a submission that the bot acknowledges with %s', async (_name, ack, result, titles) => {
-  await harness.openModal(modal({ blocks: [input('text', textInput()), actions(button())] }));
-  const view = await harness.ada.waitForView();
-  harness.bot.ackPayload = ack;
-  expect(await view.submit()).toMatchObject(result);
-  harness.bot.ackPayload = {};
-  expect(await listModalTitles()).toEqual(titles);
-});
-
-it('sends view_closed only if the modal sets notify_on_close', async () => {
-  const { ada, bot } = harness;
-  for (const notify of [false, true]) {
-    await harness.openModal({ ...modal(), notify_on_close: notify });
-    await (await ada.waitForView()).close();
-    expect(bot.envelopes.some(({ payload }) => payload.type === 'view_closed')).toBe(notify);
+describe("the bot's response to a submission", () => {
+  /** Submits a modal with the input block `text` and the actions block `row`, and returns what the user gets. */
+  async function submitWithResponse(response: JsonObject) {
+    await harness.openModal(modal({ blocks: [input('text', textInput()), actions(button())] }));
+    const view = await harness.ada.waitForView();
+    harness.bot.ackPayload = response;
+    onTestFinished(() => {
+      harness.bot.ackPayload = {};
+    });
+    return view.submit();
   }
+
+  it('may replace the modal with another view', async () => {
+    const result = await submitWithResponse({
+      response_action: 'update',
+      view: modal({ title: plain('Two') }),
+    });
+
+    expect(result).toMatchObject({ ok: true });
+    expect(await listModalTitles()).toEqual(['Two']);
+  });
+
+  it('may show an error at an input block, which keeps the modal open', async () => {
+    const result = await submitWithResponse({ response_action: 'errors', errors: { text: 'No.' } });
+
+    expect(result).toMatchObject({ ok: true, errors: { text: 'No.' } });
+    expect(await listModalTitles()).toEqual(['One']);
+  });
+
+  it('fails, and the modal stays open, if it has an error for a block that is not an input', async () => {
+    const result = await submitWithResponse({ response_action: 'errors', errors: { row: 'No.' } });
+
+    expect(result).toMatchObject({ ok: false });
+    expect(await listModalTitles()).toEqual(['One']);
+  });
+});
+
+describe('closing a modal', () => {
+  /** Opens and closes a modal, and returns the types of the payloads that the bot gets for the closing. */
+  async function closeModal(fields: JsonObject) {
+    await harness.openModal(modal(fields));
+    const view = await harness.ada.waitForView();
+    const countBefore = harness.bot.envelopes.length;
+    await view.close();
+    return harness.bot.envelopes.slice(countBefore).map(({ payload }) => payload.type);
+  }
+
+  it('tells the bot if the modal sets notify_on_close', async () => {
+    expect(await closeModal({ notify_on_close: true })).toEqual(['view_closed']);
+  });
+
+  it('does not tell the bot without notify_on_close', async () => {
+    expect(await closeModal({ notify_on_close: false })).toEqual([]);
+  });
 });

@@ -1,5 +1,5 @@
-/** The payloads that the bot receives must match those recorded from the real Slack. */
-import { afterAll, expect, it } from 'vitest';
+/** The payloads that the simulator sends to the bot must match those recorded from the real Slack. Ada is the user. */
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
   actions,
@@ -16,77 +16,120 @@ import { startSlackHarness } from '../../../support/slack/simulator-harness.ts';
 const harness = await startSlackHarness();
 afterAll(() => harness.stop());
 
-const ADA = { id: 'U0ADA', username: 'ada', name: 'ada', team_id: 'T0LOCAL' };
+const ADA_IN_PAYLOAD = { id: 'U0ADA', username: 'ada', name: 'ada', team_id: 'T0LOCAL' };
+/** Blocks with the button "Go", whose action ID is `go`. */
 const CARD = [actions(button({ value: 'MO-1' }), choices('overflow'))];
+const channel = 'C0ONCALL';
 
-it('omits the message from the payload of a click in an ephemeral message', async () => {
-  const card = { channel: 'C0ONCALL', user: 'U0ADA', text: 'card', blocks: CARD };
-  await harness.call('chat.postEphemeral', card);
-  await harness.ada.clickButton(await harness.ada.waitForMessage('C0ONCALL', /Go/), 'go');
-  const click = await harness.bot.waitForPayload('block_actions');
-  expect(click).toMatchObject({ container: { is_ephemeral: true }, channel: { id: 'C0ONCALL' } });
-  expect(click).not.toHaveProperty('message');
-});
+describe('the payload of a click', () => {
+  it('omits the message if that is ephemeral', async () => {
+    await harness.call('chat.postEphemeral', { channel, user: 'U0ADA', text: 'card', blocks: CARD });
 
-it('names the thread in the payload of a click in a broadcast reply', async () => {
-  const channel = 'C0ONCALL';
-  const { ts: thread_ts } = await harness.call('chat.postMessage', { channel, text: 'card' });
-  const { ts } = await harness.call('chat.postMessage', {
-    channel,
-    thread_ts,
-    reply_broadcast: true,
-    blocks: CARD,
+    await harness.ada.clickButton(await harness.ada.waitForMessage(channel, /Go/), 'go');
+
+    const click = await harness.bot.waitForPayload('block_actions');
+    expect(click).toMatchObject({ container: { is_ephemeral: true }, channel: { id: channel } });
+    expect(click).not.toHaveProperty('message');
   });
-  await harness.ada.clickButton(await harness.ada.waitForMessage(channel, (reply) => reply.ts === ts), 'go');
-  expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({
-    container: { message_ts: ts, thread_ts },
-    message: { ts, thread_ts, subtype: 'thread_broadcast' },
-  });
-});
 
-it('omits the channel and response_url from the payload of a click in the App Home', async () => {
-  await harness.ada.openApp();
-  const opened = await harness.bot.waitForPayload('event_callback');
-  expect(opened).toMatchObject({ event: { type: 'app_home_opened', user: 'U0ADA', tab: 'home' } });
-  expect(opened.event).not.toHaveProperty('view');
-  await harness.call('views.publish', { user_id: 'U0ADA', view: { type: 'home', blocks: CARD } });
-  await (await harness.ada.openHome()).click('go');
-  const click = await harness.bot.waitForPayload('block_actions');
-  expect(click).toMatchObject({ user: ADA, container: { type: 'view' }, view: { type: 'home' } });
-  for (const absent of ['channel', 'message', 'response_url']) expect(click).not.toHaveProperty(absent);
-});
+  it('names the thread if the message is a reply that was also sent to the channel', async () => {
+    const { ts: thread_ts } = await harness.call('chat.postMessage', { channel, text: 'card' });
+    const { ts } = await harness.call('chat.postMessage', {
+      channel,
+      thread_ts,
+      reply_broadcast: true,
+      blocks: CARD,
+    });
 
-it('includes every field in a submission, with null or [] for empty ones', async () => {
-  const blocks: JsonObject[] = [
-    input('text', textInput()),
-    input('boxes', choices('checkboxes')),
-    input('people', { type: 'multi_users_select', action_id: 'a' }),
-    input('start', { type: 'datetimepicker', action_id: 'a' }),
-    input('menu', { ...choices('static_select'), initial_option: option(1) }),
-  ];
-  await harness.openModal(modal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
-  await (await harness.ada.waitForView()).submit();
-  const submission = await harness.bot.waitForPayload('view_submission');
-  const selected = { text: { ...plain('1'), emoji: true }, value: '1' };
-  expect(submission).toMatchObject({
-    user: ADA,
-    response_urls: [],
-    view: { callback_id: 'form', private_metadata: 'MO-1', previous_view_id: null },
+    await harness.ada.clickButton(
+      await harness.ada.waitForMessage(channel, (reply) => reply.ts === ts),
+      'go',
+    );
+
+    expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({
+      container: { message_ts: ts, thread_ts },
+      message: { ts, thread_ts, subtype: 'thread_broadcast' },
+    });
   });
-  expect((submission.view as { state: JsonObject }).state.values).toEqual({
-    text: { a: { type: 'plain_text_input', value: null } },
-    boxes: { a: { type: 'checkboxes', selected_options: [] } },
-    people: { a: { type: 'multi_users_select', selected_users: [] } },
-    start: { a: { type: 'datetimepicker', selected_date_time: null } },
-    menu: { a: { type: 'static_select', selected_option: selected } },
+
+  it('omits the channel, the message and the response_url in the App Home', async () => {
+    await harness.call('views.publish', { user_id: 'U0ADA', view: { type: 'home', blocks: CARD } });
+    const home = await harness.ada.openHome();
+
+    await home.click('go');
+
+    const click = await harness.bot.waitForPayload('block_actions');
+    expect(click).toMatchObject({
+      user: ADA_IN_PAYLOAD,
+      container: { type: 'view' },
+      view: { type: 'home' },
+    });
+    expect(click).not.toHaveProperty('channel');
+    expect(click).not.toHaveProperty('message');
+    expect(click).not.toHaveProperty('response_url');
   });
 });
 
-it('reports an error to the user when the bot times out or is disconnected', async () => {
-  const { ada, bot, stop } = await startSlackHarness({ ackMs: 300 });
-  bot.ackPayload = undefined;
-  expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
-  await bot.close();
-  expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'dispatch_failed' });
-  await stop();
+describe('the event for opening the App Home', () => {
+  it('has no view until the bot has published one', async () => {
+    const { ada, bot, stop } = await startSlackHarness();
+    onTestFinished(stop);
+
+    await ada.openApp();
+
+    const { event } = await bot.waitForPayload('event_callback');
+    expect(event).toMatchObject({ type: 'app_home_opened', user: 'U0ADA', tab: 'home' });
+    expect(event).not.toHaveProperty('view');
+  });
+});
+
+describe('the payload of a submission', () => {
+  it('includes every field, with null or [] for an empty one', async () => {
+    // Each element has the action ID `a`.
+    const blocks: JsonObject[] = [
+      input('text', textInput()),
+      input('boxes', choices('checkboxes')),
+      input('people', { type: 'multi_users_select', action_id: 'a' }),
+      input('start', { type: 'datetimepicker', action_id: 'a' }),
+      input('menu', { ...choices('static_select'), initial_option: option(1) }),
+    ];
+    await harness.openModal(modal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
+    const view = await harness.ada.waitForView();
+
+    await view.submit();
+
+    const submission = await harness.bot.waitForPayload('view_submission');
+    expect(submission).toMatchObject({
+      user: ADA_IN_PAYLOAD,
+      response_urls: [],
+      view: { callback_id: 'form', private_metadata: 'MO-1', previous_view_id: null },
+    });
+    // Slack adds `emoji` to every plain text.
+    const initialOption = { text: { ...plain('1'), emoji: true }, value: '1' };
+    expect((submission.view as { state: JsonObject }).state.values).toEqual({
+      text: { a: { type: 'plain_text_input', value: null } },
+      boxes: { a: { type: 'checkboxes', selected_options: [] } },
+      people: { a: { type: 'multi_users_select', selected_users: [] } },
+      start: { a: { type: 'datetimepicker', selected_date_time: null } },
+      menu: { a: { type: 'static_select', selected_option: initialOption } },
+    });
+  });
+});
+
+describe('a slash command', () => {
+  it('times out for the user if the bot does not acknowledge it', async () => {
+    const { ada, bot, stop } = await startSlackHarness({ ackMs: 300 });
+    onTestFinished(stop);
+    bot.ackPayload = undefined;
+
+    expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
+  });
+
+  it('fails to be dispatched if the bot is disconnected', async () => {
+    const { ada, bot, stop } = await startSlackHarness({ ackMs: 300 });
+    onTestFinished(stop);
+    await bot.close();
+
+    expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'dispatch_failed' });
+  });
 });
