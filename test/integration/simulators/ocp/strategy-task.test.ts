@@ -23,15 +23,15 @@ function openSimulator(now: () => Date): Promise<OcpSimulator> {
 
 describe('a simulated OCP', () => {
   it("sets up a cluster's strategy in a task of one subtask, during which the cluster keeps its status", async () => {
-    let now = new Date(0);
-    const { ocp } = await openSimulator(() => now);
+    let time = new Date(0);
+    const { ocp } = await openSimulator(() => time);
 
     const outcome = await ocp.createBackupStrategy(CLUSTER_ID, { ...parseStrategy(), scope: CLUSTER_SCOPE });
     assert(outcome.kind === 'accepted' && outcome.taskId !== undefined);
     expect(await ocp.fetchTask(outcome.taskId)).toMatchObject({ state: 'running' });
     expect(await ocp.listClusters()).toMatchObject([{ status: 'RUNNING' }]);
 
-    now = new Date(SUBTASK_DURATION_MS);
+    time = new Date(SUBTASK_DURATION_MS);
     expect(await ocp.fetchTask(outcome.taskId)).toMatchObject({ state: 'succeeded' });
   });
 

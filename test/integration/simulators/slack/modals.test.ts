@@ -14,8 +14,8 @@ import {
 } from '../../../support/slack/block-kit-builders.ts';
 import { startSlackHarness } from '../../../support/slack/simulator-harness.ts';
 
-let now = Date.now();
-const harness = await startSlackHarness({ now: () => now });
+let nowMs = Date.now();
+const harness = await startSlackHarness({ now: () => nowMs });
 afterAll(() => harness.stop());
 
 async function listModalTitles(): Promise<string[]> {
@@ -33,7 +33,7 @@ describe('a trigger ID', () => {
   it('expires after three seconds', async () => {
     const args = { trigger_id: await harness.createTrigger(), view: modal() };
 
-    now += 3_001;
+    nowMs += 3_001;
 
     expect(await harness.call('views.open', args)).toMatchObject({ error: 'expired_trigger_id' });
   });

@@ -27,9 +27,9 @@ describe('the payload of a click', () => {
 
     await harness.ada.clickButton(await harness.ada.waitForMessage(channel, /Go/), 'go');
 
-    const click = await harness.bot.waitForPayload('block_actions');
-    expect(click).toMatchObject({ container: { is_ephemeral: true }, channel: { id: channel } });
-    expect(click).not.toHaveProperty('message');
+    const payload = await harness.bot.waitForPayload('block_actions');
+    expect(payload).toMatchObject({ container: { is_ephemeral: true }, channel: { id: channel } });
+    expect(payload).not.toHaveProperty('message');
   });
 
   it('names the thread if the message is a reply that was also sent to the channel', async () => {
@@ -58,15 +58,15 @@ describe('the payload of a click', () => {
 
     await home.click('go');
 
-    const click = await harness.bot.waitForPayload('block_actions');
-    expect(click).toMatchObject({
+    const payload = await harness.bot.waitForPayload('block_actions');
+    expect(payload).toMatchObject({
       user: ADA_IN_PAYLOAD,
       container: { type: 'view' },
       view: { type: 'home' },
     });
-    expect(click).not.toHaveProperty('channel');
-    expect(click).not.toHaveProperty('message');
-    expect(click).not.toHaveProperty('response_url');
+    expect(payload).not.toHaveProperty('channel');
+    expect(payload).not.toHaveProperty('message');
+    expect(payload).not.toHaveProperty('response_url');
   });
 });
 
