@@ -319,14 +319,14 @@ describe('a request that a crash or a restored backup has left both active and a
   /** An old copy of B has two events, a new one has three, and a torn one is not valid JSON. */
   type Copy = 'old' | 'new' | 'torn';
 
-  it.each<{ active: Copy; archived: Copy; outcome: string; activeFiles: string[] }>([
-    { active: 'old', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
-    { active: 'new', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
-    { active: 'torn', archived: 'new', outcome: 'loses', activeFiles: [`${A}.json`] },
-    { active: 'new', archived: 'old', outcome: 'keeps', activeFiles: [`${A}.json`, `${B}.json`] },
-    { active: 'new', archived: 'torn', outcome: 'keeps', activeFiles: [`${A}.json`, `${B}.json`] },
+  it.each<{ active: Copy; archived: Copy; activeFiles: string[] }>([
+    { active: 'old', archived: 'new', activeFiles: [`${A}.json`] },
+    { active: 'new', archived: 'new', activeFiles: [`${A}.json`] },
+    { active: 'torn', archived: 'new', activeFiles: [`${A}.json`] },
+    { active: 'new', archived: 'old', activeFiles: [`${A}.json`, `${B}.json`] },
+    { active: 'new', archived: 'torn', activeFiles: [`${A}.json`, `${B}.json`] },
   ])(
-    '$outcome its $active active copy at startup if the archived one is $archived, so that a new copy survives',
+    'keeps its newest intact copy if the active one is $active and the archived one is $archived',
     async ({ active, archived, activeFiles }) => {
       const oldText = await readText(FILE_OF_B);
       const { at, actor } = buildCanceledEvent();
@@ -338,6 +338,7 @@ describe('a request that a crash or a restored backup has left both active and a
 
       await restart();
 
+      // The startup removes B's active file, unless that is better than the archived one.
       expect(await disk.list('active')).toEqual(activeFiles);
 
       // Every reader sees B once, with its three events.

@@ -176,7 +176,7 @@ describe.each(['precheckTakeover', 'takeOver'] as const)('a failed call of %s', 
       outcome: 'unknown',
     },
     { title: 'has an unknown outcome if the connection drops', reply: dropConnection, outcome: 'unknown' },
-  ])('$title. It is not repeated, and reveals no password', async ({ reply, outcome, kind }) => {
+  ])('$title, is not repeated, and reveals no password', async ({ reply, outcome, kind }) => {
     const { ocp, requests, loggedCalls } = await stubOcp(reply);
 
     const error = await captureOcpError(ocp[method](PARAMS));
