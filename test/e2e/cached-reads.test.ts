@@ -1,5 +1,9 @@
-/** Lists and forms may show cached OCP responses. Decisions never use them. */
-import { afterAll, expect, it, vi } from 'vitest';
+/**
+ * Lists and forms may show cached OCP responses. Decisions never use them. An OCP client's `recent` methods
+ * are the cached ones, and each call to them is reported to `onCachedRead`.
+ */
+
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
@@ -18,22 +22,31 @@ const app = await startAppHarness({
 afterAll(() => app.stop());
 const { ada, grace } = app;
 
+/** The host archive-2024-b1, which the move-out of archive_2024 deletes. */
+const HOST_ID = 4301;
+
 const runCommand = (text: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
 
-it('uses the cache for the list and the form, but not for an action, a follow-up or the verdict on an OCP', async () => {
-  await runCommand('list');
-  expect(onCachedRead).toHaveBeenCalled();
+describe('the cache of OCP responses', () => {
+  it('serves the list and the form, but not an action, a follow-up or the verdict on an OCP', async () => {
+    await runCommand('list');
+    expect(onCachedRead).toHaveBeenCalled();
 
-  onCachedRead.mockClear();
-  app.faults.inject('hz.moveOut', { kind: 'preceded', action: () => app.setHostStatus(4301, 'OFFLINE') });
-  const card = await submitMoveOutForm(ada, 'archive_2024');
-  expect(onCachedRead).toHaveBeenCalled();
+    onCachedRead.mockClear();
+    const card = await submitMoveOutForm(ada, 'archive_2024');
+    expect(onCachedRead).toHaveBeenCalled();
 
-  onCachedRead.mockClear();
-  await clickCardAction(grace, card, 'approve');
-  await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'hand-off');
-  await waitForCardAction(ada, 'summary', card);
-  // This command also checks the follow-ups.
-  await runCommand('status hz');
-  expect(onCachedRead).not.toHaveBeenCalled();
+    // A host goes down, so that the move-out fails and an operator can take an action: the hand-off.
+    app.faults.inject('hz.moveOut', {
+      kind: 'preceded',
+      action: () => app.setHostStatus(HOST_ID, 'OFFLINE'),
+    });
+    onCachedRead.mockClear();
+    await clickCardAction(grace, card, 'approve');
+    await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'hand-off');
+    await waitForCardAction(ada, 'summary', card);
+    // This command says whether OCP hz can be shut down, and also checks the follow-ups.
+    await runCommand('status hz');
+    expect(onCachedRead).not.toHaveBeenCalled();
+  });
 });

@@ -1,14 +1,20 @@
-/** The slash commands over a real connection. The stories cover what they find. */
+/**
+ * The slash commands over a real connection. The stories cover what they find.
+ *
+ * In all tests, `loyalty` has moved out of OCP hz without a target, so no OCP manages it. A request for
+ * `payments` awaits approval. Of the other clusters, `search` is OPERATING and `analytics` is RUNNING.
+ */
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, grace, controls } = app;
+
 const finishedCard = await submitMoveOutForm(ada, 'loyalty');
 await clickCardAction(grace, finishedCard, 'approve');
 await waitForCardAction(ada, 'close-follow-ups', finishedCard);
@@ -17,31 +23,50 @@ await submitMoveOutForm(ada, 'payments');
 const runSubcommand = (text: string) =>
   captureEphemeralReply(grace, () => grace.runCommand(`/moveout ${text}`));
 
-it.each([
-  // Unmanaged clusters come first.
-  ['status', /loyalty:1007[\s\S]*payments:1001/],
-  ['list', /loyalty:.*search:.*analytics:/s],
-  ['help', /\/moveout status/],
-  ['doctor', /^[^❌]*✓[^❌]*$/],
-  [`status ${'&'.repeat(2_000)}`, /&&&/],
-])('responds to "/moveout %s"', async (text, expected) => {
-  expect(await runSubcommand(text)).toMatch(expected);
-});
+describe('/moveout', () => {
+  it('puts the unmanaged cluster before the request that awaits approval in `status`', async () => {
+    expect(await runSubcommand('status')).toMatch(/loyalty:1007.*payments:1001/s);
+  });
 
-it('responds to the command name that the manifest defines', async () => {
-  const manifest = await readFile('manifest.yml', 'utf8');
-  await controls.setManifest(manifest.replace('command: /moveout', 'command: /moveout-test'));
-  expect(await captureEphemeralReply(grace, () => grace.runCommand('/moveout-test status'))).toMatch(
-    /payments:1001/,
-  );
-  await controls.setManifest(manifest);
-});
+  it('puts the unmanaged cluster first in `list`, and one that is not running before the running ones', async () => {
+    expect(await runSubcommand('list')).toMatch(/loyalty:.*search:.*analytics:/s);
+  });
 
-it('lists the other requests when one is corrupt, and doctor names the corrupt file', async () => {
-  const archive = join(app.dataDir, 'archive');
-  await mkdir(archive, { recursive: true });
-  await writeFile(join(archive, 'MO-DAMAGE.json'), 'torn');
-  expect(await runSubcommand('history')).toMatch(/loyalty:1007/);
-  expect(await runSubcommand('doctor')).toContain(`${app.dataDir}/archive/MO-DAMAGE.json`);
-  await rm(join(archive, 'MO-DAMAGE.json'));
+  it('names the subcommands in `help`', async () => {
+    expect(await runSubcommand('help')).toContain('/moveout status');
+  });
+
+  it('reports passed checks and no failed one in `doctor` if the setup is correct', async () => {
+    const report = await runSubcommand('doctor');
+
+    expect(report).toContain('✓');
+    expect(report).not.toContain('❌');
+  });
+
+  it('still responds, and quotes the argument, if escaping makes that too long for Slack', async () => {
+    // Each `&` becomes `&amp;`, which makes 10,000 characters. A section of a message holds 3,000.
+    const argument = '&'.repeat(2_000);
+
+    expect(await runSubcommand(`status ${argument}`)).toContain('&&&');
+  });
+
+  it('also responds if the manifest gives the command another name', async () => {
+    const manifest = await readFile('manifest.yml', 'utf8');
+    await controls.setManifest(manifest.replace('command: /moveout', 'command: /moveout-test'));
+    onTestFinished(() => controls.setManifest(manifest));
+
+    const reply = await captureEphemeralReply(grace, () => grace.runCommand('/moveout-test status'));
+
+    expect(reply).toContain('payments:1001');
+  });
+
+  it('skips a corrupt request in `history`, and names its file in `doctor`', async () => {
+    const archive = join(app.dataDir, 'archive');
+    await mkdir(archive, { recursive: true });
+    await writeFile(join(archive, 'MO-DAMAGE.json'), 'torn');
+    onTestFinished(() => rm(join(archive, 'MO-DAMAGE.json')));
+
+    expect(await runSubcommand('history')).toMatch(/loyalty:1007/);
+    expect(await runSubcommand('doctor')).toContain(`${app.dataDir}/archive/MO-DAMAGE.json`);
+  });
 });

@@ -1,8 +1,11 @@
-/** Close Follow-Ups, from every place that offers it. */
+/**
+ * Close Follow-Ups, from every place that offers it. A migrated cluster with backups has two routine
+ * follow-ups, which only a user can close: `credential-import` and `backup-check`.
+ */
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
 import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
@@ -30,7 +33,7 @@ import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const CLOSE = 'close-follow-ups';
 
-/** Migrates clusters to OCP sh, where the backups of the tenant `ledger` of `billing` cannot be recreated. */
+/** Migrates clusters to OCP sh, and returns the card once it offers Close Follow-Ups. */
 async function migrate(app: AppHarness, clusters: string) {
   await openForm(app.ada, clusters);
   await submitMigrationForm(app.ada);
@@ -44,11 +47,13 @@ async function approveAndFinish({ ada, grace, reconcile }: AppHarness, card: Mes
   return waitForCardAction(ada, CLOSE, card);
 }
 
+/** Returns the reply that Ada receives. */
 async function runSubcommand({ ada }: AppHarness, text: string) {
   await captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
   return ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
 }
 
+/** Checks these kinds of follow-ups in the confirmation, and submits it. */
 async function submitKinds(modal: ModalDriver, ...kinds: string[]) {
   for (const kind of kinds) await modal.check(FIELDS.followUpKinds, kind);
   await modal.submit();
@@ -58,46 +63,61 @@ const waitUntilClosed = (modal: ModalDriver) => modal.waitFor(() => modal.text()
 const offersClosing = ({ blocks }: Pick<MessageSnapshot, 'blocks'>) =>
   listActionIds(blocks).includes(BUTTONS.closeFollowUps);
 
-it('offers closing in every status after a restart, and archives the request once nothing is open', async () => {
-  const app = await startApp();
-  const card = await migrate(app, 'billing');
-  await app.restart();
-  for (const command of ['status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`])
-    expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
-  const status = await runSubcommand(app, 'status');
+describe('Close Follow-Ups', () => {
+  it('is offered by every `status` command after a restart, until nothing is open and the request is archived', async () => {
+    // OCP masks the storage key of the tenant `ledger` of billing, so its missing backups are a third
+    // follow-up.
+    const app = await startApp();
+    const card = await migrate(app, 'billing');
+    await app.restart();
 
-  // Only the check that the click starts can notice this fix.
-  await app.controls.runConsoleActions('set-up-backups/sh/billing:1010');
-  const modal = await openCardModal(app.ada, status, CLOSE);
-  expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import', 'backup-check']);
-  await submitKinds(modal, 'backup-check', 'credential-import');
-  await (await waitUntilClosed(modal)).close();
-  await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
-  expect(offersClosing(await runSubcommand(app, 'status'))).toBe(false);
-  await clickAndReadDenial(app.ada, status, CLOSE);
-});
+    for (const command of ['status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`]) {
+      expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
+    }
+    const status = await runSubcommand(app, 'status');
 
-it('updates App Home after a member has closed the follow-ups there, and denies a guest', async () => {
-  const app = await startApp();
-  const { ada, guest } = app;
-  await migrate(app, 'payments');
-  await (await guest.openHome()).click(BUTTONS.closeFollowUps);
-  await expect.poll(app.log).toMatch(/denied.*U0GUEST.*close-follow-ups/);
+    // Someone sets up the missing backups in the console. Only the check that the click starts can notice
+    // that, and it leaves the two routine follow-ups.
+    await app.controls.runConsoleActions('set-up-backups/sh/billing:1010');
+    const modal = await openCardModal(app.ada, status, CLOSE);
+    expect(modal.listOptionValues(FIELDS.followUpKinds)).toEqual(['credential-import', 'backup-check']);
 
-  await (await ada.openHome()).click(BUTTONS.closeFollowUps);
-  await submitKinds(await waitForConfirmation(ada, CLOSE), 'backup-check', 'credential-import');
-  await ada.waitForHome(({ view }) => !offersClosing(view));
-});
+    await submitKinds(modal, 'backup-check', 'credential-import');
+    await (await waitUntilClosed(modal)).close();
 
-it('confirms the takeover without an override if only one OCP is configured', async () => {
-  const app = await startApp({
-    env: { MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', ...(await serveExampleOcps(['hz'])) },
+    // The request is archived. A new status has no button, and that of the earlier status is denied.
+    await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
+    expect(offersClosing(await runSubcommand(app, 'status'))).toBe(false);
+    await clickAndReadDenial(app.ada, status, CLOSE);
   });
-  const card = await approveAndFinish(app, await submitMoveOutForm(app.ada, 'payments'));
 
-  const modal = await openCardModal(app.ada, card, CLOSE);
-  expect(modal.text()).not.toMatch(/override/i);
-  await submitKinds(modal, 'unmanaged', 'backup-setup', 'credential-import');
-  await waitForCardIcon(app.ada, PHASE_ICONS.completed, card);
-  expect((await app.getStatus(card)).followUps).toEqual([]);
+  it('is denied to a guest in App Home, and disappears from there once a member has closed everything', async () => {
+    const app = await startApp();
+    const { ada, guest } = app;
+    await migrate(app, 'payments');
+
+    await (await guest.openHome()).click(BUTTONS.closeFollowUps);
+    await expect.poll(app.log).toMatch(/denied.*U0GUEST.*close-follow-ups/);
+
+    await (await ada.openHome()).click(BUTTONS.closeFollowUps);
+    await submitKinds(await waitForConfirmation(ada, CLOSE), 'backup-check', 'credential-import');
+    await ada.waitForHome(({ view }) => !offersClosing(view));
+  });
+
+  it('confirms a takeover without calling it an override if the only configured OCP is the source', async () => {
+    const app = await startApp({
+      env: { MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', ...(await serveExampleOcps(['hz'])) },
+    });
+    const card = await approveAndFinish(app, await submitMoveOutForm(app.ada, 'payments'));
+
+    // Moveout cannot see the OCP that takes the cluster over, so the user contradicts nothing that it
+    // observes.
+    const modal = await openCardModal(app.ada, card, CLOSE);
+    expect(modal.text()).not.toMatch(/override/i);
+
+    // These are all the follow-ups of a move-out without a target, and none of them needs a reason.
+    await submitKinds(modal, 'unmanaged', 'backup-setup', 'credential-import');
+    await waitForCardIcon(app.ada, PHASE_ICONS.completed, card);
+    expect((await app.getStatus(card)).followUps).toEqual([]);
+  });
 });

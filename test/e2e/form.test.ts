@@ -1,9 +1,9 @@
 /**
- * The form collects everything that the target needs, and creates no request that fails the target's
- * precheck.
+ * The request form for clusters in OCP hz, through Bolt. OCP sh is preselected as the target, and has no
+ * clusters yet. Only a form that can be submitted has the field for the confirmation phrase.
  */
 
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/domain/observation/precheck.ts';
 import {
   fillRequestForm,
@@ -23,49 +23,61 @@ const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, linus, faults } = app;
 
-it('shows the warnings of a successful precheck before approval', async () => {
-  const conflicts = ['pay-service'];
-  faults.inject(
-    'sh.precheckTakeover',
-    alterResponse((check: PrecheckResult) => ({ ...check, conflicts })),
-    99,
-  );
-  const form = await openForm(ada, 'payments');
-  // This hint appears while the target has no clusters yet.
-  expect(form.text()).toContain('Alert Center');
-  await submitMigrationForm(ada);
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect(getMessageText(card)).toMatch(/⚠.*pay-service/);
-  faults.clear();
-  await clickCardAction(ada, card, 'cancel');
-});
+describe('the request form', () => {
+  it('warns about an empty target, and passes the warnings of a successful precheck on to the approvers', async () => {
+    // OCP sh would accept the cluster, but already has a tenant with this service name.
+    const conflicts = ['pay-service'];
+    faults.inject(
+      'sh.precheckTakeover',
+      alterResponse((check: PrecheckResult) => ({ ...check, conflicts })),
+      99,
+    );
 
-it('never falls back to a move-out without a target while a target is selected', async () => {
-  faults.inject('sh.fetchHostOptions', NO_RESPONSE, 99);
-  const form = await openForm(ada, 'logistics');
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
-  expect(form.hasField(FIELDS.phrase)).toBe(false);
-  faults.clear();
-  await form.select(FIELDS.target, NO_TARGET);
-  await form.waitForField(FIELDS.phrase);
-  await form.close();
-});
+    // A target without clusters looks like a new installation, whose Alert Center may not be set up.
+    const form = await openForm(ada, 'payments');
+    expect(form.text()).toContain('Alert Center');
 
-it('rejects the form when another user has requested one of its clusters, and Check Again excludes that cluster', async () => {
-  await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
-  const form = await selectNoTarget(await ada.waitForView((modal) => modal.hasField(FIELDS.target)));
-  await submitMoveOutForm(linus, 'coupons');
-  await fillRequestForm(form);
-  await form.submit();
-  await form.click(BUTTONS.checkAgain);
-  await form.waitForField(FIELDS.phrase);
-  await fillRequestForm(form);
-  await form.submit();
-  const card = await waitForCardAction(ada, 'approve', 'billing');
-  expect(getMessageText(card)).toContain('coupons');
-  expect((await app.getStatus(card)).clusters.map(({ key }) => key)).toEqual([
-    'archive_2024:1004',
-    'billing:1010',
-  ]);
+    await submitMigrationForm(ada);
+    const card = await waitForCardAction(ada, 'approve', 'payments');
+    expect(getMessageText(card)).toMatch(/⚠.*pay-service/);
+
+    faults.clear();
+    await clickCardAction(ada, card, 'cancel');
+  });
+
+  it('offers a move-out without a target only once the user chooses it, even if the target does not respond', async () => {
+    faults.inject('sh.fetchHostOptions', NO_RESPONSE, 99);
+    const form = await openForm(ada, 'logistics');
+
+    await form.submit();
+    expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
+    expect(form.hasField(FIELDS.phrase)).toBe(false);
+
+    faults.clear();
+    await form.select(FIELDS.target, NO_TARGET);
+    await form.waitForField(FIELDS.phrase);
+    await form.close();
+  });
+
+  it('is rejected if another user has meanwhile requested one of its clusters, and Check Again excludes that cluster', async () => {
+    await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
+    const form = await selectNoTarget(await ada.waitForView((modal) => modal.hasField(FIELDS.target)));
+    await submitMoveOutForm(linus, 'coupons');
+
+    // Linus was faster, so the submission creates no request. After Check Again, it does.
+    await fillRequestForm(form);
+    await form.submit();
+    await form.click(BUTTONS.checkAgain);
+    await form.waitForField(FIELDS.phrase);
+    await fillRequestForm(form);
+    await form.submit();
+
+    // The card names coupons as left out, and the request has only the other two.
+    const card = await waitForCardAction(ada, 'approve', 'billing');
+    expect(getMessageText(card)).toContain('coupons');
+    expect((await app.getStatus(card)).clusters.map(({ key }) => key)).toEqual([
+      'archive_2024:1004',
+      'billing:1010',
+    ]);
+  });
 });

@@ -1,12 +1,16 @@
-/** With MOVEOUT_PASSWORD_COMMAND set, users never type a password into Slack. */
+/**
+ * With MOVEOUT_PASSWORD_COMMAND set, users do not type the passwords that it supplies into Slack.
+ *
+ * The command here knows only root@sys. It prints the password `example-sys` and a second line, `secret-2`.
+ * For the cluster `loyalty`, it exits with code 3.
+ */
 
 import { resolve } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { fillRequestForm, selectClusters, startAppHarness, waitForForm } from '../support/app/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
-import type { ModalDriver } from '../support/slack/modal-driver.ts';
 import { skipWithout } from '../support/system/system-features.ts';
 
 const app = await startAppHarness({
@@ -15,28 +19,32 @@ const app = await startAppHarness({
 afterAll(() => app.stop());
 const { ada, grace } = app;
 
-async function fillAndSubmit(form: ModalDriver) {
-  await form.waitForField(FIELDS.proxyroPassword);
-  expect(form.hasField(FIELDS.rootPassword)).toBe(false);
-  // The command does not know this password.
-  await form.type(FIELDS.proxyroPassword, 'example-sys');
-  await fillRequestForm(form);
-  await form.submit();
-  return form;
-}
+describe('the password command', () => {
+  it('excludes a cluster for which it fails, and migrates the other without logging its password', async (context) => {
+    skipWithout(context, 'executable scripts');
 
-it('excludes a cluster whose password command fails, and migrates the other without logging its password', async (context) => {
-  skipWithout(context, 'executable scripts');
+    // The form asks only for the password that the command does not know.
+    await selectClusters(ada, 'payments', 'loyalty');
+    const form = await waitForForm(ada);
+    await form.waitForField(FIELDS.proxyroPassword);
+    expect(form.hasField(FIELDS.rootPassword)).toBe(false);
 
-  await selectClusters(ada, 'payments', 'loyalty');
-  const form = await fillAndSubmit(await waitForForm(ada));
-  await form.waitForText(/loyalty.*code 3/);
-  await form.submit();
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'payments:1001' }]);
-  expect(getMessageText(card)).toMatch(/loyalty.*code 3/);
-  await clickCardAction(grace, card, 'approve');
-  await waitForCardAction(ada, 'summary', card);
-  expect(app.log()).not.toMatch(/example-sys|secret-2/);
-  expect(app.log()).toMatch(/"none: .*"task: .*"succeeded: /s);
+    // The first submission runs the command and reports its failure. The second one continues without loyalty.
+    await form.type(FIELDS.proxyroPassword, 'example-sys');
+    await fillRequestForm(form);
+    await form.submit();
+    await form.waitForText(/loyalty.*code 3/);
+    await form.submit();
+    const card = await waitForCardAction(ada, 'approve', 'payments');
+    expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'payments:1001' }]);
+    expect(getMessageText(card)).toMatch(/loyalty.*code 3/);
+
+    await clickCardAction(grace, card, 'approve');
+    await waitForCardAction(ada, 'summary', card);
+
+    // The debug log follows the operation from `none` through `task` to `succeeded`, but has none of the
+    // command's output.
+    expect(app.log()).not.toMatch(/example-sys|secret-2/);
+    expect(app.log()).toMatch(/"none: .*"task: .*"succeeded: /s);
+  });
 });

@@ -1,6 +1,10 @@
-/** What each kind of user may do, and how denials are explained. */
+/**
+ * What each kind of user may do, and how denials are explained. Ada and Linus are full members in Moveout's
+ * channel, C0ONCALL, which also has a guest. Olga is a full member who is only in C0GENERAL. Ada's request
+ * for `payments` awaits approval.
+ */
 
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   CHANNEL,
   captureEphemeralReply,
@@ -13,50 +17,75 @@ import {
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import type { UserDriver } from '../support/slack/user-driver.ts';
+import { createGate } from '../support/system/timeout-control.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, linus, guest, olga, controls } = app;
 const card = await submitMoveOutForm(ada, 'payments');
 
-it('opens a modal immediately even when the user lookup is slow', async () => {
-  await controls.injectFault({ method: 'users.info', kind: 'delay', ms: 4_000, times: 5 });
-  await clickCardAction(linus, card, 'reject');
-  await (await waitForConfirmation(linus, 'reject')).close();
-  await controls.clearFaults();
-});
+/** Runs `/moveout` with the text, and returns the reply that only this user sees. */
+const runSubcommand = (user: UserDriver, text: string, channel = CHANNEL) =>
+  captureEphemeralReply(user, () => user.runCommand(`/moveout ${text}`, channel), channel);
 
-it('refers a non-member to the channel, and grants access after they join', async () => {
-  await olga.runCommand('/moveout payments', 'C0GENERAL');
-  await (await olga.waitForView(/#C0ONCALL/)).close();
-  const runList = () =>
-    captureEphemeralReply(olga, () => olga.runCommand('/moveout list', 'C0GENERAL'), 'C0GENERAL');
-  expect(await runList()).toContain('#C0ONCALL');
-  expect((await olga.openHome()).text()).not.toContain('payments');
-  // Doctor does not reveal storage locations or OCPs to a non-member either.
-  const runDoctor = (user: typeof olga, channel: string) =>
-    captureEphemeralReply(user, () => user.runCommand('/moveout doctor', channel), channel);
-  const partialReport = await runDoctor(olga, 'C0GENERAL');
-  expect(partialReport).not.toContain('OCP sh');
-  expect(partialReport).toMatch(/Not checked.*Everything outside Slack.*#C0ONCALL/);
-  const report = await runDoctor(ada, CHANNEL);
-  for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(report).toContain(hint);
-  await controls.join(CHANNEL, olga.id);
-  await expect.poll(runList, { timeout: 10_000 }).toContain('payments');
-});
+describe('Moveout', () => {
+  it('opens a modal without waiting for the lookup of the user, because a click expires after three seconds', async () => {
+    // Slack does not say who Linus is until the test lets it.
+    const lookupResponse = createGate();
+    const onLookup = vi.fn(() => lookupResponse.opened);
+    const realFetch = fetch;
+    const slowFetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
+      if (String(url).endsWith('users.info')) await onLookup();
+      return realFetch(url, init);
+    });
+    onTestFinished(() => slowFetch.mockRestore());
 
-it('runs doctor for full members but not for guests', async () => {
-  const runDoctor = (user: typeof olga) =>
-    captureEphemeralReply(user, () => user.runCommand('/moveout doctor'));
-  expect(await runDoctor(olga)).toContain('OCP sh');
-  expect(await runDoctor(guest)).not.toContain('OCP sh');
-});
+    await clickCardAction(linus, card, 'reject');
+    const placeholder = await linus.waitForView();
+    await expect.poll(() => onLookup).toHaveBeenCalled();
+    expect(placeholder.view.submit).toBeUndefined();
 
-it('offers Cancel but not Approve on the ephemeral status card', async () => {
-  await captureEphemeralReply(ada, () => ada.runCommand('/moveout status payments'));
-  const ephemeralCard = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
-  expect(listCardActions(ephemeralCard)).not.toContain('approve');
-  await clickCardAction(ada, ephemeralCard, 'cancel');
-  await waitForCardAction(ada, 'request-again', card);
-  expect(await controls.listRejectedCalls()).toEqual([]);
+    lookupResponse.open();
+    await (await waitForConfirmation(linus, 'reject')).close();
+  });
+
+  it('refers a user outside the channel to it, reveals nothing, and grants access once they have joined', async () => {
+    // The form and the list only name the channel, and App Home omits the request.
+    await olga.runCommand('/moveout payments', 'C0GENERAL');
+    await (await olga.waitForView(/#C0ONCALL/)).close();
+    expect(await runSubcommand(olga, 'list', 'C0GENERAL')).toContain('#C0ONCALL');
+    expect((await olga.openHome()).text()).not.toContain('payments');
+
+    // Doctor checks only Slack for her, so that it does not reveal storage locations or OCPs.
+    const partialReport = await runSubcommand(olga, 'doctor', 'C0GENERAL');
+    expect(partialReport).not.toContain('OCP sh');
+    expect(partialReport).toMatch(/Not checked.*Everything outside Slack.*#C0ONCALL/);
+
+    await controls.join(CHANNEL, olga.id);
+    await expect.poll(() => runSubcommand(olga, 'list', 'C0GENERAL')).toContain('payments');
+    expect(await runSubcommand(olga, 'doctor')).toContain('OCP sh');
+  });
+
+  it('shows the OCPs and the settings in doctor to a full member of the channel', async () => {
+    const report = await runSubcommand(ada, 'doctor');
+
+    expect(report).toContain('OCP sh');
+    expect(report).toContain('MOVEOUT_APPROVERS');
+  });
+
+  it('hides the OCPs in doctor from a guest, even in the channel', async () => {
+    expect(await runSubcommand(guest, 'doctor')).not.toContain('OCP sh');
+  });
+
+  it('offers Cancel on the private card of `status`, but not Approve, so that nothing is approved out of sight', async () => {
+    await runSubcommand(ada, 'status payments');
+    const ephemeralCard = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
+    expect(listCardActions(ephemeralCard)).not.toContain('approve');
+
+    // The click cancels the request in the channel, and Slack rejects none of Moveout's calls.
+    await clickCardAction(ada, ephemeralCard, 'cancel');
+    await waitForCardAction(ada, 'request-again', card);
+    expect(await controls.listRejectedCalls()).toEqual([]);
+  });
 });

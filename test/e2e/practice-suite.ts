@@ -1,6 +1,8 @@
 /**
  * Tests practice mode against OCPs served over HTTP: their copies change, and the originals are only read.
+ * The originals are named hz and sh, and the copies practice-hz and practice-sh.
  */
+
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { IncomingMessage } from 'node:http';
 import { Memory } from 'lowdb';
@@ -52,11 +54,14 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
   const realOcps: { readonly local: OcpSimulator; readonly server: { stop(): Promise<void> } }[] = [];
   const methods: string[] = [];
   let harness: AppHarness;
+
+  /** Notes the HTTP method of each request that reaches a real OCP. */
   function recordMethod(message: unknown): void {
     const { url, method = '' } = (message as { readonly request: IncomingMessage }).request;
     if (url?.startsWith('/api/v2/')) methods.push(method);
   }
 
+  /** Starts a real OCP, and returns the settings that connect Moveout to it. */
   async function serve(name: string, inventory: Inventory) {
     const local = await openOcpSimulator({
       name,
@@ -101,12 +106,14 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
   }
 
   const incidents = `a host goes down${hasTargetOutage ? ' and the target becomes unreachable' : ''}`;
-  it(`migrates ${clusterCount} clusters without changing a real OCP when ${incidents}`, {
+  it(`practice mode migrates ${clusterCount} clusters without changing a real OCP when ${incidents}`, {
     timeout: 600_000,
   }, async () => {
     const initialStates = realOcps.map(({ local }) => local.state());
     const { ada, grace, controls } = harness;
-    // The OCP's real name must work too, although the copy is named practice-hz.
+
+    // Ada requests all clusters, with a pause after the first. The copies accept any password. She selects
+    // them through `/moveout status hz`, so the OCP's real name must work too.
     const form = await selectAllClusters(ada);
     await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
     await form.type(FIELDS.proxyroPassword, TYPED_PASSWORD);
@@ -120,11 +127,15 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const card = await waitForCardAction(ada, 'approve', `${clusterCount} clusters`);
     await clickCardAction(grace, card, 'approve');
     await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
+
+    // A host goes down and stalls a migration, until it is back and Grace retries.
     await controls.runConsoleActions('fail-host/practice-hz');
     const stalledCard = await waitForCardAction(ada, 'retry', card);
     const actionIds = await controls.listConsoleActions();
     await controls.runConsoleActions(...actionIds.filter((id) => id.startsWith('bring-hosts-online/')));
     await clickCardAction(grace, stalledCard, 'retry');
+
+    // The target stops during the next move-out, which stalls that migration.
     if (hasTargetOutage) {
       const moveOutCount = listLoggedCalls(/moveOut"/).length;
       await waitUntil(
@@ -137,27 +148,33 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       // Moveout resumes automatically.
       await controls.runConsoleActions('undo-stop-ocp/practice-sh');
     }
+
     await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
     expect(await harness.getStatus(card)).toMatchObject({
       phase: 'completed',
       target: 'practice-sh',
       progress: { done: clusterCount },
     });
+
+    // Without clusters and follow-ups, the copy of the source can be shut down.
     await confirmCredentialImport(ada, card);
     await confirmFollowUps(ada, card, 'backup-check');
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅ .*can be shut down/m);
 
+    // The real OCPs were only read.
     expect(new Set(methods)).toEqual(new Set(['GET']));
     expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);
-    expect([listLoggedCalls(/moveOut"/).length, listLoggedCalls(/takeOver"/).length]).toEqual([
-      clusterCount,
-      clusterCount,
-    ]);
+
+    // The log has each write that a real run would have sent, without its secrets. A takeover names the
+    // cluster's first host, and only payments has a backup strategy.
+    expect(listLoggedCalls(/moveOut"/)).toHaveLength(clusterCount);
+    expect(listLoggedCalls(/takeOver"/)).toHaveLength(clusterCount);
     expect(listLoggedCalls(/takeOver"/)[0]).toMatch(/10\.30\.\d+\.1.*rootSysPassword: '\*\*\*'/);
     expect(listLoggedCalls(/backupStrategy"/)).toHaveLength(1);
-    for (const secret of [TYPED_PASSWORD, LOGIN.password, ...Object.values(S3_KEYS)])
+    for (const secret of [TYPED_PASSWORD, LOGIN.password, ...Object.values(S3_KEYS)]) {
       expect(harness.log()).not.toContain(secret);
+    }
   });
 }

@@ -1,9 +1,16 @@
-/** The stored format is frozen. See "Changing the stored format" in docs/CONTRIBUTING.md. */
+/**
+ * Moveout continues with the data that its releases wrote. The stored format is frozen. See "Changing the
+ * stored format" in docs/CONTRIBUTING.md.
+ *
+ * Each release has a fixture with three requests. `shop01` was migrated and archived, `shop02` is unmanaged
+ * after a rejected takeover, and `shop03` awaits approval. `shop02` has two backup strategies, and `shop03`
+ * has one.
+ */
 
 import { readFileSync } from 'node:fs';
 import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import * as z from 'zod';
 import moveout from '../../package.json' with { type: 'json' };
@@ -16,11 +23,13 @@ import { BACKUP_DIRECTORY, BACKUP_REQUESTS } from '../support/storage/format-4-d
 import { RELEASE_DATA } from '../support/storage/release-data.ts';
 
 const versions = await readdir(RELEASE_DATA.directory);
+/** Moveout reads its own format and the previous one. */
 const readableVersions = versions.filter(
   (version) =>
     Number(readFileSync(join(RELEASE_DATA.directory, version, 'version'), 'utf8')) >= FORMAT_VERSION - 1,
 );
 
+/** Starts the bot on a copy of a fixture, one minute after that was written. */
 async function startWithData(fixture: string): Promise<AppHarness> {
   const startTime = new Date(RELEASE_DATA.writtenAt.getTime() + 60_000);
   const app = await startAppHarness({ env: RELEASE_DATA.env, startTime });
@@ -32,63 +41,83 @@ async function startWithData(fixture: string): Promise<AppHarness> {
   return app;
 }
 
-it('has a fixture of this version, and one in a format that it reads', () => {
-  expect(versions).toContain(moveout.version);
-  expect(readableVersions).not.toEqual([]);
-});
+/** Clicks and confirms an action on a cluster's card. Returns the request's clusters once it has ended. */
+async function confirmAndFinish(app: AppHarness, cluster: string, action: 'retry' | 'approve') {
+  const card = await waitForCardAction(app.ada, action, cluster);
+  await (await openCardModal(app.grace, card, action)).submit();
+  const { clusters } = await app.waitForStatus(card, ({ endedAt }) => endedAt !== undefined);
+  return clusters;
+}
 
-it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
-  const fixture = join(RELEASE_DATA.directory, version);
-  const app = await startWithData(fixture);
+describe('Moveout', () => {
+  it('has a fixture of this version, and at least one fixture in a format that it reads', () => {
+    expect(versions).toContain(moveout.version);
+    expect(readableVersions).not.toEqual([]);
+  });
 
-  const [archivedId = ''] = /MO-\w+/.exec(String(await readdir(join(fixture, 'archive')))) ?? [];
-  expect((await app.getStatus(archivedId)).clusters).toMatchObject([{ phase: 'migrated' }]);
-  // Neither click provides a password, so the takeovers use the stored ones.
-  for (const [cluster, action] of [
-    ['shop02', 'retry'],
-    ['shop03', 'approve'],
-  ] as const) {
-    const card = await waitForCardAction(app.ada, action, cluster);
-    await (await openCardModal(app.grace, card, action)).submit();
-    const { clusters } = await app.waitForStatus(card, ({ endedAt }) => endedAt !== undefined);
-    expect(clusters).toMatchObject([{ phase: 'migrated' }]);
-  }
-  const countCalls = (name: string) => app.faults.calls.filter((call) => call.name === name).length;
-  expect(['hz.moveOut', 'sh.takeOver', 'sh.createBackupStrategy'].map(countCalls)).toEqual([1, 2, 3]);
-  expect(app.log()).not.toContain('"level":"error"');
-});
+  it.each(readableVersions)('finishes the requests that version %s has left open', async (version) => {
+    const fixture = join(RELEASE_DATA.directory, version);
+    const app = await startWithData(fixture);
 
-it('continues after the backup stalls and first backups of version 4.0.0', async () => {
-  const { stalled, refused, running, failed } = BACKUP_REQUESTS;
-  const app = await startWithData(BACKUP_DIRECTORY);
+    const [archivedId = ''] = /MO-\w+/.exec(String(await readdir(join(fixture, 'archive')))) ?? [];
+    expect((await app.getStatus(archivedId)).clusters).toMatchObject([{ phase: 'migrated' }]);
 
-  // The stall and the pause still wait for an operator.
-  const stalledCard = await waitForCardAction(app.ada, 'retry-backups', stalled);
-  const pausedCard = await waitForCardAction(app.ada, 'resume', failed);
-  for (const card of [stalledCard, pausedCard]) await app.reconcile(card);
-  expect(app.faults.calls.filter(({ name }) => /moveOut|createBackupStrategy/.test(name))).toEqual([]);
-  expect((await app.getStatus(failed)).pauses).toMatchObject([
-    { reason: 'unapproved-result' },
-    { reason: 'manual-first-backups' },
-  ]);
+    // Neither click provides a password, so the takeovers use the stored ones.
+    expect(await confirmAndFinish(app, 'shop02', 'retry')).toMatchObject([{ phase: 'migrated' }]);
+    expect(await confirmAndFinish(app, 'shop03', 'approve')).toMatchObject([{ phase: 'migrated' }]);
 
-  await app.controls.runConsoleActions('mount-storage/sh/shop05:1');
-  await clickCardAction(app.ada, stalledCard, 'retry-backups');
-  await clickCardAction(app.ada, pausedCard, 'resume');
+    // Nothing is repeated: only shop03 still had to move out, and both needed their takeover and their
+    // strategies.
+    const listCalls = (name: string) => app.faults.calls.filter((call) => call.name === name);
+    expect(listCalls('hz.moveOut')).toHaveLength(1);
+    expect(listCalls('sh.takeOver')).toHaveLength(2);
+    expect(listCalls('sh.createBackupStrategy')).toHaveLength(2 + 1);
+    expect(app.log()).not.toContain('"level":"error"');
+  });
 
-  for (const id of [stalled, refused, running, failed]) {
-    const { backupCounts } = await app.waitForStatus(id, 'completed');
-    expect(backupCounts).toMatchObject({ off: 0, unknown: 0 });
-  }
-  expect((await app.getStatus(running)).followUps).toMatchObject([
-    { kind: 'first-backup' },
-    { kind: 'credential-import' },
-  ]);
-  expect(app.log()).not.toContain('"level":"error"');
-});
+  it('finishes the requests that version 4.0.0 left stalled, paused or waiting for a first backup', async () => {
+    // Version 4.0.0 started the first backups itself, which this version leaves to a user. Four requests
+    // matter here:
+    // - stalled: the target has rejected the strategy of shop05, whose storage is not mounted.
+    // - refused: the target has refused to start a first backup.
+    // - running: the first backups are still running.
+    // - failed: a first backup has failed, which paused the request before its second cluster.
+    const { stalled, refused, running, failed } = BACKUP_REQUESTS;
+    const app = await startWithData(BACKUP_DIRECTORY);
 
-it('has the schemas of the frozen format', async () => {
-  const records = z.object({ eventSchema, cursorSchema });
-  const schema = z.toJSONSchema(records, { io: 'input', reused: 'ref' });
-  await expect(stringify(schema)).toMatchFileSnapshot(`../fixtures/format-${FORMAT_VERSION}.yaml`);
+    // The stall and the pause still wait for an operator.
+    const stalledCard = await waitForCardAction(app.ada, 'retry-backups', stalled);
+    const pausedCard = await waitForCardAction(app.ada, 'resume', failed);
+    for (const card of [stalledCard, pausedCard]) await app.reconcile(card);
+    expect(app.faults.calls.filter(({ name }) => /moveOut|createBackupStrategy/.test(name))).toEqual([]);
+
+    // The failed backup is the first pause. The upgrade adds the second, because automatic first backups were
+    // approved.
+    expect((await app.getStatus(failed)).pauses).toMatchObject([
+      { reason: 'unapproved-result' },
+      { reason: 'manual-first-backups' },
+    ]);
+
+    await app.controls.runConsoleActions('mount-storage/sh/shop05:1');
+    await clickCardAction(app.ada, stalledCard, 'retry-backups');
+    await clickCardAction(app.ada, pausedCard, 'resume');
+
+    // All four complete with their strategies. Confirming the backup that was running is now up to a user.
+    for (const id of [stalled, refused, running, failed]) {
+      const { backupCounts } = await app.waitForStatus(id, 'completed');
+      expect(backupCounts).toMatchObject({ off: 0, unknown: 0 });
+    }
+    expect((await app.getStatus(running)).followUps).toMatchObject([
+      { kind: 'first-backup' },
+      { kind: 'credential-import' },
+    ]);
+    expect(app.log()).not.toContain('"level":"error"');
+  });
+
+  it('still has the schemas of the frozen format for the events and the cursor that it stores', async () => {
+    const records = z.object({ eventSchema, cursorSchema });
+    const schema = z.toJSONSchema(records, { io: 'input', reused: 'ref' });
+
+    await expect(stringify(schema)).toMatchFileSnapshot(`../fixtures/format-${FORMAT_VERSION}.yaml`);
+  });
 });

@@ -5,7 +5,7 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import {
@@ -19,11 +19,14 @@ import { openInProcessOcps, serveOcp } from '../support/ocp/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 
-/** `SECRETS` holds only a fragment of each value, so escaping of the other characters cannot hide a leak. */
 const KEY = 'a&\\B9-Zebra77-Quartz';
-const PASSWORD = 'pass:word of the OCP user';
+const OCP_PASSWORD = 'pass:word of the OCP user';
+/**
+ * Fragments of the key, the OCP user's password, the exported tenant passwords and the two Slack tokens. With
+ * only a fragment of each value, escaping of the other characters cannot hide a leak.
+ */
 const SECRETS = ['Zebra77', 'word of the OCP', 'example-payments', 'xoxb-', 'xapp-'];
-const BASIC_AUTH = Buffer.from(`admin:${PASSWORD}`).toString('base64');
+const BASIC_AUTH = Buffer.from(`admin:${OCP_PASSWORD}`).toString('base64');
 
 /** Rejects the first credential export with an error that echoes the secrets in the request. */
 function withEchoingError(backend: OcpBackend): OcpBackend {
@@ -31,14 +34,14 @@ function withEchoingError(backend: OcpBackend): OcpBackend {
   const exportCredentials: OcpBackend['exportCredentials'] = async (cluster, key) => {
     if (!isFirst) return backend.exportCredentials(cluster, key);
     isFirst = false;
-    const message = `Cannot read {"secret":${JSON.stringify(key)}} of ${PASSWORD}, Authorization: Basic ${BASIC_AUTH}`;
+    const message = `Cannot read {"secret":${JSON.stringify(key)}} of ${OCP_PASSWORD}, Authorization: Basic ${BASIC_AUTH}`;
     throw new OcpError({ message, code: 'COM10001' }, { outcome: 'rejected' });
   };
   return { ...backend, exportCredentials };
 }
 
 const ocps = await openInProcessOcps();
-const credentials = { username: 'admin', password: PASSWORD };
+const credentials = { username: 'admin', password: OCP_PASSWORD };
 const servers = [
   await serveOcp(withEchoingError(ocps.simulators.hz), credentials),
   await serveOcp(ocps.simulators.sh, credentials),
@@ -70,40 +73,50 @@ async function findLeaks(texts = SECRETS): Promise<string[]> {
   );
 }
 
-it('never stores, logs or posts a secret, even when OCP and Slack echo it in errors', async () => {
-  const form = await openMoveOutForm(ada, 'payments');
-  await fillRequestForm(form, { key: KEY, reason: `The key is ${KEY}` });
-  await form.submit();
-  expect(Object.keys(form.errors)).toEqual([FIELDS.reason]);
-  await form.select(FIELDS.target, 'sh');
-  await form.waitForField(FIELDS.rootPassword);
-  await form.type(FIELDS.rootPassword, 'example-sys');
-  await app.restart();
-  await form.submit();
-  expect(await findLeaks()).toEqual([]);
+describe('Moveout', () => {
+  it('never stores, logs or posts a secret, even when OCP and Slack echo it in errors', async () => {
+    // A reason would be posted, so one that contains the key is rejected.
+    const form = await openMoveOutForm(ada, 'payments');
+    await fillRequestForm(form, { key: KEY, reason: `The key is ${KEY}` });
+    await form.submit();
+    expect(Object.keys(form.errors)).toEqual([FIELDS.reason]);
 
-  // The restart discarded the form's session, so the form can only be closed.
-  expect(Object.keys(form.errors)).toHaveLength(1);
-  await form.close();
-  await ada.runCommand('/moveout payments');
-  await (await submitMigrationForm(ada, { key: KEY })).close();
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect((await findLeaks(['It moves to the new OCP'])).length).toBeGreaterThan(1);
-  expect(await findLeaks()).toEqual([]);
-  await clickCardAction(grace, card, 'approve');
-  const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
-  expect(await findLeaks()).toEqual([]);
+    // Moveout restarts while the form is filled in, and then receives its submission.
+    await form.select(FIELDS.target, 'sh');
+    await form.waitForField(FIELDS.rootPassword);
+    await form.type(FIELDS.rootPassword, 'example-sys');
+    await app.restart();
+    await form.submit();
+    expect(await findLeaks()).toEqual([]);
 
-  await controls.injectFault({
-    method: 'files.getUploadURLExternal',
-    kind: 'fail',
-    error: 'invalid_arguments',
-    echo: true,
+    // The restart discarded the form's session, so the form can only be closed.
+    expect(Object.keys(form.errors)).toHaveLength(1);
+    await form.close();
+
+    // The request is stored and posted. Finding its reason, which is no secret, shows that the search works.
+    await ada.runCommand('/moveout payments');
+    await (await submitMigrationForm(ada, { key: KEY })).close();
+    const card = await waitForCardAction(ada, 'approve', 'payments');
+    expect((await findLeaks(['It moves to the new OCP'])).length).toBeGreaterThan(1);
+    expect(await findLeaks()).toEqual([]);
+
+    // OCP rejects the first credential export with an error that echoes the secrets.
+    await clickCardAction(grace, card, 'approve');
+    const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
+    expect(await findLeaks()).toEqual([]);
+
+    // Slack rejects the first upload of the credential file, and echoes the call. The next retry succeeds.
+    await controls.injectFault({
+      method: 'files.getUploadURLExternal',
+      kind: 'fail',
+      error: 'invalid_arguments',
+      echo: true,
+    });
+    await clickCardAction(ada, blockedCard, 'retry-blocked');
+    await clickCardAction(ada, await ada.waitForUpdate(card, /invalid_arguments/), 'retry-blocked');
+    await waitForCardAction(ada, 'summary', card);
+    await ada.openHome();
+    await ada.runCommand('/moveout doctor');
+    expect(await findLeaks()).toEqual([]);
   });
-  await clickCardAction(ada, blockedCard, 'retry-blocked');
-  await clickCardAction(ada, await ada.waitForUpdate(card, /invalid_arguments/), 'retry-blocked');
-  await waitForCardAction(ada, 'summary', card);
-  await ada.openHome();
-  await ada.runCommand('/moveout doctor');
-  expect(await findLeaks()).toEqual([]);
 });

@@ -1,6 +1,12 @@
-/** "Select all" fills a list that the requester can edit. */
+/**
+ * "Select all" fills a list that the requester can edit.
+ *
+ * OCP hz has eleven clusters. `ocp_meta` looks like its metadata cluster, and `search` is OPERATING. The
+ * other nine are eligible: `analytics`, `archive_2024`, `billing`, `coupons`, `logistics`, `loyalty`,
+ * `payments`, and `orders:1002` with its standby `orders:1003`.
+ */
 
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { formatSelectionLimit } from '../../src/slack/form/preselection.ts';
 import { formatClusterWarning } from '../../src/slack/text/findings.ts';
 import { fillRequestForm, openForm, selectNoTarget, startAppHarness } from '../support/app/app-harness.ts';
@@ -26,56 +32,71 @@ async function submitAndCancel(form: ModalDriver, subject: string) {
   return { card, keys: clusters.map(({ key }) => key) };
 }
 
-it('preselects the eligible clusters, and requests the edited list with the chosen cluster first', async () => {
-  const picker = await openFilledPicker(ada);
-  const selected = picker.listChecked(FIELDS.selection);
-  expect(picker.listOptionValues(FIELDS.selection).filter((key) => !selected.includes(key))).toEqual([
-    'ocp_meta:1',
-    'search:1006',
-  ]);
-  expect(picker.text()).toContain(`${selected.length} clusters`);
+describe('the selection of clusters', () => {
+  it('preselects the eligible clusters, and requests the edited list with the chosen cluster first', async () => {
+    // All clusters are offered, and only the two ineligible ones are unchecked.
+    const picker = await openFilledPicker(ada);
+    const selected = picker.listChecked(FIELDS.selection);
+    expect(picker.listOptionValues(FIELDS.selection).filter((key) => !selected.includes(key))).toEqual([
+      'ocp_meta:1',
+      'search:1006',
+    ]);
+    expect(picker.text()).toContain(`${selected.length} clusters`);
 
-  await submitFilledPicker(picker, { remove: ['orders:1003'] });
-  expect(picker.getError(FIELDS.selection)).toMatch(/orders:1002.*orders:1003/);
-  await submitFilledPicker(picker, {
-    add: ['orders:1003'],
-    remove: ['analytics', 'archive_2024'],
-    first: 'analytics',
-  });
-  expect(Object.keys(picker.errors)).toEqual([FIELDS.migrateFirst]);
-  await submitFilledPicker(picker, { first: 'loyalty' });
-  const { keys } = await submitAndCancel(await picker.waitForField(FIELDS.phrase), '7 clusters');
-  expect(keys).toEqual([
-    'loyalty:1007',
-    'coupons:1008',
-    'billing:1010',
-    'logistics:1005',
-    'payments:1001',
-    'orders:1002',
-    'orders:1003',
-  ]);
-});
+    // A primary cannot be selected without its standby.
+    await submitFilledPicker(picker, { remove: ['orders:1003'] });
+    expect(picker.getError(FIELDS.selection)).toMatch(/orders:1002.*orders:1003/);
 
-it('warns on the form and the card if the requester adds a suspected metadata cluster', async () => {
-  const remove = ['analytics', 'archive_2024', 'orders:1002', 'orders:1003', 'loyalty', 'coupons'];
-  const form = await selectAllClusters(ada, { add: ['ocp_meta'], remove });
-  const warning = formatClusterWarning({ code: 'suspected-metadata', ocp: 'hz' });
-  expect(form.text()).toContain(warning);
-  expect(getMessageText((await submitAndCancel(form, '4 clusters')).card)).toContain(warning);
-});
+    // The cluster to migrate first must be among the selected ones.
+    await submitFilledPicker(picker, {
+      add: ['orders:1003'],
+      remove: ['analytics', 'archive_2024'],
+      first: 'analytics',
+    });
+    expect(Object.keys(picker.errors)).toEqual([FIELDS.migrateFirst]);
 
-it('opens no form if standbys take a selection above 50 clusters', async () => {
-  const base = { ocp: 'hz', status: 'RUNNING', standbys: [], addresses: [] };
-  const names = Array.from({ length: 26 }, (_, index) => `p${index}`);
-  const pairs = names.flatMap((name, id) => {
-    const standby = { ...base, id: 100 + id, name: `s${id}`, obClusterId: 2, type: 'STANDBY' };
-    return [standby, { ...base, id, name, obClusterId: 1, type: 'PRIMARY', standbys: [standby] }];
+    // After the chosen loyalty comes coupons, which shares a host with it. The others are ordered by their
+    // number of hosts and then by name: three clusters with three hosts each, and the two orders clusters
+    // with six.
+    await submitFilledPicker(picker, { first: 'loyalty' });
+    const { keys } = await submitAndCancel(await picker.waitForField(FIELDS.phrase), '7 clusters');
+    expect(keys).toEqual([
+      'loyalty:1007',
+      'coupons:1008',
+      'billing:1010',
+      'logistics:1005',
+      'payments:1001',
+      'orders:1002',
+      'orders:1003',
+    ]);
   });
-  const { ada } = await startApp({
-    wrapOcp: ({ recent: _, ...ocp }) =>
-      ocp.name === 'hz' ? { ...ocp, listClusters: async () => pairs } : ocp,
+
+  it('warns on the form and the card if the requester adds a suspected metadata cluster', async () => {
+    // This leaves billing, logistics and payments, so ocp_meta is the fourth cluster.
+    const remove = ['analytics', 'archive_2024', 'orders:1002', 'orders:1003', 'loyalty', 'coupons'];
+    const form = await selectAllClusters(ada, { add: ['ocp_meta'], remove });
+
+    const warning = formatClusterWarning({ code: 'suspected-metadata', ocp: 'hz' });
+    expect(form.text()).toContain(warning);
+    expect(getMessageText((await submitAndCancel(form, '4 clusters')).card)).toContain(warning);
   });
-  const modal = await openForm(ada, names.join(' '));
-  expect(modal.text()).toContain(formatSelectionLimit(52));
-  expect(modal.listFieldIds()).toEqual([FIELDS.picker]);
+
+  it('stays in the picker if the standbys take a selection above the limit of 50 clusters', async () => {
+    // OCP hz lists 26 primaries, each with one standby.
+    const base = { ocp: 'hz', status: 'RUNNING', standbys: [], addresses: [] };
+    const names = Array.from({ length: 26 }, (_, index) => `p${index}`);
+    const pairs = names.flatMap((name, id) => {
+      const standby = { ...base, id: 100 + id, name: `s${id}`, obClusterId: 2, type: 'STANDBY' };
+      return [standby, { ...base, id, name, obClusterId: 1, type: 'PRIMARY', standbys: [standby] }];
+    });
+    const { ada } = await startApp({
+      wrapOcp: ({ recent: _, ...ocp }) =>
+        ocp.name === 'hz' ? { ...ocp, listClusters: async () => pairs } : ocp,
+    });
+
+    const modal = await openForm(ada, names.join(' '));
+
+    expect(modal.text()).toContain(formatSelectionLimit(2 * 26));
+    expect(modal.listFieldIds()).toEqual([FIELDS.picker]);
+  });
 });
