@@ -15,25 +15,33 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
     await app.stop();
   });
   const { ada, grace } = app;
+
+  // A move-out without a target leaves payments unmanaged, which is an open follow-up. The thread tells Ada
+  // the result.
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'close-follow-ups', card);
   await ada.waitForReply(card, (_reply, text) => text.includes('@U0ADA') && text.includes('payments'));
   const fetchReplies = () => ada.fetchReplies(card.channel, card.ts);
 
+  // The reminder is due at the next 09:00.
   const todayAtNine = DateTime.fromObject({ hour: 9 }, { zone });
   const reminderTime = todayAtNine.plus({ days: todayAtNine > DateTime.now() ? 0 : 1 }).toJSDate();
   // Let the thread settle, so that any later reply is the reminder.
   await app.reconcile(card);
   const earlierReplies = await fetchReplies();
+
   // The clock is frozen just before 09:00, so node-cron does not fire yet.
   vi.useFakeTimers({ toFake: ['Date'], now: reminderTime.getTime() - 100 });
   await app.restart();
   // The work at startup must be over, so that only node-cron can cause the reminder.
   await app.reconcile(card);
   expect(await fetchReplies()).toHaveLength(earlierReplies.length);
+
+  // At 09:00, a new reply names the cluster, and mentions the requester and the approver.
   vi.setSystemTime(reminderTime);
   const reminder = await ada.waitForReply(card, ({ ts }) => earlierReplies.every((reply) => reply.ts !== ts));
-  for (const expected of ['@U0ADA', '@U0GRACE', 'payments'])
+  for (const expected of ['@U0ADA', '@U0GRACE', 'payments']) {
     expect(getMessageText(reminder)).toContain(expected);
+  }
 });

@@ -1,4 +1,11 @@
-/** Acceptance tests for a migration, from approval to completion. */
+/**
+ * Acceptance tests for a migration, from approval to completion. Ada requests clusters of OCP hz, Grace
+ * approves, and OCP sh is the target if there is one.
+ *
+ * A cluster has three hosts, such as `billing-a1`, `billing-b1` and `billing-c1`, unless a test says
+ * otherwise. `listHostNames` lists those that OCP hz still has. A card offers `summary` and
+ * `close-follow-ups` once its request has ended.
+ */
 
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
@@ -63,10 +70,14 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(ada, 'close-follow-ups', await approveRequest('billing'));
+
+  // Only the unchecked host stays, and the thread's completed step names only the other two.
   expect(app.listHostNames('billing')).toEqual(['billing-b1']);
   const progress = await ada.waitForReply(card, /^(> )?✓ .*billing-a1.*billing-c1/m);
   expect(getMessageText(progress)).not.toMatch(/billing-a1.*billing-b1/);
 
+  // The same holds if the hosts are deleted by a separate call. The hosts of this standby are named
+  // orders-dr.
   isLegacyOcp = true;
   const legacyForm = await openMoveOutForm(ada, 'orders:1003');
   await legacyForm.uncheck(FIELDS.hosts, /^orders-dr-b1 /);
@@ -76,7 +87,8 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   isLegacyOcp = false;
   expect(app.listHostNames('orders-dr')).toEqual(['orders-dr-b1']);
 
-  // Ten hosts is the most that the form shows as checkboxes.
+  // Ten hosts is the most that the form shows as checkboxes, so OCP reports only ten of this cluster's 64 to
+  // the form. Every host without a checked box stays.
   faults.inject(
     'hz.fetchCluster',
     alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
@@ -92,9 +104,11 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
 });
 
 it('A host that runs another service has no box and stays', async () => {
+  // Host a1 also runs OMS, and c1 runs the OBProxy obproxy_history. Only b1 runs nothing else.
   const form = await openMoveOutForm(ada, 'archive_2024');
   expect(form.listOptionValues(FIELDS.hosts)).toHaveLength(1);
   expect(form.listChecked(FIELDS.hosts)).toEqual([expect.stringMatching(/^archive-2024-b1 /)]);
+
   await fillRequestForm(form);
   await form.submit();
   await waitForCardAction(ada, 'close-follow-ups', await approveRequest('archive_2024'));
@@ -116,12 +130,14 @@ it('A host that runs another service has no box and stays', async () => {
   ]);
   expect(targetForm.text()).toMatch(/obproxy_history.*archive-2024-c1/);
 
+  // No host is deleted while Moveout waits for the OBProxy's move-out.
   await submitMigrationForm(fresh.ada);
   const card = await waitForCardAction(fresh.ada, 'approve', 'archive_2024');
   await clickCardAction(fresh.grace, card, 'approve');
   await fresh.waitForStatus(card, ({ proxyWait }) => proxyWait !== undefined);
   expect(fresh.listHostNames('archive-2024')).toHaveLength(3);
 
+  // Once it has left, c1 runs nothing else and is deleted too. The host with OMS still stays.
   await fresh.getSourceOcp().moveProxiesOut(['obproxy_history']);
   await fresh.waitForStatus(card, ({ endedAt }) => endedAt !== undefined);
   expect(fresh.listHostNames('archive-2024')).toEqual(['archive-2024-a1']);
@@ -130,13 +146,20 @@ it('A host that runs another service has no box and stays', async () => {
 it('The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that', async () => {
   isLegacyOcp = true;
   const countTakeovers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
+
+  // The source rejects the deletion of the hosts, and would also reject its three repeats.
   faults.inject('hz.deleteHosts', rejectWith('A host is in use.'), 4);
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
   const card = await approveRequest('payments');
+
+  // The source still has all three hosts, so no takeover was sent. The card is critical, because the cluster
+  // is unmanaged.
   await app.waitForStatus(card, isAtRest);
   expect([app.listHostNames('payments').length, countTakeovers()]).toEqual([3, 0]);
   await waitForCardIcon(ada, SEVERITY_ICONS.critical, card);
+
+  // An operator overrides the wait.
   await clickCardAction(ada, await waitForCardAction(ada, 'take-over-anyway', card), 'take-over-anyway');
   await (await waitForConfirmation(ada, 'take-over-anyway')).submit();
   await waitForCardAction(ada, 'summary', card);
@@ -145,15 +168,20 @@ it('The target takes a cluster over only after its online hosts were deleted fro
 });
 
 it('The requester receives the credential file before the cluster moves out, and only that key opens it', async () => {
+  // `files` gets what Ada has received at the moment when the move-out is sent.
   const files: FileSnapshot[] = [];
   const collectDeliveredFiles = async () =>
     void files.push(...(await ada.fetchDirectMessages()).flatMap((message) => message.files ?? []));
   faults.inject('hz.moveOut', { kind: 'preceded', action: collectDeliveredFiles });
   const card = await submitMoveOutForm(ada, 'coupons', { key: ENCRYPTION_KEY });
+
+  // While Slack refuses uploads, the migration does not start.
   await app.controls.setApp({ uploads: false });
   await clickCardAction(grace, card, 'approve');
   expect(await app.waitForStatus(card, isAtRest)).toMatchObject({ phase: 'needs-attention' });
   const stalledCard = await waitForCardAction(ada, 'retry-blocked', card);
+
+  // After a retry it does, and the file was there before the move-out.
   await app.controls.setApp({ uploads: true });
   await clickCardAction(ada, stalledCard, 'retry-blocked');
   await waitForCardAction(ada, 'close-follow-ups', card);
@@ -162,6 +190,8 @@ it('The requester receives the credential file before the cluster moves out, and
     message.files?.some(({ id }) => id === file?.id),
   );
   expect(fileMessage?.text, 'the decryption instructions name the file').toContain(file?.name);
+
+  // The file holds the password of the cluster's tenant `vouchers`.
   const decryptFile = async (key: string) => {
     const decrypter = new Decrypter();
     decrypter.addPassphrase(key);
@@ -172,7 +202,8 @@ it('The requester receives the credential file before the cluster moves out, and
 });
 
 it("View Task shows OCP's task and its subtasks", async () => {
-  // The modal shows the task of the current migration, which here is the second one.
+  // The modal shows the task of the current migration, which here is the second one: a host of logistics goes
+  // down during its move-out, and fails the task.
   const app = await startAppHarness();
   onTestFinished(app.stop);
   const { ada, grace, faults } = app;
@@ -181,6 +212,8 @@ it("View Task shows OCP's task and its subtasks", async () => {
   const card = await waitForCardAction(ada, 'approve', '');
   await clickCardAction(grace, card, 'approve');
   const stalledCard = await waitForCardAction(ada, 'retry', card);
+
+  // The modal has the task's ID, its name and its subtasks in order, and marks the failed subtask.
   const task = app.getOcpState().tasks.at(-1)?.record;
   const moveOutModal = await openCardModal(ada, stalledCard, 'task');
   expect(moveOutModal.text()).toContain(String(task?.id));
@@ -200,8 +233,9 @@ it("View Task shows OCP's task and its subtasks", async () => {
     'sh.takeOver',
     alterResponse((startedTask: Task) => (takeoverTask = startedTask)),
   );
-  for (const { id, status } of app.getOcpState().hosts)
+  for (const { id, status } of app.getOcpState().hosts) {
     if (status === 'OFFLINE') await app.setHostStatus(id, 'ONLINE');
+  }
   await clickCardAction(ada, stalledCard, 'retry');
   const takeoverModal = await openCardModal(ada, await waitForCardAction(ada, 'summary', card), 'task');
   expect(takeoverModal.text()).toContain(String(takeoverTask?.id));
@@ -210,11 +244,14 @@ it("View Task shows OCP's task and its subtasks", async () => {
 });
 
 it("The thread shows each step until the cluster has disappeared from OCP's list", async () => {
+  // A host of loyalty goes down right before the move-out, which will fail OCP's task.
   const initialClusters = await app.listClusters();
   const host = app.getOcpState().hosts.find(({ name }) => name === 'loyalty-b1');
   const setHostStatus = (status: string) => app.setHostStatus(host?.id ?? 0, status);
   faults.inject('hz.moveOut', { kind: 'preceded', action: () => setHostStatus('OFFLINE') });
-  // The task advances to its second subtask without any other change.
+
+  // At first, OCP reports the task as running. From the 25th poll on, it is at its second subtask without any
+  // other change, and the thread must mark that one with ▶.
   let pollCount = 0;
   let secondSubtask: string | undefined;
   const keepRunning = (task: Task): Task => {
@@ -234,10 +271,12 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
       .split('\n')
       .some((line) => line.includes('▶') && secondSubtask !== undefined && line.includes(secondSubtask)),
   );
+
+  // Once OCP reports the failure, the same message names the offline host.
   faults.clear();
   await ada.waitForUpdate(progress, /🚨 .*loyalty-b1/);
 
-  // The task succeeds, but OCP still lists the cluster.
+  // After a retry the task succeeds, but OCP still lists the cluster, so the request does not end.
   let isListed = true;
   faults.inject(
     'hz.listClusters',
@@ -252,6 +291,9 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
       endedAt !== undefined || problems.some(({ code }) => code === 'listing-mismatch'),
   );
   expect(status.endedAt).toBeUndefined();
+
+  // A step is marked ✓ when done, ▶ while running, ◦ while pending, and ❌ or 🚨 after a failure. One is still
+  // open.
   const fetchNewestProgress = async () =>
     (await ada.fetchReplies(card.channel, card.ts))
       .map(getMessageText)
@@ -259,6 +301,8 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   const countDoneSteps = (text: string) => text.match(/^(> )?✓ /gm)?.length ?? 0;
   await expect.poll(fetchNewestProgress).toMatch(/^(> )?[▶❌🚨]/mu);
   const doneBefore = countDoneSteps(await fetchNewestProgress());
+
+  // Once the cluster has disappeared from the list, more steps are done, and none is left open.
   isListed = false;
   await waitForCardAction(ada, 'close-follow-ups', card);
   await expect.poll(() => fetchNewestProgress().then(countDoneSteps)).toBeGreaterThan(doneBefore);
@@ -273,9 +317,14 @@ it('`/moveout status` shows where a request stands', async () => {
   const card = await submitMoveOutForm(ada, 'orders:1003');
   const otherCard = await submitMoveOutForm(ada, 'payments');
   const [id, otherId] = [card, otherCard].map(getRequestId);
+
+  // Each request has a line that starts with the icon of its phase.
   const pendingStatus = await fetchStatus();
   for (const requestId of [id, otherId])
     expect(pendingStatus).toMatch(new RegExp(`^${PHASE_ICONS['awaiting-approval']} .*${requestId}`, 'm'));
+
+  // The first request is approved. It is running while its credentials are exported, and needs attention once
+  // OCP has rejected its move-out.
   let runningStatus = '';
   faults.inject('hz.exportCredentials', {
     kind: 'preceded',

@@ -113,19 +113,17 @@ beforeAll(async () => {
 }, 900_000);
 
 it('every acceptance test has a mutation and passes without it', () => {
-  const outcomes = listResults(UNMUTATED).map(({ title, status, failureMessages }) => [
-    title,
-    failureMessages[0] ?? status,
-  ]);
-  const expected = MUTATIONS.map(({ title }) => [title, 'passed']);
-  expect(Object.fromEntries(outcomes)).toEqual(Object.fromEntries(expected));
+  // A test that fails is listed with its error, so that the comparison shows the reason.
+  const outcomeByTitle = Object.fromEntries(
+    listResults(UNMUTATED).map(({ title, status, failureMessages }) => [title, failureMessages[0] ?? status]),
+  );
+
+  expect(outcomeByTitle).toEqual(Object.fromEntries(MUTATIONS.map(({ title }) => [title, 'passed'])));
 });
 
-it.each(MUTATIONS.map((mutation) => [mutation.title, mutation] as const))(
-  'the acceptance test detects its mutation: %s',
-  (title, mutation) => {
-    expect(listResults(getMutantName(mutation))).toMatchObject([
-      { title, status: 'failed', failureMessages: [expect.stringMatching(mutation.failure)] },
-    ]);
-  },
-);
+// The test must fail with the error that `mutations.ts` gives for the bug, because any other could be chance.
+it.each(MUTATIONS)('an acceptance test fails if $bug', (mutation) => {
+  expect(listResults(getMutantName(mutation))).toMatchObject([
+    { title: mutation.title, status: 'failed', failureMessages: [expect.stringMatching(mutation.failure)] },
+  ]);
+});

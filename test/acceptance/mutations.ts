@@ -2,6 +2,8 @@
 export interface Mutation {
   /** The title of the acceptance test that must fail. */
   readonly title: string;
+  /** What the mutated code does wrong. It completes the sentence "An acceptance test fails if". */
+  readonly bug: string;
   /** The file to mutate, relative to `src`. */
   readonly file: string;
   /** The text to replace. It must occur exactly once in the file. */
@@ -17,6 +19,7 @@ export interface Mutation {
 export const MUTATIONS: readonly Mutation[] = [
   {
     title: '`/moveout payments` opens a form',
+    bug: 'the form opens for the last listed cluster instead of the named one',
     file: 'slack/form/loader.ts',
     search: "(cluster) => query === '' || matchesClusterName(query, cluster)",
     replacement: '(_, index, all) => index === all.length - 1',
@@ -24,6 +27,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: 'The form has a checked box for each host that OCP will delete (above ten hosts: their names)',
+    bug: 'the form for a single cluster has no boxes for its hosts',
     file: 'slack/form/fields/hosts.ts',
     search: '(!isManualTakeover && form.migrations.flat().length > 1)',
     replacement: '!isManualTakeover',
@@ -32,51 +36,64 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)',
+    bug: 'the checked hosts are not deleted',
     file: 'domain/migration/approved-hosts.ts',
     search: 'return [...hostsToDelete, ',
     replacement: 'return [',
+    // Only the unchecked host billing-b1 should be left.
     failure: /to deeply equal \[ 'billing-b1' \]/,
   },
   {
     title: 'A host that runs another service has no box and stays',
+    bug: 'the other services on a host are overlooked',
     file: 'domain/cluster/cluster.ts',
     search: 'return host.services.filter(',
     replacement: 'return [].filter(',
+    // All three hosts get a box, although two of them run another service.
     failure: /to have a length of 1 but got 3/,
   },
   {
     title:
       'The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that',
+    bug: 'the takeover does not wait for the deletion of the hosts',
     file: 'domain/migration/guards.ts',
     search: '(hosts === undefined || getRemainingHosts(input).some(isBlockingHost))',
     replacement: 'false',
+    // The source still has 3 hosts, and yet 1 takeover was sent.
     failure: /expected \[ 3, 1 \] to deeply equal/,
   },
   {
     title:
       'The key has 12 to 32 characters from three character classes; any other key is rejected at its field',
+    bug: 'any encryption key is accepted',
     file: 'slack/form/fields/fields.ts',
     search: 'validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))',
     replacement: 'undefined',
+    // The form reports no error at the field of the key.
     failure: /expected \[\] to deeply equal \[ 'key' \]/,
   },
   {
     title:
       'The requester receives the credential file before the cluster moves out, and only that key opens it',
+    bug: 'the move-out does not wait for the delivery of the credential file',
     file: 'domain/planner/preparation.ts',
     search: 'if (undelivered !== undefined && !request.spec.exportedInConsole)',
     replacement: 'if (false)',
+    // The request should need attention while Slack refuses the upload.
     failure: /to match object \{ phase: 'needs-attention' \}/,
   },
   {
     title: 'No request is created until `move out` is typed',
+    bug: 'any confirmation phrase is accepted',
     file: 'slack/form/fields/fields.ts',
     search: 'validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))',
     replacement: 'undefined',
+    // The form reports no error at the field of the phrase.
     failure: /expected \[\] to deeply equal \[ 'phrase' \]/,
   },
   {
     title: 'Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated',
+    bug: 'a RESTARTING cluster can be migrated',
     file: 'domain/cluster/cluster.ts',
     search: "const STABLE_STATUSES = ['RUNNING',",
     replacement: "const STABLE_STATUSES = ['RUNNING', 'RESTARTING',",
@@ -84,15 +101,18 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: 'A standby moves out before its primary, even if another OCP manages the standby',
+    bug: 'standbys in other OCPs are overlooked',
     file: 'domain/preflight/preflight.ts',
     search: 'const managedStandbys = listManagedClusters(listings)',
     replacement:
       'const managedStandbys = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
+    // The blocked primary gets a form with a submit button.
     failure: /expected 'Request Approval' to be undefined/,
   },
   {
     title:
       'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other start time shows a warning',
+    bug: 'the form always preselects a start on approval',
     file: 'slack/form/fields/start-time.ts',
     search: "calendar.offPeak === undefined ? 'on-approval' : 'off-peak'",
     replacement: "'on-approval'",
@@ -101,61 +121,77 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       "If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves",
+    bug: 'the precheck ignores a missing permission',
     file: 'domain/observation/precheck.ts',
     search: "return kind === 'still-managed' ||",
     replacement: "return kind === 'permission-denied' ||",
+    // The form lacks the error that quotes OCP's denial.
     failure: /expected \[\] to deeply equal \[ StringContaining/,
   },
   {
     title: 'Only channel members approve, never their own request, and never twice',
+    bug: 'requesters may approve their own request',
     file: 'domain/actions/permissions.ts',
     search: "isOwn ? 'own-request' : approverDenial",
     replacement: 'approverDenial',
+    // Ada is the requester.
     failure: /U0ADA was not denied/,
   },
   {
     title: "View Task shows OCP's task and its subtasks",
+    bug: 'View Task lists neither the task nor its subtasks',
     file: 'slack/views/modals/task.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
+    // The modal lacks the name of OCP's task.
     failure: /to match \/Move out primary OB cluster/,
   },
   {
     title: "The thread shows each step until the cluster has disappeared from OCP's list",
+    bug: 'a move-out ends with its task, although OCP still lists the cluster',
     file: 'domain/migration/state-machine.ts',
     search: "hasTask('succeeded'), storeSuccess",
     replacement: "hasTask('succeeded'), endWithOutcome('moved-out')",
+    // The request already has an end time.
     failure: /expected '\d{4}-.*Z' to be undefined/,
   },
   {
     title: '`/moveout status` shows where a request stands',
+    bug: 'the status omits the open requests',
     file: 'slack/listeners/overview.ts',
     search: 'const unsettled = active.filter((request) => !isSettled(request));',
     replacement: 'const unsettled = [];',
+    // No line starts with the icon of a request that awaits approval.
     failure: /expected '.*' to match \/\^⏳/,
   },
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',
+    bug: 'open requests are not resumed after a restart',
     file: 'app/app.ts',
     search: 'for (const request of active) scheduler.enqueue(request.id);',
     replacement: '',
     needsBuild: true,
+    // Nothing looks for the task of the move-out, which is the first operation.
     failure: /Operation 1 was not accepted/,
   },
   {
     title:
       'An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess',
+    bug: 'a standby that OCP does not identify causes no error',
     file: 'ocp/api/clusters.ts',
     search: 'if (missingField !== undefined)',
     replacement: 'if (false)',
+    // The cluster gets a form with a submit button.
     failure: /expected 'Request Approval' to be undefined/,
   },
   {
     title: 'At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)',
+    bug: 'the hourly check is never scheduled',
     file: 'app/app.ts',
     search:
       '(options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(context), config.calendar.timezone)',
     replacement: '() => undefined',
+    // No reply follows the earlier ones.
     failure: /timed out waiting for .*earlierReplies/,
   },
 ];

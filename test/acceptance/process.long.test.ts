@@ -40,26 +40,36 @@ it('After a kill at any of these steps and a restart, the migration continues an
   const { slack, hz, sh, dataDir, killAndRestart, close } = await startChaosHarness(1);
   onTestFinished(close);
   const [ada, grace] = [new UserDriver(slack.url, 'U0ADA'), new UserDriver(slack.url, 'U0GRACE')];
+
+  // The first kill comes while the request awaits approval.
   await ada.runCommand('/moveout c1');
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', 'c1');
   await ada.waitForReply(card, /U0GRACE/);
   await killAndRestart();
+
+  // The second comes after the source has created the move-out's task, but before Moveout has its response.
   const acceptedTask = acceptWithoutResponding(hz);
   await clickCardAction(grace, card, 'approve');
   const task = await acceptedTask;
   await killAndRestart();
+
+  // The last two come once the move-out (1) and the takeover (2) are stored as accepted. For the move-out,
+  // Moveout had to find the task by itself, which only then starts to run.
   for (const count of [1, 2]) {
     const isAccepted = async () => (await countAcceptedOperations(dataDir)) >= count || undefined;
     await waitUntil(isAccepted, () => `Operation ${count} was not accepted.`);
     if (count === 1) await hz.applyTaskChange(({ state }) => [state, task]);
     await killAndRestart();
   }
+
+  // The migration ends, and each OCP has exactly one task: the source's move-out and the target's takeover.
   await waitForCardAction(ada, 'summary', card);
   expect([hz, sh].map(({ state }) => state().tasks.length)).toEqual([1, 1]);
 });
 
 it('An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess', async () => {
+  // The number of approvals must be written in digits.
   const child = spawnBot({ MOVEOUT_APPROVALS: 'two' });
   onTestFinished(() => child.kill('SIGKILL'));
   expect(await child.exited).toEqual({ code: 1, signal: null });
@@ -80,6 +90,9 @@ it('An invalid setting stops startup and is named; an unexpected OCP response is
     await server.stop();
     await stop();
   });
+
+  // Moveout does not guess which standby is meant. Instead of a form, it shows an error that names OCP's
+  // field.
   const modal = await openForm(app.ada, 'payments');
   expect(modal.view.submit).toBeUndefined();
   expect(modal.text()).toContain('standbyClusters');
