@@ -1,6 +1,15 @@
-/** Follow-ups, second requests and archiving, over several days. */
+/**
+ * Follow-ups, second requests and archiving, over several days.
+ *
+ * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
+ * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ * They begin at 23:59. Open follow-ups are checked hourly, and reported at 09:00: routine ones (`credential-import` and
+ * `backup-check`) to the requester, and others also to the approvers and the administrators. `payments` has a backup
+ * strategy. `runWithoutBackups` starts once `loyalty` has migrated with `backups-off` and `credential-import`.
+ * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
+ */
 
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import { PAYMENTS } from '../support/domain/requests.ts';
 import {
@@ -12,235 +21,293 @@ import {
   stallOnRejectedTakeover,
   waitAndExpect,
 } from '../support/stories/story.ts';
-import { HOUR, MINUTE } from '../support/system/virtual-time.ts';
+import { HOUR, MINUTE, SECOND } from '../support/system/virtual-time.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
 import { listStrategies } from '../support/world/presence.ts';
 import { ADMIN, APPROVER, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
+const TO_EVERYONE = { notified: expect.arrayContaining([APPROVER, ADMIN]) };
+
+/** Returns `payments` to the source after a rejected takeover. hz is V4.3.5, so it then needs a first backup. */
 async function rollBack(story: StoryDriver): Promise<void> {
   await stallOnRejectedTakeover(story);
   await story.click('roll-back');
   await waitAndExpect(story, ['rolled-back']);
 }
 
-it('reports a rolled-back cluster that is moved out by hand the next night, while its import is open', () =>
-  runStory({}, async (story) => {
-    await rollBack(story);
-    await story.closeFollowUps('first-backup');
-    await story.waitHours(22);
-    await story.useConsole('hz', 'move-out');
-    await story.waitHours(24);
-    expect(story.listFollowUps()).toEqual(['unmanaged', 'credential-import']);
-    expect(story.listMentions('daily-reminder')).toMatchObject([
-      { notified: [REQUESTER] },
-      { notified: expect.arrayContaining([APPROVER, ADMIN]) },
-    ]);
-    expect(await story.fetchVerdict()).toBe('no');
-  }));
+describe('the daily reminder', () => {
+  it('reports a rolled-back cluster that is moved out by hand the next night, while its import is open', () =>
+    runStory({}, async (story) => {
+      await rollBack(story);
+      await story.closeFollowUps('first-backup');
+      await story.waitHours(22);
 
-it('waits for the takeovers of three unwatched OBProxies, and neither checks nor locks their clusters', () =>
-  runStory({ clusters: ['payments', 'logistics', 'orders'] }, async (story) => {
-    const ids: string[] = [];
-    for (const name of ['payments', 'logistics', 'orders'] as const) {
-      const submission = await fillForm(story.world, { migrations: [name] });
-      await story
-        .getEngine()
-        .submitRequest({ ...submission, spec: { ...submission.spec, hasUnwatchedProxy: true } });
-      await story.click('approve');
-      ids.push(story.getRequest().id);
+      await story.useConsole('hz', 'move-out');
+      await story.waitHours(24);
+
+      // On the first morning, only the import was open.
+      expect(story.listFollowUps()).toEqual(['unmanaged', 'credential-import']);
+      expect(story.listMentions('daily-reminder')).toMatchObject([{ notified: [REQUESTER] }, TO_EVERYONE]);
+      expect(await story.fetchVerdict()).toBe('no');
+    }));
+
+  it('reports an unmanaged canary every morning while its request is paused', () =>
+    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+      await story.request({ hasNoTarget: true, hasCanary: true });
+      await waitAndExpect(story, ['moved-out', 'open']);
+
+      await story.waitHours(48);
+
+      expect(story.listMentions('daily-reminder')).toHaveLength(2);
+    }));
+
+  it('is the only news after a restart across 09:00 with slow OCPs', () =>
+    runStory({ durations: { callMs: 2 * SECOND } }, async (story) => {
+      await story.request();
+      await waitAndExpect(story, ['migrated'], { minutes: 10 });
+      const eventCount = story.countEvents();
+      const mentionCount = story.listMentions().length;
+
+      await story.restart(12 * HOUR);
+      await story.waitMinutes(5);
+
+      // The slow check at startup has raised no follow-up, so the reminder is a routine one.
+      expect(story.countEvents()).toBe(eventCount);
+      expect(story.listMentions().slice(mentionCount)).toMatchObject([{ notified: [REQUESTER] }]);
+    }));
+
+  it('reports missing backups every morning, until they are set up and the request is archived', () =>
+    runWithoutBackups(async (story) => {
+      await story.closeFollowUps('credential-import');
+      await story.waitHours(48);
+      expect(story.listMentions('daily-reminder')).toHaveLength(2);
+      expect(story.isArchived()).toBe(false);
+      expect(await story.fetchVerdict()).toBe('no');
+
+      // The fix is noticed even after the source has been removed from the settings.
+      await story.cause({ do: 'remove-ocp', ocp: 'hz' });
+      await story.sh.setUpBackups();
       await story.waitHours(2);
+      await story.closeFollowUps('backup-check');
+
+      // Two more mornings bring no further reminder.
+      await story.waitHours(48);
+      expect(story.listMentions('daily-reminder')).toHaveLength(2);
+      expect(story.isArchived()).toBe(true);
+      expect(await story.getContext().secretStore.listIds()).toEqual([]);
+    }));
+});
+
+describe('closing a follow-up', () => {
+  it('reports missing backups as closed by that user, and nothing is said the next morning', () =>
+    runWithoutBackups(async (story) => {
+      const { journal, slack } = story.world;
+      await story.closeFollowUps('credential-import');
+
+      // The strategy that is missing belongs to the tenant `points`.
+      await story.closeFollowUps('backups-off', ADMIN);
+      await story.waitMinutes(1);
+      expect(slack.messages.at(-1)?.text).toMatch(/closed/i);
+      expect(story.getStatus().decisions.at(-1)).toMatchObject({
+        by: ADMIN,
+        followUps: [{ kind: 'backups-off' }],
+      });
+      expect(story.listLogged('decision').at(-1)).toMatchObject({
+        user: ADMIN,
+        followUps: 'backups-off loyalty:1007 points',
+      });
+
+      const posts = journal.list('post');
+      await story.waitHours(24);
+      expect(journal.list('post')).toEqual(posts);
+    }));
+
+  it('is up to an operator, and a double click is recorded once', () =>
+    runAfterMigration({}, async (story) => {
+      await story.closeFollowUps('credential-import', USER_IDS.stranger);
+      expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
+
+      await Promise.all([
+        story.closeFollowUps('credential-import', ADMIN),
+        story.closeFollowUps('credential-import', ADMIN),
+      ]);
+      await story.restart();
+
+      // The first decision is the approval.
+      expect(story.listFollowUps()).toEqual(['backup-check']);
+      expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
+    }));
+});
+
+describe('a second request for a cluster', () => {
+  it('waits for the follow-ups of the first, and takes the current strategy back to the source, not the old one', () =>
+    runAfterMigration({}, async (story) => {
+      await story.sh.updateState((state) => ({ ...state, backups: [] }));
+      await story.sh.setUpBackups();
+      const replacement = listStrategies(story.sh.state(), PAYMENTS);
+
+      await expect(story.submit({ isWayBack: true })).rejects.toThrow('not opened');
+
       await confirmImportAndBackups(story);
-      expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
-      expect(story.getStatus().severity).toBe('warning');
-      expect(listLockKeys(story.getRequest())).toEqual([]);
-    }
-    const onCall = vi.fn();
-    story.vary({ '.*': onCall });
-    await story.waitHours(24);
-    expect(onCall).not.toHaveBeenCalled();
-    await story.repair();
-    const everyone = { notified: expect.arrayContaining([APPROVER, ADMIN]) };
-    expect(story.listMentions('daily-reminder')).toMatchObject([everyone, everyone, everyone]);
-    for (const id of ids) {
-      expect([await story.fetchVerdict(), story.isArchived()]).toEqual(['no', false]);
-      await story.click('close-follow-ups', id);
+      await story.request({ isWayBack: true });
+      await waitAndExpect(story, ['migrated']);
+      expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(replacement);
+    }));
+
+  it('waits for the follow-ups of a rollback, keeps the backups, and names its credential file differently', () =>
+    runStory({}, async (story) => {
+      const strategies = listStrategies(story.hz.state(), PAYMENTS);
+      await rollBack(story);
+      const firstId = story.getRequest().id;
+      expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(strategies);
+
+      await story.waitHours(23);
+      await expect(story.submit()).rejects.toThrow('not opened');
+
+      // It starts on time across a restart, which takes two minutes.
+      await confirmImportAndBackups(story);
+      const secondId = await story.request({ startsInMinutes: 60 });
+      await story.restart();
+      await waitAndExpect(story, ['open'], { minutes: 55 });
+      await waitAndExpect(story, ['migrated'], { minutes: 10 });
+
+      expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
+      expect(story.world.journal.list('file')).toMatchObject([
+        { name: expect.stringContaining(firstId) },
+        { name: expect.stringContaining(secondId) },
+      ]);
+    }));
+});
+
+describe('the settings of a strategy', () => {
+  it('are recreated as they were right before the move-out, and kept only until that migration ends', () =>
+    runStory({ clusters: ['payments', 'billing'], durations: { takeoverMs: 5 * MINUTE } }, async (story) => {
+      const listClustersWithSavedSettings = async () =>
+        Object.keys((await story.loadSecrets()).strategies ?? {});
+
+      // Someone edits the strategy of `payments` between the approval and the start.
+      await story.request({ startsInMinutes: 5, hasCanary: true });
       await story.waitMinutes(2);
-    }
-    expect([await story.fetchVerdict(), story.isArchived()]).toEqual(['one-cluster-left', true]);
-  }));
+      expect(await listClustersWithSavedSettings()).toEqual([]);
+      await story.cause({ do: 'change', change: 'backup-edited' });
+      const edited = listStrategies(story.hz.state(), PAYMENTS);
 
-it('names a cluster of an archived request in the verdict if no OCP lists it', () =>
-  runStory({}, async (story) => {
-    await rollBack(story);
-    await confirmImportAndBackups(story);
-    await story.waitHours(22);
-    await story.useConsole('hz', 'move-out');
-    expect(story.isArchived()).toBe(true);
-    expect(await story.getEngine().assessOcp('hz')).toMatchObject({
-      verdict: 'check-clusters',
-      strayClusters: [{ key: PAYMENTS, ocps: [] }],
-    });
-  }));
+      // Now the takeover is running.
+      await story.waitMinutes(5);
+      expect(await listClustersWithSavedSettings()).toEqual([PAYMENTS]);
 
-it('reports an unmanaged canary every morning while its request is paused', () =>
-  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-    await story.request({ hasNoTarget: true, hasCanary: true });
-    await waitAndExpect(story, ['moved-out', 'open']);
-    await story.waitHours(48);
-    expect(story.listMentions('daily-reminder')).toHaveLength(2);
-  }));
+      // The request is still open, because it pauses after the canary.
+      await story.restart();
+      await waitAndExpect(story, ['migrated', 'open'], { minutes: 6 });
+      expect(await listClustersWithSavedSettings()).toEqual([]);
+      expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(edited);
+    }));
+});
 
-it('reports missing backups as closed by their user, and says nothing the next morning', () =>
-  runWithoutBackups(async (story) => {
-    const { journal, slack } = story.world;
-    await story.closeFollowUps('credential-import');
-    await story.closeFollowUps('backups-off', ADMIN);
-    await story.waitMinutes(1);
-    const posts = journal.list('post');
-    expect(slack.messages.at(-1)?.text).toMatch(/closed/i);
-    expect(story.getStatus().decisions.at(-1)).toMatchObject({
-      by: ADMIN,
-      followUps: [{ kind: 'backups-off' }],
-    });
-    expect(story.listLogged('decision').at(-1)).toMatchObject({
-      user: ADMIN,
-      followUps: 'backups-off loyalty:1007 points',
-    });
-    await story.waitHours(24);
-    expect(journal.list('post')).toEqual(posts);
-  }));
+describe('after a migration has ended, Moveout', () => {
+  it('waits for the takeovers of three unwatched OBProxies, and neither checks nor locks their clusters', () =>
+    runStory({ clusters: ['payments', 'logistics', 'orders'] }, async (story) => {
+      // Requests from version 4 know only that there is an OBProxy, so a user must confirm its takeover.
+      const ids: string[] = [];
+      for (const name of ['payments', 'logistics', 'orders'] as const) {
+        const form = await fillForm(story.world, { migrations: [name] });
+        await story.getEngine().submitRequest({ ...form, spec: { ...form.spec, hasUnwatchedProxy: true } });
+        await story.click('approve');
+        ids.push(story.getRequest().id);
+        await story.waitHours(2);
+        await confirmImportAndBackups(story);
 
-it('blocks the way back until the import, and does not bring back a strategy that was replaced in sh', () =>
-  runAfterMigration({}, async (story) => {
-    await story.sh.updateState((state) => ({ ...state, backups: [] }));
-    await story.sh.setUpBackups();
-    const replaced = listStrategies(story.sh.state(), PAYMENTS);
-    await expect(story.submit({ isWayBack: true })).rejects.toThrow('not opened');
-    await confirmImportAndBackups(story);
-    await story.request({ isWayBack: true });
-    await waitAndExpect(story, ['migrated']);
-    expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(replaced);
-  }));
+        expect(story.listFollowUps()).toEqual(['obproxy-takeover']);
+        expect(story.getStatus().severity).toBe('warning');
+        expect(listLockKeys(story.getRequest())).toEqual([]);
+      }
 
-it('raises no follow-up after a restart across 09:00 with slow OCPs', () =>
-  runStory({ durations: { callMs: 2000 } }, async (story) => {
-    await story.request();
-    await waitAndExpect(story, ['migrated'], { minutes: 10 });
-    const eventCount = story.countEvents();
-    const mentionCount = story.listMentions().length;
-    await story.restart(12 * HOUR);
-    await story.waitMinutes(5);
-    expect(story.countEvents()).toBe(eventCount);
-    expect(story.listMentions().slice(mentionCount)).toMatchObject([{ notified: [REQUESTER] }]);
-  }));
+      // A day passes without any call, and with one reminder for each request.
+      const listCalls = story.watchCalls(/./);
+      await story.waitHours(24);
+      expect(listCalls()).toEqual([]);
+      expect(story.listMentions('daily-reminder')).toMatchObject([TO_EVERYONE, TO_EVERYONE, TO_EVERYONE]);
 
-it('blocks a second request after a rollback until the import, names its file differently, and keeps the backups', () =>
-  runStory({}, async (story) => {
-    const strategies = listStrategies(story.hz.state(), PAYMENTS);
-    await rollBack(story);
-    const firstId = story.getRequest().id;
-    expect(listStrategies(story.hz.state(), PAYMENTS)).toEqual(strategies);
-    await story.waitHours(23);
-    await expect(story.submit()).rejects.toThrow('not opened');
-    await confirmImportAndBackups(story);
-    const secondId = await story.request({ startsInMinutes: 60 });
-    await story.restart();
-    await waitAndExpect(story, ['open'], { minutes: 55 });
-    await waitAndExpect(story, ['migrated'], { minutes: 10 });
-    expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
-    expect(story.world.journal.list('file')).toMatchObject(
-      [firstId, secondId].map((id) => ({ name: expect.stringContaining(id) })),
-    );
-  }));
+      // The source is needed until the last takeover is confirmed. `isArchived` is about the last request.
+      for (const id of ids) {
+        expect(await story.fetchVerdict()).toBe('no');
+        expect(story.isArchived()).toBe(false);
+        await story.click('close-follow-ups', id);
+        await story.waitMinutes(2);
+      }
+      expect(await story.fetchVerdict()).toBe('one-cluster-left');
+      expect(story.isArchived()).toBe(true);
+    }));
 
-it('recreates a strategy as it was right before the move-out, and keeps its settings only until that migration ends', () =>
-  runStory({ clusters: ['payments', 'billing'], durations: { takeoverMs: 5 * MINUTE } }, async (story) => {
-    const listSaved = async () => Object.keys((await story.loadSecrets()).strategies ?? {});
-    await story.request({ startsInMinutes: 5, hasCanary: true });
-    await story.waitMinutes(2);
-    expect(await listSaved()).toEqual([]);
-    await story.cause({ do: 'change', change: 'backup-edited' });
-    const edited = listStrategies(story.hz.state(), PAYMENTS);
-    await story.waitMinutes(5);
-    expect(await listSaved()).toEqual([PAYMENTS]);
-    await story.restart();
-    await waitAndExpect(story, ['migrated', 'open'], { minutes: 6 });
-    expect(await listSaved()).toEqual([]);
-    expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(edited);
-  }));
+  it('names a cluster of an archived request in the verdict if no OCP lists it', () =>
+    runStory({}, async (story) => {
+      await rollBack(story);
+      await confirmImportAndBackups(story);
+      await story.waitHours(22);
 
-it('follows a move-out without a target until its takeover, backups and import are done', () =>
-  runStory({}, async (story) => {
-    await story.request({ hasNoTarget: true });
-    await waitAndExpect(story, ['moved-out']);
-    expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'credential-import']);
-    await story.waitHours(12);
-    await story.restart();
-    await story.useConsole('sh', 'takeover');
-    await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
-    await story.sh.setUpBackups();
-    await story.checkFollowUps();
-    expect([story.listFollowUps(), await story.fetchVerdict()]).toEqual([
-      ['credential-import', 'backup-check'],
-      'no',
-    ]);
-    await confirmImportAndBackups(story);
-    expect(await story.fetchVerdict()).toBe('one-cluster-left');
-  }));
+      await story.useConsole('hz', 'move-out');
 
-it('reports missing backups every morning, and archives the request once they are set up', () =>
-  runWithoutBackups(async (story) => {
-    await story.closeFollowUps('credential-import');
-    await story.waitHours(48);
-    expect(story.listMentions('daily-reminder')).toHaveLength(2);
-    expect([story.isArchived(), await story.fetchVerdict()]).toEqual([false, 'no']);
-    await story.cause({ do: 'remove-ocp', ocp: 'hz' });
-    await story.sh.setUpBackups();
-    await story.waitHours(2);
-    await story.closeFollowUps('backup-check');
-    await story.waitHours(48);
-    expect(story.listMentions('daily-reminder')).toHaveLength(2);
-    expect(story.isArchived()).toBe(true);
-    expect(await story.getContext().secretStore.listIds()).toEqual([]);
-  }));
+      expect(story.isArchived()).toBe(true);
+      expect(await story.getEngine().assessOcp('hz')).toMatchObject({
+        verdict: 'check-clusters',
+        strayClusters: [{ key: PAYMENTS, ocps: [] }],
+      });
+    }));
 
-it('follows a handed-off cluster while an operator finishes in the console', () =>
-  runStory({}, async (story) => {
-    await story.cause({ do: 'fail-task', ocp: 'hz' });
-    await story.request();
-    await waitAndExpect(story, ['task-failed']);
-    await story.click('hand-off');
-    expect(story.listFollowUps()).toEqual(['hand-off']);
-    await story.repair();
-    await story.useConsole('hz', 'retry');
-    await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'hand-off', 'credential-import']);
-    expect(story.listOperations()).toEqual(['hz moveOut']);
-  }));
+  it('follows a move-out without a target until its takeover, backups and import are done', () =>
+    runStory({}, async (story) => {
+      await story.request({ hasNoTarget: true });
+      await waitAndExpect(story, ['moved-out']);
+      expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'credential-import']);
 
-it('reports a cluster as managed twice after a second read of a restored source', () =>
-  runStory({}, async (story) => {
-    const backup = story.hz.state();
-    await story.request();
-    await waitAndExpect(story, ['migrated']);
-    await story.hz.updateState(() => backup);
-    await story.checkFollowUps();
-    expect(story.listFollowUps()).not.toContain('managed-twice');
-    await story.waitMinutes(3);
-    expect(story.listFollowUps()).toContain('managed-twice');
-    expect(story.listMentions('unapproved-result')).toHaveLength(1);
-  }));
+      // Once a configured OCP has the cluster, Moveout can see for itself that its backups are off.
+      await story.waitHours(12);
+      await story.restart();
+      await story.useConsole('sh', 'takeover');
+      await story.waitHours(2);
+      expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
 
-it('lets only an operator close a follow-up, and records a double click once', () =>
-  runAfterMigration({}, async (story) => {
-    await story.closeFollowUps('credential-import', USER_IDS.stranger);
-    expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
-    await Promise.all([
-      story.closeFollowUps('credential-import', ADMIN),
-      story.closeFollowUps('credential-import', ADMIN),
-    ]);
-    await story.restart();
-    expect(story.listFollowUps()).toEqual(['backup-check']);
-    expect(story.getStatus().decisions).toMatchObject([{ by: APPROVER }, { by: ADMIN }]);
-  }));
+      // Even routine follow-ups keep the source from being shut down.
+      await story.sh.setUpBackups();
+      await story.checkFollowUps();
+      expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
+      expect(await story.fetchVerdict()).toBe('no');
+
+      await confirmImportAndBackups(story);
+      expect(await story.fetchVerdict()).toBe('one-cluster-left');
+    }));
+
+  it('follows a handed-off cluster, and sends nothing, while an operator finishes in the console', () =>
+    runStory({}, async (story) => {
+      await story.cause({ do: 'fail-task', ocp: 'hz' });
+      await story.request();
+      await waitAndExpect(story, ['task-failed']);
+
+      // The move-out has failed, so the source still has the cluster.
+      await story.click('hand-off');
+      expect(story.listFollowUps()).toEqual(['hand-off']);
+
+      // The operator completes the move-out, but takes the cluster over nowhere.
+      await story.repair();
+      await story.useConsole('hz', 'retry');
+      await story.waitHours(2);
+      expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'hand-off', 'credential-import']);
+      expect(story.listOperations()).toEqual(['hz moveOut']);
+    }));
+
+  it('reports a cluster as managed twice only after a second read of a restored source', () =>
+    runStory({}, async (story) => {
+      const stateBeforeMigration = story.hz.state();
+      await story.request();
+      await waitAndExpect(story, ['migrated']);
+
+      await story.hz.updateState(() => stateBeforeMigration);
+      await story.checkFollowUps();
+      expect(story.listFollowUps()).not.toContain('managed-twice');
+
+      // The second read comes a minute later.
+      await story.waitMinutes(3);
+      expect(story.listFollowUps()).toContain('managed-twice');
+      expect(story.listMentions('unapproved-result')).toHaveLength(1);
+    }));
+});

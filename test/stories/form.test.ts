@@ -1,11 +1,22 @@
-/** The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds. */
+/**
+ * The form's main cases, once with quick responses and once with ones that outlast Slack's three seconds.
+ *
+ * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
+ * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
+ * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
+ * modal was accepted. `complete` does both.
+ * Five submissions with a wrong password within 15 minutes lock a user out. `orders` is a primary (1002) with a standby (1003).
+ */
+
 import { assert, describe, expect, it, vi } from 'vitest';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import { delayBySeconds, rejectCall, respondIf, type Variation } from '../support/stories/ocp-variation.ts';
 import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
 import { ENCRYPTION_KEY } from '../support/world/actors/slack-user.ts';
 import { listAddresses } from '../support/world/inventory.ts';
+import { REQUESTER } from '../support/world/slack.ts';
 
+/** Opens a form, by default for `payments`, and fills it in correctly, including the optional proxyro password. */
 async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
   const form = await openForm(clusters);
   await fill(form);
@@ -13,175 +24,209 @@ async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
   return form;
 }
 
+const SLOW_OCP: Variation = { 'GET .*': delayBySeconds(2.5), takeOverPreCheck: delayBySeconds(2.5) };
+
 describe.each([
-  { pace: 'quick', slackLatencyMs: 0, ocpSeconds: 0 },
-  { pace: 'slow', slackLatencyMs: 2_500, ocpSeconds: 2.5 },
-])('with $pace responses, the form', ({ slackLatencyMs, ocpSeconds }) => {
-  function run({ ocp = {}, ...conditions }: Conditions, script: (trial: Trial) => Promise<void>) {
-    const slowOcp: Variation = { ...ocp, 'GET .*|PreCheck': delayBySeconds(ocpSeconds) };
+  { pace: 'quick', slackLatencyMs: 0, paceOfOcp: {} },
+  { pace: 'slow', slackLatencyMs: 2_500, paceOfOcp: SLOW_OCP },
+])('with $pace responses, the form', ({ slackLatencyMs, paceOfOcp }) => {
+  /** Runs a script that must end with exactly one request, no private error message, and no secret sent to Slack. */
+  function runToOneRequest({ ocp, ...conditions }: Conditions, script: (trial: Trial) => Promise<void>) {
     return runTrial(
-      { isExportedInConsole: false, slackLatencyMs, ocp: slowOcp, ...conditions },
+      { isExportedInConsole: false, slackLatencyMs, ocp: { ...paceOfOcp, ...ocp }, ...conditions },
       async (trial) => {
         await script(trial);
+
         expect(trial.world.storage.listRequests()).toHaveLength(1);
         expect(trial.slack.ephemerals).toEqual([]);
-        for (const secret of [PASSWORD, ENCRYPTION_KEY])
-          expect(trial.slack.received.join()).not.toContain(secret);
+        expect(trial.slack.received.join()).not.toContain(PASSWORD);
+        expect(trial.slack.received.join()).not.toContain(ENCRYPTION_KEY);
       },
     );
   }
 
-  it('rejects a typo at its field', () =>
-    run({}, async (trial) => {
+  it('rejects an invalid encryption key at its field, and accepts the correction', () =>
+    runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
-      await form.type(FIELDS.key, 'typo');
+      await form.type(FIELDS.key, 'too short');
       await trial.submit(form);
       expect(Object.keys(form.errors)).toEqual([FIELDS.key]);
+
       await form.type(FIELDS.key, ENCRYPTION_KEY);
-      await trial.submit(form);
+      expect(await trial.submit(form)).toBeUndefined();
     }));
 
   it.each([
     ['root@sys', FIELDS.rootPassword],
     ['proxyro@sys', FIELDS.proxyroPassword],
   ])('reports a wrong %s password, and keeps what was entered', (account, field) =>
-    run({}, async (trial) => {
+    runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
       await form.type(field, 'wrong');
       const { values } = form;
       expect(await trial.submit(form)).toContain(account);
       expect(form.values).toEqual(values);
+
       await form.type(field, PASSWORD);
       expect(await trial.submit(form)).toBeUndefined();
     }),
   );
 
   it('checks the role again on submission, and logs a denial', () =>
-    run({}, async (trial) => {
+    runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
       const checkRole = vi
         .spyOn(trial.getContext().users, 'checkRole')
         .mockResolvedValueOnce('not-in-channel');
+
       await trial.submit(form);
-      expect(checkRole.mock.calls).toEqual([['U0ADA', 'requester']]);
+      expect(checkRole).toHaveBeenCalledExactlyOnceWith(REQUESTER, 'requester');
       expect(trial.listLogged('denied')).toEqual([
-        { user: 'U0ADA', action: 'submit form', reason: 'not-in-channel' },
+        { user: REQUESTER, action: 'submit form', reason: 'not-in-channel' },
       ]);
-      await trial.submit(form);
+
+      // The user is back in the channel.
+      expect(await trial.submit(form)).toBeUndefined();
     }));
 
   it.each(['full', 'down'] as const)('can be submitted again after the storage was %s', (mode) =>
-    run({}, async (trial) => {
+    runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
       await trial.cause({ do: 'storage', mode, seconds: 600 });
       expect(await trial.submit(form)).toBeDefined();
+
       await trial.repair();
-      await trial.submit(form);
+      expect(await trial.submit(form)).toBeUndefined();
     }),
   );
 
-  it('comes back without a migration whose standby the target rejects', () =>
-    run(
-      {
-        requests: [{ migrations: ['payments', 'orders'] }],
-        ocp: {
-          takeOverPreCheck: respondIf(
-            ({ body }) => listAddresses('orders:1003').includes(body.address),
-            rejectCall,
-          ),
-        },
-      },
+  it('comes back without a primary and its standby if the target rejects the standby', () => {
+    const rejectStandby = respondIf(
+      ({ body }) => listAddresses('orders:1003').includes(body.address),
+      rejectCall,
+    );
+    return runToOneRequest(
+      { requests: [{ migrations: ['payments', 'orders'] }], ocp: { takeOverPreCheck: rejectStandby } },
       async (trial) => {
         const form = await openFilledForm(trial, 'payments orders:1002');
         expect(await trial.submit(form)).toContain('orders');
+
         await trial.submit(form);
         expect(trial.getRequest().spec).toMatchObject({
           migrations: [[{ name: 'payments' }]],
-          excluded: { length: 2 },
+          excluded: [{ name: 'orders' }, { name: 'orders' }],
         });
       },
-    ));
+    );
+  });
 
   it.each([
     ['a rejection', rejectCall],
     ['a web page', () => '<html>'],
-  ])('reports %s from the precheck, and can be submitted again', (_, takeOverPreCheck) =>
-    run({ ocp: { takeOverPreCheck } }, async (trial) => {
+  ])("reports %s from the target's precheck, and can be submitted again", (_, takeOverPreCheck) =>
+    runToOneRequest({ ocp: { takeOverPreCheck } }, async (trial) => {
       const form = await openFilledForm(trial);
       expect(await trial.submit(form)).toContain('OCP sh');
+
       trial.variation.end();
       expect(await trial.submit(form)).toBeUndefined();
     }),
   );
 
   it('asks for the proxyro password if OCP needs it, and counts no omission as a guess', () =>
-    run({}, async (trial) => {
-      for (let attempt = 0; attempt < 6; attempt += 1) {
+    runToOneRequest({}, async (trial) => {
+      // Six wrong guesses would be more than enough for a lockout.
+      for (let attempt = 1; attempt <= 6; attempt += 1) {
         const form = await trial.openForm();
         await trial.fill(form);
         expect(await trial.submit(form)).toContain('proxyro@sys');
       }
+
       expect(await trial.submit(await openFilledForm(trial))).toBeUndefined();
     }));
 
-  it('keeps what was entered in the confirmation of a rollback', () =>
-    run({ ocp: { 'sh .*takeOver': rejectCall } }, async (trial) => {
+  it('keeps what was entered in the confirmation of a rollback, and checks no password that is left empty', () =>
+    runToOneRequest({ ocp: { 'sh .*takeOver': rejectCall } }, async (trial) => {
       await trial.migrate();
       const modal = await trial.click('roll-back');
       assert(modal);
       await trial.fill(modal);
       await modal.type(FIELDS.proxyroPassword, 'wrong');
       expect(await trial.submit(modal)).toContain('proxyro@sys');
+
+      // An empty field stands for the stored password, so no cluster has a new one to check.
       await modal.type(FIELDS.proxyroPassword, '');
-      const check = vi.spyOn(trial.getEngine(), 'checkSecrets');
+      const checkSecrets = vi.spyOn(trial.getEngine(), 'checkSecrets');
       expect(await trial.submit(modal)).toBeUndefined();
-      expect(check.mock.lastCall).toMatchObject([{ migrations: [[]] }]);
+      expect(checkSecrets.mock.lastCall).toMatchObject([{ migrations: [[]] }]);
       expect(trial.getStatus().clusters).toMatchObject([{ phase: 'rolling-back' }]);
     }));
 });
 
-it('ignores a change and a second submission while the first is being checked', () =>
-  runTrial({ ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
+describe('while a slow precheck checks a submission, the form', () => {
+  const ocp = { takeOverPreCheck: delayBySeconds(8) };
+
+  /** Submits the form with this root@sys password, closes it at once, and returns the private messages that follow. */
+  async function submitAndClose(trial: Trial, password: string) {
     const form = await openFilledForm(trial);
-    const load = vi.spyOn(trial.getEngine(), 'fetchSelectedFacts');
+    await form.type(FIELDS.rootPassword, password);
     await form.submit();
-    await form.select(FIELDS.target, NO_TARGET);
-    expect(await trial.submit(form)).toBeUndefined();
-    expect(load).not.toHaveBeenCalled();
-    expect(trial.world.journal.list('write')).toHaveLength(1);
-    expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { target: 'sh' } }]);
-  }));
+    await form.close();
+    await trial.slack.settle();
+    return trial.slack.ephemerals;
+  }
 
-it.each([
-  ['wrong', [{ user: 'U0ADA', text: expect.stringContaining('root@sys') }]],
-  [PASSWORD, []],
-])(
-  'reports only a failure to a user who closed the form during the check (password: %s)',
-  (password, expected) =>
-    runTrial({ ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
+  it('ignores a change and a second submission', () =>
+    runTrial({ ocp }, async (trial) => {
       const form = await openFilledForm(trial);
-      await form.type(FIELDS.rootPassword, password);
+      const load = vi.spyOn(trial.getEngine(), 'fetchSelectedFacts');
       await form.submit();
-      await form.close();
-      await trial.slack.settle();
-      expect(trial.slack.ephemerals).toMatchObject(expected);
-    }),
-);
 
-it('ends a lockout after 15 minutes, even if the user kept trying', () =>
-  runTrial({}, async (trial) => {
-    const form = await openFilledForm(trial);
-    await form.type(FIELDS.proxyroPassword, 'wrong');
-    for (let guess = 0; guess < 5; guess += 1) await trial.submit(form);
-    await form.type(FIELDS.proxyroPassword, PASSWORD);
-    await trial.waitMinutes(10);
-    for (let attempt = 0; attempt < 5; attempt += 1) expect(await trial.submit(form)).toBeDefined();
-    await trial.waitMinutes(5);
-    expect(await trial.submit(form)).toBeUndefined();
-  }));
+      await form.select(FIELDS.target, NO_TARGET);
+      expect(await trial.submit(form)).toBeUndefined();
 
-it("stores the password command's passwords with the request", () =>
-  runTrial({ hasPasswordCommand: true }, async ({ complete, openForm, loadSecrets }) => {
-    await complete(await openForm());
-    expect(await loadSecrets()).toHaveProperty('root@sys');
-  }));
+      expect(load).not.toHaveBeenCalled();
+      expect(trial.world.journal.list('write')).toMatchObject([{ call: 'takeOverPreCheck' }]);
+      expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { target: 'sh' } }]);
+    }));
+
+  it('reports a wrong password in a private message if the user has closed it', () =>
+    runTrial({ ocp }, async (trial) => {
+      expect(await submitAndClose(trial, 'wrong')).toMatchObject([
+        { user: REQUESTER, text: expect.stringContaining('root@sys') },
+      ]);
+    }));
+
+  it('sends no private message about a success if the user has closed it', () =>
+    runTrial({ ocp }, async (trial) => {
+      expect(await submitAndClose(trial, PASSWORD)).toEqual([]);
+    }));
+});
+
+describe('the passwords of a form', () => {
+  it('are accepted again 15 minutes after a lockout, even if the user kept trying', () =>
+    runTrial({}, async (trial) => {
+      const form = await openFilledForm(trial);
+      await form.type(FIELDS.proxyroPassword, 'wrong');
+      for (let guess = 1; guess <= 5; guess += 1) {
+        await trial.submit(form);
+      }
+
+      // During the lockout, even the right password is denied.
+      await form.type(FIELDS.proxyroPassword, PASSWORD);
+      await trial.waitMinutes(10);
+      for (let attempt = 1; attempt <= 5; attempt += 1) {
+        expect(await trial.submit(form)).toBeDefined();
+      }
+
+      await trial.waitMinutes(5);
+      expect(await trial.submit(form)).toBeUndefined();
+    }));
+
+  it('are stored with the request, even if the password command has supplied them', () =>
+    runTrial({ hasPasswordCommand: true }, async ({ complete, openForm, loadSecrets }) => {
+      await complete(await openForm());
+
+      expect(await loadSecrets()).toHaveProperty('root@sys');
+    }));
+});

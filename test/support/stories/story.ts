@@ -25,7 +25,13 @@ import type {
 import { APPROVER, REQUESTER } from '../world/slack.ts';
 import { formatTrace } from '../world/trace.ts';
 import { createWorld, type World } from '../world/world.ts';
-import { applyVariation, rejectCall, type Variation } from './ocp-variation.ts';
+import {
+  type AppliedVariation,
+  applyVariation,
+  assertVariationsHadEffect,
+  rejectCall,
+  type Variation,
+} from './ocp-variation.ts';
 
 export interface StorySetup extends Omit<Setup, 'requests'> {
   /** What hz manages besides its metadata cluster. Defaults to `payments`. */
@@ -48,7 +54,10 @@ export function breakOcp(ocp: OcpName, mode: OcpFault['mode'], scope?: OcpFault[
   return { do: 'ocp', ocp, mode, ...(scope && { scope }), ...UNTIL_REPAIRED };
 }
 
-/** Starts Moveout and runs a script. A leaked secret or an internal error fails it too, and a failure prints the trace. */
+/**
+ * Starts Moveout and runs a script, whose failure prints the trace. A leaked secret, an internal error or a variation
+ * without effect fails the story too.
+ */
 export function runStory<Result>(
   { clusters = ['payments'], hasInternalErrors = false, ...setup }: StorySetup,
   script: (story: StoryDriver) => Promise<Result>,
@@ -56,19 +65,25 @@ export function runStory<Result>(
   return runInVirtualTime(async () => {
     const world = await createWorld({ requests: [{ migrations: clusters }], ...setup });
     await world.bot.start();
+    const story = createStory(world);
+
+    let result: Result;
     try {
-      const result = await script(createStory(world));
+      result = await script(story);
       const log = world.journal.list('log');
       const output = JSON.stringify([log, world.slack.messages, ...world.storage.files.values()]);
-      for (const secret of [ENCRYPTION_KEY, ...Object.values(PASSWORDS)])
+      for (const secret of [ENCRYPTION_KEY, ...Object.values(PASSWORDS)]) {
         expect(output).not.toContain(secret);
+      }
       expect(log.some(({ text }) => text.startsWith('internal error'))).toBe(hasInternalErrors);
-      return result;
     } catch (error) {
       world.journal.add('log', { level: 'error', text: 'The story failed here.', fields: {} });
       console.log(formatTrace({ world, violations: [] }));
       throw error;
     }
+
+    assertVariationsHadEffect(story.variations);
+    return result;
   });
 }
 
@@ -82,7 +97,7 @@ export function createStory(world: World) {
   return { world, ...queries, ...createUsers(world, queries), ...createSurroundings(world) };
 }
 
-function createQueries({ bot, journal, ocps, storage }: World) {
+function createQueries({ bot, journal, network, ocps, storage }: World) {
   const getEngine = () => requireValue(bot.getEngine(), 'process');
   const getContext = () => requireValue(bot.getContext(), 'process');
   const getRequest = (id?: string) =>
@@ -115,6 +130,19 @@ function createQueries({ bot, journal, ocps, storage }: World) {
     countEvents: () => journal.list('event').length,
     /** Counts the writes with this name, such as `backupStrategy`. */
     countWrites: (name: string) => journal.list('write').filter(({ call }) => call === name).length,
+    /**
+     * Returns a function that lists the calls from now on whose `<method> <path>` matches. So that a misspelled pattern
+     * cannot pass for silence, that function fails unless some call of the story has matched, before or since.
+     */
+    watchCalls(pattern: RegExp): () => string[] {
+      const listMatches = () => network.listCalls(0).filter((call) => pattern.test(call));
+      const earlierCount = listMatches().length;
+      return () => {
+        const matches = listMatches();
+        assert(matches.length > 0, `No call of this story has matched ${pattern}.`);
+        return matches.slice(earlierCount);
+      };
+    },
     checkFollowUps: () => getEngine().checkFollowUps(),
     /** Lists the writes about clusters, hosts and tasks that have been sent, such as `hz moveOut`. */
     listOperations: () =>
@@ -189,8 +217,12 @@ function createUsers(world: World, { getEngine, getRequest, getStatus }: ReturnT
 
 function createSurroundings(world: World) {
   const { bot, faults } = world;
-  let variation: ReturnType<typeof applyVariation> | undefined;
+  const variations: AppliedVariation[] = [];
+  const endVariation = () => variations.at(-1)?.end();
   return {
+    /** Every variation of the story so far. Only the last can still be in force. */
+    variations,
+    endVariation,
     waitMinutes: (count: number) => bot.runFor(count * MINUTE),
     waitHours: (count: number) => bot.runFor(count * HOUR),
     /** Kills Moveout, and waits until it has been running again for a minute. */
@@ -202,14 +234,14 @@ function createSurroundings(world: World) {
     /** Causes something when a request next reaches the milestone. */
     on: (milestone: Milestone, action: Action) =>
       void startScript(world, [{ on: milestone, ...action }], () => undefined),
-    /** Changes how the OCPs respond, in place of any earlier variation. */
+    /** Changes how the OCPs respond, in place of any earlier variation. Each pattern must have an effect. */
     vary(responders: Variation): void {
-      variation?.end();
-      variation = applyVariation(world, responders);
+      endVariation();
+      variations.push(applyVariation(world, responders));
     },
-    /** Ends all faults and the variation. */
+    /** Ends all faults and the variation, and makes every backup storage reachable. */
     async repair(): Promise<void> {
-      variation?.end();
+      endVariation();
       faults.endAll();
       await Promise.all([repairOcp(world, 'hz'), repairOcp(world, 'sh')]);
     },

@@ -12,7 +12,7 @@ import { ENCRYPTION_KEY } from '../world/actors/slack-user.ts';
 import type { Setup } from '../world/scenario.ts';
 import { APPROVER, REQUESTER } from '../world/slack.ts';
 import { createWorld } from '../world/world.ts';
-import { applyVariation, type Variation } from './ocp-variation.ts';
+import { applyVariation, assertVariationsHadEffect, type Variation } from './ocp-variation.ts';
 import { startWithSlackClient } from './slack-client.ts';
 import { createStory, type StoryDriver } from './story.ts';
 
@@ -28,12 +28,12 @@ export interface Conditions extends Partial<Setup> {
 
 export type Trial = Awaited<ReturnType<typeof startTrial>>;
 
-/** Runs a script in virtual time. Fails if a part of the OCP variation had no effect. */
+/** Runs a script in virtual time. Fails if a pattern of `ocp` or of a later variation had no effect. */
 export function runTrial(conditions: Conditions, script: (trial: Trial) => Promise<unknown>): Promise<void> {
   return runInVirtualTime(async () => {
     const trial = await startTrial(conditions);
     await script(trial);
-    assert.deepEqual([...trial.variation.unused], []);
+    assertVariationsHadEffect([trial.variation, ...trial.variations]);
   });
 }
 
