@@ -1,6 +1,14 @@
-/** The follow-ups about backups that only a user can confirm. */
+/**
+ * The follow-ups about backups that only a user can confirm.
+ *
+ * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
+ * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ * `payments` has a backup strategy with an active schedule, and `logistics` has none. The target is V4.4.1.
+ * Every cluster that leaves the source also gets a `credential-import` follow-up.
+ */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { CLUSTER_SCOPE } from '../../src/domain/backup/backup-scope.ts';
 import type { FollowUpKind } from '../../src/domain/events/follow-up-ref.ts';
 import { patchData } from '../support/stories/ocp-variation.ts';
 import {
@@ -11,103 +19,113 @@ import {
   waitAndExpect,
 } from '../support/stories/story.ts';
 import { REQUESTER } from '../support/world/slack.ts';
-import { giveStrategies, PAYMENTS_SCOPES } from './backup-steps.ts';
+import { giveStrategies } from './backup-steps.ts';
 
+/** Closes the open follow-ups of these kinds, and fails if Moveout asks for a reason. */
 async function closeWithoutReason(story: StoryDriver, ...kinds: FollowUpKind[]): Promise<void> {
   const followUps = story.getStatus().followUps.filter(({ kind }) => kinds.includes(kind));
   expect(await story.attempt('close-follow-ups', { followUps })).toBeUndefined();
 }
 
-it('asks once for each cluster with schedules to check its backups, and neither pages nor pauses', () =>
-  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-    await giveStrategies(story, PAYMENTS_SCOPES);
-    await story.request();
-    await waitAndExpect(story, ['migrated', 'migrated']);
-    await closeWithoutReason(story, 'credential-import');
+describe('the backup check', () => {
+  it('is asked for once for each cluster with schedules, and neither pages nor pauses', () =>
+    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+      await giveStrategies(story, [CLUSTER_SCOPE, 'checkout', 'ledger']);
+      await story.request();
+      await waitAndExpect(story, ['migrated', 'migrated']);
+      await closeWithoutReason(story, 'credential-import');
 
-    await story.waitHours(24);
-    expect(story.getStatus()).toMatchObject({
-      severity: 'none',
-      followUps: [{ kind: 'backup-check', cluster: 'payments:1001' }],
-      unapprovedResults: [],
-    });
-    expect(story.listMentions('daily-reminder')).toMatchObject([{ notified: [REQUESTER] }]);
-    expect(await story.isHealthy()).toBe(true);
+      // The check is routine, so the morning's reminder mentions only the requester.
+      await story.waitHours(24);
+      expect(story.getStatus()).toMatchObject({
+        severity: 'none',
+        followUps: [{ kind: 'backup-check', cluster: 'payments:1001' }],
+        unapprovedResults: [],
+      });
+      expect(story.listMentions('daily-reminder')).toMatchObject([{ notified: [REQUESTER] }]);
+      expect(await story.isHealthy()).toBe(true);
 
-    await closeWithoutReason(story, 'backup-check');
-    await story.waitHours(2);
-    expect(story.isArchived()).toBe(true);
-  }));
+      // An ended request is archived once its last follow-up is closed.
+      await closeWithoutReason(story, 'backup-check');
+      await story.waitHours(2);
+      expect(story.isArchived()).toBe(true);
+    }));
 
-it('asks to check the backups that someone has set up in the console', () =>
-  runWithoutBackups(async (story) => {
-    expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
+  it('replaces the follow-up for missing backups once someone has set them up in the console', () =>
+    runWithoutBackups(async (story) => {
+      expect(story.listFollowUps()).toEqual(['backups-off', 'credential-import']);
 
-    await story.sh.setUpBackups();
-    await story.checkFollowUps();
-    expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
-  }));
+      await story.sh.setUpBackups();
+      await story.checkFollowUps();
 
-it('does not ask again for a confirmed backup while the import is open', () =>
-  runAfterMigration({}, async (story) => {
-    await closeWithoutReason(story, 'backup-check');
-    await story.restart();
-    await story.waitHours(2);
+      expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
+    }));
 
-    expect(story.listFollowUps()).toEqual(['credential-import']);
-  }));
+  it('stays closed through a restart and the hourly checks, while the import is still open', () =>
+    runAfterMigration({}, async (story) => {
+      await closeWithoutReason(story, 'backup-check');
 
-it('warns that V4.3.5 needs a first backup, and leaves that to a user without pausing', () =>
-  runStory({ clusters: ['payments', 'logistics'], targetVersion: '4.3.5' }, async (story) => {
-    await story.submit();
-    expect(
-      story
-        .getRequest()
-        .spec.migrations.flat()
-        .map(({ backups }) => backups.needsFirstBackup),
-    ).toEqual([true, undefined]);
+      await story.restart();
+      await story.waitHours(2);
 
-    await story.click('approve');
-    await waitAndExpect(story, ['migrated', 'migrated']);
-    await closeWithoutReason(story, 'credential-import');
-    expect(story.getStatus()).toMatchObject({
-      severity: 'warning',
-      followUps: [{ kind: 'first-backup', cluster: 'payments:1001' }],
-      unapprovedResults: [],
-    });
+      expect(story.listFollowUps()).toEqual(['credential-import']);
+    }));
+});
 
-    await closeWithoutReason(story, 'first-backup');
-    expect(story.listFollowUps()).toEqual([]);
-  }));
+describe('a V4.3.5 target, whose scheduled backups can fail until someone starts the first', () => {
+  it('causes a warning and a follow-up for each cluster with a schedule, but no pause', () =>
+    runStory({ clusters: ['payments', 'logistics'], targetVersion: '4.3.5' }, async (story) => {
+      await story.submit();
+      const [payments, logistics] = story.getRequest().spec.migrations.flat();
+      expect(payments?.backups.needsFirstBackup).toBe(true);
+      expect(logistics?.backups.needsFirstBackup).toBeUndefined();
 
-it('recreates a paused schedule as paused, and asks for no backup', () =>
-  runStory({ targetVersion: '4.3.5' }, async (story) => {
-    story.vary({
-      'hz GET .*clusters/\\d+/backup/config/backupStrategy': patchData(({ obBackupScheduleConfig }) => ({
-        obBackupScheduleConfig: { ...obBackupScheduleConfig, backupScheduleEnabled: false },
-      })),
-    });
-    await story.request();
+      await story.click('approve');
+      await waitAndExpect(story, ['migrated', 'migrated']);
+      await closeWithoutReason(story, 'credential-import');
+      expect(story.getStatus()).toMatchObject({
+        severity: 'warning',
+        followUps: [{ kind: 'first-backup', cluster: 'payments:1001' }],
+        unapprovedResults: [],
+      });
 
-    await waitAndExpect(story, ['migrated']);
-    expect(story.getStatus().backupCounts).toEqual({ recreated: 1, paused: 1, off: 0, unknown: 0 });
-    expect(story.listFollowUps()).toEqual(['credential-import']);
-  }));
+      await closeWithoutReason(story, 'first-backup');
+      expect(story.listFollowUps()).toEqual([]);
+    }));
 
-it('keeps asking for the lost backups of a cluster without a target after its takeover is confirmed', () =>
-  runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
-    await story.request({ hasNoTarget: true });
-    await waitAndExpect(story, ['moved-out', 'moved-out']);
+  it('gets a paused schedule as paused, which needs no first backup', () =>
+    runStory({ targetVersion: '4.3.5' }, async (story) => {
+      story.vary({
+        'hz GET .*clusters/\\d+/backup/config/backupStrategy': patchData(({ obBackupScheduleConfig }) => ({
+          obBackupScheduleConfig: { ...obBackupScheduleConfig, backupScheduleEnabled: false },
+        })),
+      });
 
-    await closeWithoutReason(story, 'unmanaged', 'credential-import');
-    await story.waitHours(2);
-    expect(story.getStatus()).toMatchObject({
-      severity: 'warning',
-      followUps: [{ kind: 'backup-setup', cluster: 'payments:1001' }],
-      unapprovedResults: [],
-    });
+      await story.request();
 
-    await closeWithoutReason(story, 'backup-setup');
-    await story.waitHours(2);
-    expect(story.isArchived()).toBe(true);
-  }));
+      await waitAndExpect(story, ['migrated']);
+      expect(story.getStatus().backupCounts).toEqual({ recreated: 1, paused: 1, off: 0, unknown: 0 });
+      expect(story.listFollowUps()).toEqual(['credential-import']);
+    }));
+});
+
+describe('a move-out without a target', () => {
+  it('keeps asking for the setup of the lost backups after a user has confirmed the takeover', () =>
+    runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
+      await story.request({ hasNoTarget: true });
+      await waitAndExpect(story, ['moved-out', 'moved-out']);
+
+      // Closing `unmanaged` confirms that an OCP unknown to Moveout has taken the clusters over.
+      await closeWithoutReason(story, 'unmanaged', 'credential-import');
+      await story.waitHours(2);
+      expect(story.getStatus()).toMatchObject({
+        severity: 'warning',
+        followUps: [{ kind: 'backup-setup', cluster: 'payments:1001' }],
+        unapprovedResults: [],
+      });
+
+      await closeWithoutReason(story, 'backup-setup');
+      await story.waitHours(2);
+      expect(story.isArchived()).toBe(true);
+    }));
+});

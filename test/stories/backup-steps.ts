@@ -6,7 +6,6 @@ import { createBackupStrategy, createFileStorage } from '../../src/simulators/oc
 import type { StoryDriver } from '../support/stories/story.ts';
 
 export const PAYMENTS_OWNER = { clusterName: 'payments', obClusterId: 1001 };
-export const PAYMENTS_SCOPES = [CLUSTER_SCOPE, 'checkout', 'ledger'];
 export const CREATE_STRATEGY = 'POST .*backupStrategy';
 
 /** Replaces the source's strategies with these of `payments`. The target rejects those that are `unmounted`. */

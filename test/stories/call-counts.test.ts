@@ -1,17 +1,33 @@
-/** The numbers of OCP calls that `npm run bench` reports, for batches that are small enough for every day. */
+/**
+ * How many OCP calls Moveout makes, as `npm run bench` reports them, for batches that are small enough for every day.
+ *
+ * The limits are budgets: a change that needs more calls puts more load on the OCPs, and must raise them on purpose.
+ * There are two OCPs, the source and the target.
+ */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { measureBatch } from '../support/stories/batch-benchmark.ts';
 import { measureMigrations } from '../support/stories/migration-benchmark.ts';
+import { OCP_SCOPES } from '../support/world/scenario.ts';
 
-it('migrates a cluster with at most 46 calls, although its strategy has a task', async () => {
-  const [cost] = await measureMigrations([0]);
-  expect(cost?.calls.length).toBeLessThanOrEqual(46);
-});
+describe('the OCP calls of a request', () => {
+  it('stay within 46 for one cluster, of which at most 20 are lists and exactly 2 are prechecks', async () => {
+    // One run without a delay. It counts from the approval to the result, and leaves out the polls of tasks.
+    const [cost] = await measureMigrations([0]);
+    const countCalls = (pattern: RegExp) => cost?.calls.filter((call) => pattern.test(call)).length;
 
-it('needs no more calls for the last cluster than for the first, and only the cluster lists for a check', async () => {
-  const cost = await measureBatch({ clusterCount: 4, tenantCount: 5 });
-  expect(cost.firstCluster).toBeLessThanOrEqual(100);
-  expect(cost.lastCluster).toBeLessThanOrEqual(cost.firstCluster);
-  expect(cost.hourlyCheck).toBe(2);
+    expect(cost?.calls.length).toBeLessThanOrEqual(46);
+    expect(countCalls(OCP_SCOPES.lists)).toBeLessThanOrEqual(20);
+    // One precheck comes before the move-out, and one before the takeover.
+    expect(countCalls(OCP_SCOPES.precheck)).toBe(2);
+  });
+
+  it('do not grow from the first cluster of a batch to the last, and a check reads only the cluster lists', async () => {
+    const cost = await measureBatch({ clusterCount: 4, tenantCount: 5 });
+
+    expect(cost.firstCluster).toBeLessThanOrEqual(100);
+    expect(cost.lastCluster).toBeLessThanOrEqual(cost.firstCluster);
+    // One list from each OCP covers all four clusters.
+    expect(cost.hourlyCheck).toBe(2);
+  });
 });

@@ -1,6 +1,15 @@
-/** Clusters that leave before their OBProxy, while the source retains their addresses. */
+/**
+ * Clusters that leave before their OBProxy, while the source retains their addresses.
+ *
+ * Stories run in virtual time, and migrate `coupons` and `logistics` from OCP hz to OCP sh. One OBProxy serves both.
+ * `waitAndExpect` waits four minutes, and compares each migration's state. `open` is waiting or running.
+ *
+ * The OBProxy's follow-up is `obproxy-left-behind` while it is still in the source, and `obproxy-out` while it is in no
+ * OCP. That becomes `obproxy-unmanaged`, which pages, once a request with a target has stalled or ended.
+ * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
+ */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { listLockKeys } from '../../src/domain/request/cluster-locks.ts';
 import {
   breakOcp,
@@ -44,155 +53,170 @@ async function moveProxyOut(story: StoryDriver): Promise<void> {
   await story.waitMinutes(3);
 }
 
-it('migrates unattended, and archives the request after a takeover under another name', () =>
-  runWithProxy(async (story) => {
-    await migrateClusters(story);
-    expect(listRetainedClusters(story)).toEqual([COUPONS, LOGISTICS]);
-    expect(story.listFollowUps()).toEqual(['obproxy-left-behind']);
-    expect(await story.isHealthy()).toBe(true);
-    expect(await story.fetchVerdict()).toBe('no');
+describe('an OBProxy that stays in the source', () => {
+  it('lets its clusters migrate unattended, and its takeover under another name archives the request', () =>
+    runWithProxy(async (story) => {
+      await migrateClusters(story);
+      expect(listRetainedClusters(story)).toEqual([COUPONS, LOGISTICS]);
+      expect(story.listFollowUps()).toEqual(['obproxy-left-behind']);
+      expect(await story.isHealthy()).toBe(true);
+      expect(await story.fetchVerdict()).toBe('no');
 
-    await story.hz.moveProxiesOut([PROXY]);
-    await takeOverProxy(story, 'sh', 'renamed');
-    await story.waitHours(1);
-    expect(story.isArchived()).toBe(true);
-    expect(await story.fetchVerdict()).toBe('one-cluster-left');
-  }));
+      // An OBProxy that was left behind is checked hourly, and recognized by the addresses of its servers.
+      await story.hz.moveProxiesOut([PROXY]);
+      await takeOverProxy(story, 'sh', 'renamed');
+      await story.waitHours(1);
+      expect(story.isArchived()).toBe(true);
+      expect(await story.fetchVerdict()).toBe('one-cluster-left');
+    }));
 
-it('pages for an OBProxy in no OCP across a restart, tells everyone in the morning, and locks no cluster', () =>
-  runWithProxy(async (story) => {
-    await migrateClusters(story);
-    await moveProxyOut(story);
-    await story.restart();
-    expect(story.listFollowUps()).toEqual(['obproxy-unmanaged']);
-    expect(story.getStatus().severity).toBe('critical');
-    expect(listLockKeys(story.getRequest())).toEqual([]);
+  it('names the cluster that a second request must move, and its takeover closes the follow-ups of both', () =>
+    runWithProxy(async (story) => {
+      const first = await story.request({ migrations: ['coupons'] });
+      await waitAndExpect(story, ['migrated']);
+      expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
 
-    await story.waitHours(24);
-    expect(story.listMentions('daily-reminder')).toMatchObject([
-      { notified: expect.arrayContaining([APPROVER, ADMIN]) },
-    ]);
-    expect(await story.isHealthy()).toBe(false);
-    expect(await story.fetchVerdict()).toBe('no');
+      const second = await story.request({ migrations: ['logistics'] });
+      await waitAndExpect(story, ['migrated']);
+      await moveProxyOut(story);
+      for (const id of [first, second]) {
+        expect(story.getStatus(id).proxies).toMatchObject([{ clustersInSource: [] }]);
+        expect(listProxyFollowUps(story, id)).toEqual(['obproxy-unmanaged']);
+      }
 
-    await takeOverProxy(story, 'sh');
-    expect(await story.isHealthy()).toBe(true);
-  }));
+      await takeOverProxy(story, 'sh');
+      expect(listProxyFollowUps(story, first)).toEqual([]);
+      expect(listProxyFollowUps(story, second)).toEqual([]);
+    }));
 
-it('pages for an OBProxy that moves out during a stall, until the migration continues', () =>
-  runWithProxy(async (story) => {
-    await stallOnRejectedTakeover(story);
-    expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
+  it('has no follow-up once the only cluster that had left is rolled back', () =>
+    runWithProxy(async (story) => {
+      await stallOnRejectedTakeover(story);
 
-    await moveProxyOut(story);
-    expect(isProxyPaging(story)).toBe(true);
+      await story.click('roll-back');
 
-    await story.click('retry');
-    expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
-    await waitAndExpect(story, ['migrated', 'migrated']);
-  }));
+      await waitAndExpect(story, ['rolled-back', 'open']);
+      expect(listProxyFollowUps(story)).toEqual([]);
+    }));
 
-it('notices an OBProxy that moved out just before an unapproved request was canceled', () =>
-  runWithProxy(async (story) => {
-    await story.submit();
-    await story.waitMinutes(1);
-    await story.hz.moveProxiesOut([PROXY]);
-    await story.click('cancel');
-    await story.waitMinutes(3);
-    expect(isProxyPaging(story)).toBe(true);
+  it('keeps its last result if the source is shut down, until a user closes the follow-up', () =>
+    runWithProxy(async (story) => {
+      await migrateClusters(story);
+      await story.cause(breakOcp('hz', 'refused'));
+      await story.waitHours(2);
+      expect(story.listFollowUps()).toEqual(['obproxy-left-behind']);
 
-    await takeOverProxy(story, 'hz');
-    expect(story.isArchived()).toBe(true);
-  }));
+      await story.closeFollowUps('obproxy-left-behind');
+      await story.waitMinutes(2);
+      expect(story.isArchived()).toBe(true);
+    }));
 
-it('names the cluster that a second request must move, and closes the follow-ups of both', () =>
-  runWithProxy(async (story) => {
-    const first = await story.request({ migrations: ['coupons'] });
-    await waitAndExpect(story, ['migrated']);
-    expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
+  it('is not waited for without a target, even on a shared host, and never pages', () =>
+    runStory(TWO_CLUSTERS, async (story) => {
+      await addProxy(story, { onHostOf: COUPONS });
+      await story.request({ hasNoTarget: true });
+      await waitAndExpect(story, ['moved-out', 'moved-out']);
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
 
-    const second = await story.request({ migrations: ['logistics'] });
-    await waitAndExpect(story, ['migrated']);
-    await moveProxyOut(story);
-    for (const id of [first, second]) {
-      expect(story.getStatus(id).proxies).toMatchObject([{ clustersInSource: [] }]);
-      expect(listProxyFollowUps(story, id)).toEqual(['obproxy-unmanaged']);
-    }
+      await moveProxyOut(story);
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
+      expect(await story.isHealthy()).toBe(true);
+    }));
+});
 
-    await takeOverProxy(story, 'sh');
-    expect(listProxyFollowUps(story, first)).toEqual([]);
-    expect(listProxyFollowUps(story, second)).toEqual([]);
-  }));
+describe('an OBProxy that is in no OCP', () => {
+  it('pages across a restart, is reported to everyone in the morning, and locks no cluster', () =>
+    runWithProxy(async (story) => {
+      await migrateClusters(story);
+      await moveProxyOut(story);
+      await story.restart();
+      expect(story.listFollowUps()).toEqual(['obproxy-unmanaged']);
+      expect(story.getStatus().severity).toBe('critical');
+      expect(listLockKeys(story.getRequest())).toEqual([]);
 
-it('asks nothing for an OBProxy whose cluster was rolled back', () =>
-  runWithProxy(async (story) => {
-    await stallOnRejectedTakeover(story);
-    await story.click('roll-back');
-    await waitAndExpect(story, ['rolled-back', 'open']);
-    expect(listProxyFollowUps(story)).toEqual([]);
-  }));
+      await story.waitHours(24);
+      expect(story.listMentions('daily-reminder')).toMatchObject([
+        { notified: expect.arrayContaining([APPROVER, ADMIN]) },
+      ]);
+      expect(await story.isHealthy()).toBe(false);
+      expect(await story.fetchVerdict()).toBe('no');
 
-it('sees the takeover after the source was shut down', () =>
-  runWithProxy(async (story) => {
-    await migrateClusters(story);
-    await moveProxyOut(story);
-    await story.cause(breakOcp('hz', 'refused'));
-    await story.restart();
+      await takeOverProxy(story, 'sh');
+      expect(await story.isHealthy()).toBe(true);
+    }));
 
-    await takeOverProxy(story, 'sh');
-    expect(story.listFollowUps()).toEqual([]);
-  }));
+  it('pages during a stall, until the migration continues', () =>
+    runWithProxy(async (story) => {
+      await stallOnRejectedTakeover(story);
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
 
-it('keeps the last result if the source is shut down with the OBProxy, until a user closes it', () =>
-  runWithProxy(async (story) => {
-    await migrateClusters(story);
-    await story.cause(breakOcp('hz', 'refused'));
-    await story.waitHours(2);
-    expect(story.listFollowUps()).toEqual(['obproxy-left-behind']);
+      await moveProxyOut(story);
+      expect(isProxyPaging(story)).toBe(true);
 
-    await story.closeFollowUps('obproxy-left-behind');
-    await story.waitMinutes(2);
-    expect(story.isArchived()).toBe(true);
-  }));
+      await story.click('retry');
+      expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
+      await waitAndExpect(story, ['migrated', 'migrated']);
+    }));
 
-it('does not wait for an OBProxy on a shared host without a target, and never pages for it', () =>
-  runStory(TWO_CLUSTERS, async (story) => {
-    await addProxy(story, { onHostOf: COUPONS });
-    await story.request({ hasNoTarget: true });
-    await waitAndExpect(story, ['moved-out', 'moved-out']);
-    expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
+  it('is seen to reach the target, even after the source was shut down', () =>
+    runWithProxy(async (story) => {
+      await migrateClusters(story);
+      await moveProxyOut(story);
+      await story.cause(breakOcp('hz', 'refused'));
+      await story.restart();
 
-    await moveProxyOut(story);
-    expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
-    expect(await story.isHealthy()).toBe(true);
-  }));
+      await takeOverProxy(story, 'sh');
 
-it('repeats a final check that could not read the source', () =>
-  runWithProxy(async (story) => {
-    await stallOnRejectedTakeover(story);
-    await story.click('roll-back');
-    await waitAndExpect(story, ['rolled-back', 'open']);
-    await story.cause(breakOcp('hz', 'error-500', 'proxies'));
-    await story.hz.moveProxiesOut([PROXY]);
-    await story.click('cancel');
-    await story.waitMinutes(5);
+      expect(story.listFollowUps()).toEqual([]);
+    }));
+});
 
-    await story.repair();
-    await story.waitMinutes(4);
-    expect(isProxyPaging(story)).toBe(true);
-  }));
+describe('the final check of the OBProxy, when a request ends', () => {
+  it('notices a move-out just before an unapproved request was canceled', () =>
+    runWithProxy(async (story) => {
+      await story.submit();
+      await story.waitMinutes(1);
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.click('cancel');
+      await story.waitMinutes(3);
+      expect(isProxyPaging(story)).toBe(true);
 
-it('repeats a final check whose confirming read has failed', () =>
-  runWithProxy(async (story) => {
-    await story.submit();
-    await story.waitMinutes(1);
-    await story.hz.moveProxiesOut([PROXY]);
-    await story.click('cancel');
-    await story.waitMinutes(0.25);
-    await story.cause(breakOcp('hz', 'error-500', 'proxies'));
-    await story.waitMinutes(5);
+      // Its clusters never left, so it belongs in the source.
+      await takeOverProxy(story, 'hz');
+      expect(story.isArchived()).toBe(true);
+    }));
 
-    await story.repair();
-    await story.waitMinutes(4);
-    expect(isProxyPaging(story)).toBe(true);
-  }));
+  it('is repeated if it could not read the source, and a cluster had moved', () =>
+    runWithProxy(async (story) => {
+      await stallOnRejectedTakeover(story);
+      await story.click('roll-back');
+      await waitAndExpect(story, ['rolled-back', 'open']);
+
+      // The OBProxy leaves unseen, and the request ends.
+      await story.cause(breakOcp('hz', 'error-500', 'proxies'));
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.click('cancel');
+      await story.waitMinutes(5);
+
+      await story.repair();
+      await story.waitMinutes(4);
+      expect(isProxyPaging(story)).toBe(true);
+    }));
+
+  it('is repeated if the read that should confirm a move-out has failed', () =>
+    runWithProxy(async (story) => {
+      await story.submit();
+      await story.waitMinutes(1);
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.click('cancel');
+
+      // The first read comes at once. The source fails before the second, which is due a minute later.
+      await story.waitMinutes(0.25);
+      await story.cause(breakOcp('hz', 'error-500', 'proxies'));
+      await story.waitMinutes(5);
+
+      await story.repair();
+      await story.waitMinutes(4);
+      expect(isProxyPaging(story)).toBe(true);
+    }));
+});

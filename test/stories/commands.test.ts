@@ -1,253 +1,347 @@
-/** What the subcommands and App Home find, and for whom. */
+/**
+ * What the subcommands and App Home find, and for whom.
+ *
+ * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
+ * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
+ * The source also has its metadata cluster, and `orders` is a primary (1002) with a standby (1003).
+ * `request` submits and approves a request, which `startsInMinutes` keeps waiting. `slack.ask` types a subcommand, by
+ * default as APPROVER, and returns the response as JSON.
+ */
 
 import { WebAPIPlatformError } from '@slack/web-api';
-import { assert, expect, it, vi } from 'vitest';
+import { assert, describe, expect, it, vi } from 'vitest';
 import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import { rejectCall } from '../support/stories/ocp-variation.ts';
+import { rejectWith } from '../support/stories/ocp-variation.ts';
 import { runTrial } from '../support/stories/trial.ts';
 import { submitForm } from '../support/world/actors/slack-user.ts';
-import { ADMIN, APPROVER, CHANNEL, REQUESTER } from '../support/world/slack.ts';
+import { ADMIN, APPROVER, CHANNEL, NOMINEE, REQUESTER } from '../support/world/slack.ts';
 
 const requests = [{ migrations: ['payments', 'orders', 'billing', 'loyalty'] }] as const;
+const OVERVIEW_COMMANDS = ['status', 'status hz', 'list', 'history'];
+const rejectAsBusy = rejectWith(400, 'OBE19999', 'Too busy.');
 
-it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
-  runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack, closeFollowUps }) => {
-    const ended = await request({ migrations: ['loyalty'], hasNoTarget: true });
-    const paused = await request({ migrations: ['payments', 'billing'], hasCanary: true });
-    await waitMinutes(5);
-    expect(await slack.ask('status payments')).toContain(`cancel|${paused}`);
-    expect(await slack.ask('list')).toContain(paused);
-    await closeFollowUps('credential-import');
-    await closeFollowUps('backup-check');
-    const back = await request({ migrations: ['payments'], isWayBack: true, startsInMinutes: 60 });
-    const names = { [ended]: 'ended', [paused]: 'paused', [back]: 'back' };
+describe('a command with a name', () => {
+  it('finds requests by ID, cluster and OCP, preferring one that has yet to migrate the cluster', () =>
+    runTrial({ requests, isTargetEmpty: true }, async ({ request, waitMinutes, slack, closeFollowUps }) => {
+      const cancelButton = 'cancel';
+      const helpHint = 'moveout help';
+      const orders = ['orders:1002', 'orders:1003'];
 
-    for (const [command, expected] of Object.entries({
-      '` STATUS `': 'ended paused back',
-      'status payments': 'back cancel',
-      'Stop billing': 'paused cancel',
-      pause: 'paused cancel back',
-      rollback: 'paused cancel back',
-      abort: 'paused cancel back',
-      continue: 'paused cancel back',
-      [`\`${paused.toLowerCase()}\``]: 'paused cancel',
-      'status MO-000000': 'MO-000000 moveout help',
-      'status loyalty': 'ended',
-      'status orders:1003': 'orders:1003',
-      'status ordrs': 'orders:1002 orders:1003',
-      'status OCP *`HZ`*': 'ended paused orders:1002 orders:1003 form.open.all back',
-      'status sh': 'paused back',
-      history: 'ended',
-      'history LOYALTY': 'ended',
-      'history billing': 'paused cancel',
-      [`history ${paused}`]: 'paused',
-      list: 'ended paused orders:1002 orders:1003 back',
-      'list ord': 'orders:1002 orders:1003',
-      'list loyalty': 'ended',
-    })) {
-      const found = new Set(
-        (await slack.ask(command)).match(/MO-\w+|orders:\d+|cancel(?=\|)|form.open.all|moveout help/g),
+      /** Lists the request IDs, the keys of `orders`, and the buttons and hint above, in the order of their first mention. */
+      async function listFound(command: string): Promise<string[]> {
+        const response = await slack.ask(command);
+        return [...new Set(response.match(/MO-\w+|orders:\d+|cancel(?=\|)|form.open.all|moveout help/g))];
+      }
+
+      // One request has ended with open follow-ups. Another has migrated `payments`, and pauses before `billing`.
+      const ended = await request({ migrations: ['loyalty'], hasNoTarget: true });
+      const paused = await request({ migrations: ['payments', 'billing'], hasCanary: true });
+      await waitMinutes(5);
+      expect(await slack.ask('status payments')).toContain(`cancel|${paused}`);
+      expect(await slack.ask('list')).toContain(paused);
+
+      // A third will bring `payments` back to hz, and so is now preferred for that name. `orders` is in no request.
+      await closeFollowUps('credential-import');
+      await closeFollowUps('backup-check');
+      const back = await request({ migrations: ['payments'], isWayBack: true, startsInMinutes: 60 });
+      expect(await listFound('status payments')).toEqual([back, cancelButton]);
+
+      // Letter case, and the markup of a copied name, do not matter.
+      expect(await listFound('` STATUS `')).toEqual([ended, paused, back]);
+      expect(await listFound(`\`${paused.toLowerCase()}\``)).toEqual([paused, cancelButton]);
+
+      // A typed action shows the buttons of the cluster's request, or else of every open one.
+      expect(await listFound('Stop billing')).toEqual([paused, cancelButton]);
+      for (const action of ['pause', 'rollback', 'abort', 'continue']) {
+        expect(await listFound(action), action).toEqual([paused, cancelButton, back]);
+      }
+
+      // Without an open request, `status` names the last one, repeats the name, or suggests similar clusters.
+      expect(await listFound('status loyalty')).toEqual([ended]);
+      expect(await listFound('status MO-000000')).toEqual(['MO-000000', helpHint]);
+      expect(await listFound('status orders:1003')).toEqual(['orders:1003']);
+      expect(await listFound('status ordrs')).toEqual(orders);
+
+      // An OCP's status has the requests from and to it, and offers its remaining clusters. `ended` had no target.
+      expect(await listFound('status OCP *`HZ`*')).toEqual([
+        ended,
+        paused,
+        ...orders,
+        BUTTONS.selectAll,
+        back,
+      ]);
+      expect(await listFound('status sh')).toEqual([paused, back]);
+
+      // `history` lists ended requests, falls back to the status of a cluster in none, and summarizes any ID.
+      expect(await listFound('history')).toEqual([ended]);
+      expect(await listFound('history LOYALTY')).toEqual([ended]);
+      expect(await listFound('history billing')).toEqual([paused, cancelButton]);
+      expect(await listFound(`history ${paused}`)).toEqual([paused]);
+
+      // `list` shows the matching clusters with their requests, and explains one that no OCP lists.
+      expect(await listFound('list')).toEqual([ended, paused, ...orders, back]);
+      expect(await listFound('list ord')).toEqual(orders);
+      expect(await listFound('list loyalty')).toEqual([ended]);
+    }));
+
+  it('shows the last request if none is open, and every open one that a name matches', () =>
+    runTrial({ requests }, async ({ request, attempt, slack, getEngine, getRequest }) => {
+      // Both requests of this story are for all clusters.
+      const canceled = await request({ startsInMinutes: 60 });
+      const beforeCancellation = getRequest();
+      await attempt('cancel');
+      expect(await slack.ask('status')).toContain(canceled);
+
+      // The history of one cluster leaves out the others of its request.
+      const history = await slack.ask('history billing');
+      expect(history).toContain('billing:1010');
+      expect(history).not.toContain('payments');
+
+      // Of two matches, the one that has yet to migrate the cluster wins.
+      const open = await request({ startsInMinutes: 60 });
+      vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([getRequest(canceled), getRequest(open)]);
+      expect(await slack.ask('status orders:1002')).not.toContain(canceled);
+
+      // A cluster that no OCP lists is explained by its newest request.
+      vi.spyOn(getEngine(), 'fetchListings').mockResolvedValue([]);
+      expect(await slack.ask('list orders')).toContain(open);
+
+      // If both have yet to migrate it, both are shown.
+      vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([beforeCancellation, getRequest(open)]);
+      expect(await slack.ask('status orders')).toMatch(new RegExp(`${canceled}.*${open}`));
+    }));
+
+  it('suggests the command, not the cluster, if the command is mistyped', () =>
+    runTrial({}, async ({ openForm }) => {
+      const notice = await openForm('stauts payments');
+
+      expect(notice.text()).toContain('/moveout status payments');
+      expect(notice.text()).not.toContain('payments:1001');
+    }));
+
+  it('offers a similar cluster as a button, which shows its status only to those who may see it', () =>
+    runTrial({}, async ({ request, slack, getContext }) => {
+      const id = await request({ startsInMinutes: 60 });
+      const [, buttons] = JSON.parse(await slack.ask('status paymnts'));
+      const blocks = [{ ...buttons, block_id: 'suggestions' }];
+
+      /** Clicks the button, which opens no modal, and returns the private response. */
+      async function clickSuggestion() {
+        const button = buildClick(blocks, ({ value }) => value === 'payments:1001');
+        expect(await slack.click(APPROVER, blocks, button)).toBeUndefined();
+        expect(slack.ephemerals).toMatchObject([{ response_type: 'ephemeral' }]);
+        return JSON.stringify(slack.ephemerals.pop());
+      }
+
+      expect(await clickSuggestion()).toContain(`cancel|${id}`);
+
+      vi.spyOn(getContext().users, 'checkRole').mockResolvedValue('not-in-channel');
+      expect(await clickSuggestion()).not.toContain(id);
+    }));
+
+  it("shows an OCP's status for its name, so a cluster of that name is requested by its key or in the picker", () =>
+    runTrial({ inventory: buildInventory(['hz', 'shop']) }, async ({ slack, openForm, settle }) => {
+      const verdict = await slack.ask('hz');
+      expect(verdict).toBe(await slack.ask('status hz'));
+
+      // The status gives the cluster's key, which opens the form.
+      const [key = ''] = verdict.match(/hz:\d+/) ?? [];
+      const form = await openForm(key);
+      expect(form.listFieldIds()).toContain(FIELDS.phrase);
+      await form.close();
+
+      const picker = await openForm('');
+      await picker.check(FIELDS.picker, /^\W*hz/);
+      await picker.submit();
+      expect((await settle(picker)).listFieldIds()).toContain(FIELDS.phrase);
+    }));
+});
+
+describe('access to the commands', () => {
+  it('lets a user outside the channel run doctor, which names the channel as the reason for skipped checks', () =>
+    runTrial({}, async ({ slack, getContext }) => {
+      const channel = `<#${CHANNEL}>`;
+      expect(await slack.ask('doctor')).not.toContain(channel);
+
+      // The user now belongs only to the workspace.
+      vi.spyOn(getContext().users, 'checkRole').mockImplementation(async (_, role) =>
+        role === 'member' ? undefined : 'not-in-channel',
       );
-      expect.soft([...found].map((word) => names[word] ?? word).join(' '), command).toBe(expected);
-    }
-  }));
+      expect(await slack.ask('doctor')).toContain(channel);
+    }));
 
-it('suggests the command, not the cluster, after a mistyped command', () =>
-  runTrial({}, async ({ openForm }) => {
-    const notice = await openForm('stauts payments');
-    expect(notice.text()).toContain('/moveout status payments');
-    expect(notice.text()).not.toContain('payments:1001');
-  }));
-
-it('offers a similar cluster as a button, which shows its status only to those who may see it', () =>
-  runTrial({}, async ({ request, slack, getContext }) => {
-    const id = await request({ startsInMinutes: 60 });
-    const [, buttons] = JSON.parse(await slack.ask('status paymnts'));
-    const blocks = [{ ...buttons, block_id: 'suggestions' }];
-    async function clickSuggestion() {
-      const click = buildClick(blocks, ({ value }) => value === 'payments:1001');
-      expect(await slack.click(APPROVER, blocks, click)).toBeUndefined();
-      expect(slack.ephemerals).toMatchObject([{ response_type: 'ephemeral' }]);
-      return JSON.stringify(slack.ephemerals.pop());
-    }
-    expect(await clickSuggestion()).toContain(`cancel|${id}`);
-    vi.spyOn(getContext().users, 'checkRole').mockResolvedValue('not-in-channel');
-    expect(await clickSuggestion()).not.toContain(id);
-  }));
-
-it("shows an OCP's status for its name, and requests a cluster of that name by its key or in the picker", () =>
-  runTrial({ inventory: buildInventory(['hz', 'shop']) }, async ({ slack, openForm, settle }) => {
-    const verdict = await slack.ask('hz');
-    expect(verdict).toBe(await slack.ask('status hz'));
-    const [key = ''] = verdict.match(/hz:\d+/) ?? [];
-    const form = await openForm(key);
-    expect(form.listFieldIds()).toContain('phrase');
-    await form.close();
-    const picker = await openForm('');
-    await picker.check(FIELDS.picker, /^\W*hz/);
-    await picker.submit();
-    expect((await settle(picker)).listFieldIds()).toContain('phrase');
-  }));
-
-it('tells a user outside the channel why doctor has skipped checks', () =>
-  runTrial({}, async ({ slack, getContext }) => {
-    const channel = `<#${CHANNEL}>`;
-    expect(await slack.ask('doctor')).not.toContain(channel);
-    vi.spyOn(getContext().users, 'checkRole').mockImplementation(async (_, role) =>
-      role === 'member' ? undefined : 'not-in-channel',
-    );
-    expect(await slack.ask('doctor')).toContain(channel);
-  }));
-
-it('shows the last request if none is open, and every open one that a name matches', () =>
-  runTrial({ requests }, async ({ request, attempt, slack, getEngine, getRequest }) => {
-    const canceled = await request({ startsInMinutes: 60 });
-    const first = getRequest();
-    await attempt('cancel');
-    expect(await slack.ask('status')).toContain(canceled);
-    expect(await slack.ask('history billing')).toMatch(/^(?!.*payments).*billing:1010/);
-    const open = await request({ startsInMinutes: 60 });
-    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([getRequest(canceled), getRequest()]);
-    expect(await slack.ask('status orders:1002')).not.toContain(canceled);
-    vi.spyOn(getEngine(), 'fetchListings').mockResolvedValue([]);
-    expect(await slack.ask('list orders')).toContain(open);
-    vi.spyOn(getEngine(), 'loadOpenRequests').mockResolvedValue([first, getRequest()]);
-    expect(await slack.ask('status orders')).toMatch(new RegExp(`${canceled}.*${open}`));
-  }));
-
-it.each([
-  ['unknown', 'status history list status'],
-  ['slack-app-misconfigured', 'status history list status'],
-  ['not-full-member', 'status history list status help'],
-] as const)(
-  'if the role check says %s, denies "%s" except to administrators and requesters',
-  (reason, denied) =>
+  // The typed action `pause` only shows a status, so its denial is logged as one of `status`.
+  it.each([
+    {
+      title: 'is denied, except for help, if Slack cannot say who a user is',
+      reason: 'unknown',
+      denied: ['status', 'history', 'list', 'status'],
+    },
+    {
+      title: 'is denied, except for help, if the Slack app may not look users up',
+      reason: 'slack-app-misconfigured',
+      denied: ['status', 'history', 'list', 'status'],
+    },
+    {
+      title: 'is denied, even for help, to a guest',
+      reason: 'not-full-member',
+      denied: ['status', 'history', 'list', 'status', 'help'],
+    },
+  ] as const)('$title, but never to an administrator or a requester', ({ reason, denied }) =>
     runTrial({}, async ({ request, getContext, slack, listLogged }) => {
       const id = await request({ startsInMinutes: 60 });
       vi.spyOn(getContext().users, 'checkRole').mockResolvedValue(reason);
-      for (const user of [ADMIN, REQUESTER]) expect(await slack.ask('status', user)).toContain(id);
-      for (const command of ['status', 'history', 'list', 'pause', 'help'])
-        expect(await slack.ask(command)).not.toContain(id);
-      expect(listLogged('denied')).toEqual(
-        denied.split(' ').map((action) => ({ user: APPROVER, action, reason })),
-      );
+
+      expect(await slack.ask('status', ADMIN)).toContain(id);
+      expect(await slack.ask('status', REQUESTER)).toContain(id);
+
+      for (const command of ['status', 'history', 'list', 'pause', 'help']) {
+        expect(await slack.ask(command, APPROVER), command).not.toContain(id);
+      }
+      expect(listLogged('denied')).toEqual(denied.map((action) => ({ user: APPROVER, action, reason })));
     }),
-);
+  );
+});
 
-it("lists in App Home what awaits this user's approval, and only their own ended requests", () =>
-  runTrial({ requests }, async ({ request, attempt, slack, world }) => {
-    await request({ migrations: ['loyalty'], startsInMinutes: 60 });
-    await attempt('cancel');
-    await submitForm(world, { migrations: ['orders'], startsInMinutes: 60 });
-    await attempt('approve', { user: 'U0EDSGER' });
-    await request({ migrations: ['payments'], needsTwoApprovals: true });
-    await submitForm(world, { migrations: ['billing'] });
-    // What a user can approve comes first. This administrator is not in the channel, and so cannot approve.
-    for (const [user, expected] of Object.entries({
-      [APPROVER]: 'billing orders payments',
-      [REQUESTER]: 'orders payments billing loyalty',
-      [ADMIN]: 'orders payments billing',
-    })) {
-      const home = await slack.openHome(user);
-      expect(
-        home
-          ?.text()
-          .match(/[a-z]+(?=:10(?!03))/g)
-          ?.join(' '),
-      ).toBe(expected);
-    }
-  }));
+describe('App Home', () => {
+  it("starts with what awaits this user's approval, and lists only their own ended requests", () =>
+    runTrial({ requests }, async ({ request, attempt, slack, world }) => {
+      /** Lists the clusters in a user's App Home from the top, without the standby of `orders`. */
+      const listClusters = async (user: string) =>
+        (await slack.openHome(user))?.text().match(/[a-z]+(?=:10(?!03))/g);
 
-it('updates App Home after the submission of a form that it opened, but not of another', () =>
-  runTrial({ requests }, async ({ slack, complete, openForm, settle }) => {
-    const home = await slack.openHome(REQUESTER);
-    await home?.click(BUTTONS.newRequest);
-    const picker = await slack.findModal(REQUESTER);
-    assert(home && picker);
-    await slack.openHome(REQUESTER);
-    await slack.ask('help');
-    await picker.check(FIELDS.picker, /payments/);
-    await picker.submit();
-    await complete(await settle(picker));
-    await complete(await openForm('billing'));
-    expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
-  }));
+      // `loyalty` has ended, `orders` is approved, `payments` has only APPROVER's approval, and `billing` has none.
+      await request({ migrations: ['loyalty'], startsInMinutes: 60 });
+      await attempt('cancel');
+      await submitForm(world, { migrations: ['orders'], startsInMinutes: 60 });
+      await attempt('approve', { user: NOMINEE });
+      await request({ migrations: ['payments'], needsTwoApprovals: true });
+      await submitForm(world, { migrations: ['billing'] });
 
-it("lists 20 requests in the history, and in App Home the user's last five, even behind those of others", () =>
-  runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
-    await request({ startsInMinutes: 60 });
-    await attempt('cancel');
-    const own = getRequest();
-    const ended = Array(40)
-      .fill({ ...own, spec: { ...own.spec, requester: ADMIN } })
-      .fill(own, 30);
-    vi.spyOn(getEngine(), 'loadEndedRequests').mockImplementation(async (limit) => ended.slice(0, limit));
-    expect((await slack.ask('history')).match(/MO-/g)).toHaveLength(20);
-    expect((await slack.openHome(REQUESTER))?.text().match(/MO-/g)).toHaveLength(5);
-  }));
+      expect(await listClusters(APPROVER)).toEqual(['billing', 'orders', 'payments']);
+      expect(await listClusters(REQUESTER)).toEqual(['orders', 'payments', 'billing', 'loyalty']);
+      // This administrator is not in the channel, and so cannot approve.
+      expect(await listClusters(ADMIN)).toEqual(['orders', 'payments', 'billing']);
+    }));
 
-it('counts an archived request in every overview', () =>
-  runTrial({ requests }, async ({ request, waitMinutes, slack, closeFollowUps, getEngine }) => {
-    await request({ migrations: ['payments'] });
-    await waitMinutes(5);
-    await closeFollowUps('credential-import');
-    await closeFollowUps('backup-check');
-    await waitMinutes(5);
-    expect(await getEngine().loadActiveRequests()).toEqual([]);
+  it('is updated after the submission of a form that it opened, but not of another', () =>
+    runTrial({ requests }, async ({ slack, complete, openForm, settle }) => {
+      const home = await slack.openHome(REQUESTER);
+      await home?.click(BUTTONS.newRequest);
+      const picker = await slack.findModal(REQUESTER);
+      assert(home && picker);
 
-    for (const command of ['status', 'status hz', 'list', 'history']) {
-      expect(await slack.ask(command), command).toContain('1 of 5');
-    }
-    expect((await slack.openHome(APPROVER))?.text()).toContain('1 of 5');
-  }));
+      // Neither a second visit nor another user's command makes Moveout forget where the picker came from.
+      await slack.openHome(REQUESTER);
+      await slack.ask('help');
 
-it.each(['hz', 'sh'])('says in every overview that OCP %s cannot be read', (ocp) =>
-  runTrial({ ocp: { [`${ocp} .*clusters`]: rejectCall } }, async ({ slack }) => {
-    for (const command of ['status', 'status hz', 'list', 'history']) {
-      expect(await slack.ask(command), command).toContain('Not today');
-    }
-    expect((await slack.openHome(APPROVER))?.text()).toContain('Not today');
-  }),
-);
+      // `payments` is requested from App Home, and `billing` afterward with the slash command.
+      await picker.check(FIELDS.picker, /payments/);
+      await picker.submit();
+      await complete(await settle(picker));
+      await complete(await openForm('billing'));
 
-it('resumes a request from App Home', () =>
-  runTrial({}, async ({ request, attempt, slack, getStatus }) => {
-    await request({ startsInMinutes: 60 });
-    await attempt('pause');
-    expect(getStatus().phase).toBe('paused');
+      expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
+    }));
 
-    const home = await slack.openHome(APPROVER);
-    await home?.click('card.resume');
-    await slack.settle();
-    await (await slack.findModal(APPROVER))?.submit();
-    await slack.settle();
-    expect(getStatus().phase).toBe('scheduled');
-  }));
+  it("lists the user's last five ended requests even behind those of others, while the history lists 20", () =>
+    runTrial({}, async ({ request, attempt, slack, getEngine, getRequest }) => {
+      await request({ startsInMinutes: 60 });
+      await attempt('cancel');
+      const own = getRequest();
+      const foreign = { ...own, spec: { ...own.spec, requester: ADMIN } };
+      const ended = [...Array(30).fill(foreign), ...Array(10).fill(own)];
+      vi.spyOn(getEngine(), 'loadEndedRequests').mockImplementation(async (limit) => ended.slice(0, limit));
 
-it('responds to status although the check of the follow-ups fails or hangs, or the OCP fails', () =>
-  runTrial({ ocp: { 'hz .*clusters': rejectCall } }, async ({ slack, getEngine }) => {
-    const check = vi
-      .spyOn(getEngine(), 'checkFollowUps')
-      .mockRejectedValueOnce(new TypeError())
-      .mockReturnValue(new Promise(() => undefined));
-    await slack.ask('status');
-    expect(await slack.ask('hz')).toContain('Not today');
-    expect(check).toHaveBeenCalledTimes(2);
-  }));
+      // Each entry has a request ID, which begins with `MO-`.
+      expect((await slack.ask('history')).match(/MO-/g)).toHaveLength(20);
+      expect((await slack.openHome(REQUESTER))?.text().match(/MO-/g)).toHaveLength(5);
+    }));
 
-it.each([
-  [new TypeError(), [ACTION_FAILURES.internal]],
-  [new WebAPIPlatformError({ ok: false, error: 'fatal_error' }), [ACTION_FAILURES.operational]],
-  [new WebAPIPlatformError({ ok: false, error: 'token_revoked' }), []],
-])('after %s in a command, sends %j, but nothing if only the update of App Home fails', (error, texts) =>
-  runTrial({}, async ({ slack, getEngine, world }) => {
-    const home = await slack.openHome(APPROVER);
-    vi.spyOn(getEngine(), 'loadEndedRequests').mockRejectedValue(error);
-    await home?.click(BUTTONS.newRequest);
-    await slack.runCommand(APPROVER, '/moveout history');
-    expect(world.journal.list('post')).toMatchObject(texts.map((text) => ({ text, notified: [APPROVER] })));
-  }),
-);
+  it('resumes a paused request with its button and a confirmation', () =>
+    runTrial({}, async ({ request, attempt, slack, getStatus }) => {
+      await request({ startsInMinutes: 60 });
+      await attempt('pause');
+      expect(getStatus().phase).toBe('paused');
+
+      const home = await slack.openHome(APPROVER);
+      await home?.click('card.resume');
+      await slack.settle();
+      await (await slack.findModal(APPROVER))?.submit();
+      await slack.settle();
+
+      expect(getStatus().phase).toBe('scheduled');
+    }));
+});
+
+describe('every overview', () => {
+  it('counts the cluster of an archived request as migrated', () =>
+    runTrial({ requests }, async ({ request, waitMinutes, slack, closeFollowUps, getEngine }) => {
+      await request({ migrations: ['payments'] });
+      await waitMinutes(5);
+      await closeFollowUps('credential-import');
+      await closeFollowUps('backup-check');
+      await waitMinutes(5);
+      expect(await getEngine().loadActiveRequests()).toEqual([]);
+
+      // The five are `payments`, `billing`, `loyalty` and both `orders`. The metadata cluster does not count.
+      for (const command of OVERVIEW_COMMANDS) {
+        expect(await slack.ask(command), command).toContain('1 of 5');
+      }
+      expect((await slack.openHome(APPROVER))?.text()).toContain('1 of 5');
+    }));
+
+  it.each(['hz', 'sh'])("quotes the error if OCP %s's clusters cannot be read", (ocp) =>
+    runTrial({ ocp: { [`${ocp} .*clusters`]: rejectAsBusy } }, async ({ slack }) => {
+      for (const command of OVERVIEW_COMMANDS) {
+        expect(await slack.ask(command), command).toContain('Too busy');
+      }
+      expect((await slack.openHome(APPROVER))?.text()).toContain('Too busy');
+    }),
+  );
+});
+
+describe('a failure in a command', () => {
+  it('does not keep status from responding, whether the follow-up check throws or hangs, or the OCP fails', () =>
+    runTrial({ ocp: { 'hz .*clusters': rejectAsBusy } }, async ({ slack, getEngine }) => {
+      // `ask` fails if there is no response.
+      const check = vi.spyOn(getEngine(), 'checkFollowUps').mockRejectedValueOnce(new TypeError());
+      await slack.ask('status');
+
+      check.mockReturnValue(new Promise(() => undefined));
+      expect(await slack.ask('hz')).toContain('Too busy');
+      expect(check).toHaveBeenCalledTimes(2);
+    }));
+
+  it.each<{ title: string; error: Error; texts: string[] }>([
+    {
+      title: 'is reported as internal if it is a bug',
+      error: new TypeError(),
+      texts: [ACTION_FAILURES.internal],
+    },
+    {
+      title: "is reported as operational if it is Slack's",
+      error: new WebAPIPlatformError({ ok: false, error: 'fatal_error' }),
+      texts: [ACTION_FAILURES.operational],
+    },
+    {
+      title: 'is not reported if the token is revoked, because no message could be sent',
+      error: new WebAPIPlatformError({ ok: false, error: 'token_revoked' }),
+      texts: [],
+    },
+  ])('$title, and one in an update of App Home never is', ({ error, texts }) =>
+    runTrial({}, async ({ slack, getEngine, world }) => {
+      const home = await slack.openHome(APPROVER);
+      vi.spyOn(getEngine(), 'loadEndedRequests').mockRejectedValue(error);
+
+      // The update after the click and the command both load the ended requests, and so both fail.
+      await home?.click(BUTTONS.newRequest);
+      await slack.runCommand(APPROVER, '/moveout history');
+
+      expect(world.journal.list('post')).toMatchObject(texts.map((text) => ({ text, notified: [APPROVER] })));
+    }),
+  );
+});

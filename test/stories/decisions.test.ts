@@ -1,82 +1,119 @@
-/** Submissions, approvals and clicks that are repeated, late or simultaneous. */
+/**
+ * Submissions, approvals and clicks that are repeated, late or simultaneous.
+ *
+ * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
+ * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ * `story.attempt` submits an action, by default as APPROVER, and returns its denial or `undefined`. Approval closes
+ * after an hour. `stallOnRejectedTakeover` leaves the cluster unmanaged, with a target that works again.
+ */
 
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import type { ActionKind } from '../../src/domain/events/events.ts';
 import { PAYMENTS } from '../support/domain/requests.ts';
 import { breakOcp, runStory, stallOnRejectedTakeover, waitAndExpect } from '../support/stories/story.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../support/world/slack.ts';
 
-it('opens one request for a form that arrives twice, and locks its cluster against another form', () =>
-  runStory({}, async (story) => {
-    const { submitRequest } = story.getEngine();
-    const form = await fillForm(story.world, { migrations: ['payments'] });
-    const results = await Promise.all([form, form, { ...form, viewId: 'other' }].map(submitRequest));
-    const request = story.getRequest();
-    expect(results).toMatchObject([{ opened: { request } }, { opened: { request } }, { busy: request }]);
-    expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
-  }));
+describe('a submission', () => {
+  it('opens one request although its form arrives twice, and locks the cluster against another form', () =>
+    runStory({}, async (story) => {
+      const { submitRequest } = story.getEngine();
+      const form = await fillForm(story.world, { migrations: ['payments'] });
 
-it('counts a repeated approval once, reminds the other approver, and then expires', () =>
-  runStory({}, async (story) => {
-    const form = await fillForm(story.world, { migrations: ['payments'], needsTwoApprovals: true });
-    await story
-      .getEngine()
-      .submitRequest({ ...form, spec: { ...form.spec, approvers: [APPROVER, NOMINEE] } });
-    await Promise.all([story.attempt('approve'), story.attempt('approve')]);
-    await story.waitMinutes(58);
-    expect(story.getStatus()).toMatchObject({ phase: 'awaiting-approval', approvedBy: [APPROVER] });
-    expect(story.world.journal.list('post').at(-1)?.notified).toEqual([NOMINEE]);
-    await story.waitMinutes(5);
-    expect([story.getStatus().phase, story.listOperations(), await story.loadSecrets()]).toEqual([
-      'expired',
-      [],
-      {},
-    ]);
-  }));
+      const [first, repeated, other] = await Promise.all([
+        submitRequest(form),
+        submitRequest(form),
+        submitRequest({ ...form, viewId: 'other' }),
+      ]);
 
-it('stores both of two simultaneous approvals', () =>
-  runStory({}, async (story) => {
-    await story.submit({ needsTwoApprovals: true });
-    await Promise.all([story.attempt('approve'), story.attempt('approve', { user: NOMINEE })]);
-    await waitAndExpect(story, ['migrated']);
-    expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
-  }));
+      const request = story.getRequest();
+      expect(first).toMatchObject({ opened: { request } });
+      expect(repeated).toMatchObject({ opened: { request } });
+      expect(other).toMatchObject({ busy: request });
+      expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
+    }));
+});
 
-it('opens no confirmation for a denied action, and accepts a rejection without logging its reason', () =>
-  runStory({}, async (story) => {
-    await story.submit();
-    vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
-    for (const [user, kind, denial] of [
-      [APPROVER, 'approve', 'requester-unknown'],
-      [APPROVER, 'retry', 'action-unavailable'],
-      [USER_IDS.stranger, 'cancel', 'not-in-channel'],
-    ] as const)
-      expect(await story.getEngine().prepareAction(story.getRequest(), user, kind)).toEqual({ denial });
-    expect(await story.attempt('approve')).toBe('requester-unknown');
-    expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
-    expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
-  }));
+describe('a request that needs two approvals', () => {
+  it('counts a repeated approval once, reminds the other approver, and then expires', () =>
+    runStory({}, async (story) => {
+      const form = await fillForm(story.world, { migrations: ['payments'], needsTwoApprovals: true });
+      await story
+        .getEngine()
+        .submitRequest({ ...form, spec: { ...form.spec, approvers: [APPROVER, NOMINEE] } });
 
-it('accepts and audits only the first of two conflicting decisions', () =>
-  runStory({}, async (story) => {
-    await stallOnRejectedTakeover(story);
-    expect(await Promise.all([story.attempt('retry'), story.attempt('roll-back')])).toEqual([
-      undefined,
-      'stale-card',
-    ]);
-    await waitAndExpect(story, ['migrated']);
-    expect(story.listLogged('decision')).toMatchObject([
-      { user: REQUESTER, action: 'request' },
-      { user: APPROVER, action: 'approve' },
-      { user: APPROVER, action: 'retry', clusters: PAYMENTS, request: story.getRequest().id },
-    ]);
-  }));
+      await Promise.all([story.attempt('approve'), story.attempt('approve')]);
+      await story.waitMinutes(58);
+      expect(story.getStatus()).toMatchObject({ phase: 'awaiting-approval', approvedBy: [APPROVER] });
+      expect(story.world.journal.list('post').at(-1)?.notified).toEqual([NOMINEE]);
 
-it('continues without an unreachable OCP only if the confirmation named it', () =>
-  runStory({ hasThirdOcp: true }, async (story) => {
-    await stallOnRejectedTakeover(story);
-    await story.cause(breakOcp('bj', 'refused'));
-    expect(await story.attempt('retry')).toBe('stale-card');
-    await story.click('retry');
-    await waitAndExpect(story, ['migrated']);
-  }));
+      // After the hour, nothing has moved, and the secrets are deleted.
+      await story.waitMinutes(5);
+      expect(story.getStatus().phase).toBe('expired');
+      expect(story.listOperations()).toEqual([]);
+      expect(await story.loadSecrets()).toEqual({});
+    }));
+
+  it('stores both if they are simultaneous, and mentions both approvers in the result', () =>
+    runStory({}, async (story) => {
+      await story.submit({ needsTwoApprovals: true });
+
+      await Promise.all([story.attempt('approve'), story.attempt('approve', { user: NOMINEE })]);
+
+      await waitAndExpect(story, ['migrated']);
+      expect(story.listMentions().at(-1)?.notified).toEqual([REQUESTER, APPROVER, NOMINEE]);
+    }));
+});
+
+describe('a decision', () => {
+  it('opens no confirmation if it would be denied, and the reason of a rejection is not logged', () =>
+    runStory({}, async (story) => {
+      await story.submit();
+      const prepare = (user: string, kind: ActionKind) =>
+        story.getEngine().prepareAction(story.getRequest(), user, kind);
+
+      // Only the requester holds the credentials, so an approval needs to know that their account is active.
+      vi.spyOn(story.getContext().users, 'fetchAccountStatus').mockResolvedValue('unknown');
+      expect(await prepare(APPROVER, 'approve')).toEqual({ denial: 'requester-unknown' });
+      expect(await story.attempt('approve')).toBe('requester-unknown');
+
+      // Nothing has failed that could be retried, and a stranger may not operate the request.
+      expect(await prepare(APPROVER, 'retry')).toEqual({ denial: 'action-unavailable' });
+      expect(await prepare(USER_IDS.stranger, 'cancel')).toEqual({ denial: 'not-in-channel' });
+
+      // A rejection is still possible. Its reason is free text, which might hold a secret.
+      expect(await story.attempt('reject', { reason: 'pasted-by-mistake' })).toBeUndefined();
+      expect(JSON.stringify(story.world.journal.list('log'))).not.toContain('pasted-by-mistake');
+    }));
+
+  it('is accepted and audited only if it is the first of two that conflict', () =>
+    runStory({}, async (story) => {
+      await stallOnRejectedTakeover(story);
+
+      const [retryDenial, rollbackDenial] = await Promise.all([
+        story.attempt('retry'),
+        story.attempt('roll-back'),
+      ]);
+
+      expect(retryDenial).toBeUndefined();
+      expect(rollbackDenial).toBe('stale-card');
+      await waitAndExpect(story, ['migrated']);
+      expect(story.listLogged('decision')).toMatchObject([
+        { user: REQUESTER, action: 'request' },
+        { user: APPROVER, action: 'approve' },
+        { user: APPROVER, action: 'retry', clusters: PAYMENTS, request: story.getRequest().id },
+      ]);
+    }));
+
+  it('continues without an unreachable OCP only if its confirmation named that OCP', () =>
+    runStory({ hasThirdOcp: true }, async (story) => {
+      await stallOnRejectedTakeover(story);
+      await story.cause(breakOcp('bj', 'refused'));
+
+      expect(await story.attempt('retry', { unreachableOcps: [] })).toBe('stale-card');
+
+      // A real click opens the confirmation first, which names bj.
+      await story.click('retry');
+      await waitAndExpect(story, ['migrated']);
+    }));
+});

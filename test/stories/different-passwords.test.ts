@@ -1,5 +1,13 @@
-/** Requests for clusters that each have their own root@sys and proxyro@sys passwords. */
-import { expect, it, vi } from 'vitest';
+/**
+ * Requests for clusters that each have their own root@sys and proxyro@sys passwords.
+ *
+ * A trial drives the real Slack listeners in virtual time. OCP hz has the 21 clusters `shop10` to `shop30`, each with the
+ * ID 1 and passwords such as `root-of-shop10`. A form has inputs for each of at most 20 clusters.
+ * `fill` enters a password that is wrong for all of them. `submit` returns the reason for a rejection, or `undefined`.
+ * Slack accepts errors at fields only within three seconds of a submission.
+ */
+
+import { describe, expect, it, vi } from 'vitest';
 import { buildInventory, withOwnPasswords } from '../support/ocp/large-inventory.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
@@ -25,82 +33,90 @@ async function typeCorrectPasswords(form: ModalDriver, names: readonly string[])
   }
 }
 
-it('migrates clusters with different passwords after one submission', () =>
-  runTrial({ inventory }, async (trial) => {
-    const names = NAMES.slice(0, 2);
-    const form = await openSplitForm(trial, names);
-    await typeCorrectPasswords(form, names);
-    expect(await trial.submit(form)).toBeUndefined();
+describe('a form with inputs for each cluster', () => {
+  it('migrates clusters with different passwords after one submission, and echoes none of them', () =>
+    runTrial({ inventory }, async (trial) => {
+      const names = ['shop10', 'shop11'];
+      const form = await openSplitForm(trial, names);
+      await typeCorrectPasswords(form, names);
+      expect(await trial.submit(form)).toBeUndefined();
 
-    const { clusters } = await trial.decide('approve');
+      const { clusters } = await trial.decide('approve');
 
-    expect(clusters).toMatchObject([{ phase: 'migrated' }, { phase: 'migrated' }]);
-    expect(trial.sh.state().credentials).toEqual(expect.arrayContaining(inventory.credentials.slice(0, 4)));
-    expect(trial.slack.received.join()).not.toContain('-of-shop');
-  }));
+      expect(clusters).toMatchObject([{ phase: 'migrated' }, { phase: 'migrated' }]);
+      // The first four credentials are the two accounts of each of these clusters.
+      expect(trial.sh.state().credentials).toEqual(expect.arrayContaining(inventory.credentials.slice(0, 4)));
+      expect(trial.slack.received.join()).not.toContain('-of-shop');
+    }));
 
-it('reports 19 wrong passwords at their fields, without a lockout or a skipped cluster', () =>
-  runTrial({ inventory }, async (trial) => {
-    const form = await openSplitForm(trial, TWENTY);
-    await typeCorrectPasswords(form, TWENTY.slice(0, 1));
-    await trial.submit(form);
-    expect(Object.keys(form.errors)).toEqual(TWENTY.slice(1).map((name) => `root@sys ${name}:1`));
+  it('reports 19 wrong passwords at their fields, without a lockout or a skipped cluster', () =>
+    runTrial({ inventory }, async (trial) => {
+      const form = await openSplitForm(trial, TWENTY);
+      await typeCorrectPasswords(form, TWENTY.slice(0, 1));
+      await trial.submit(form);
+      expect(Object.keys(form.errors)).toEqual(TWENTY.slice(1).map((name) => `root@sys ${name}:1`));
 
-    await typeCorrectPasswords(form, TWENTY);
-    expect(await trial.submit(form)).toBeUndefined();
-    expect(trial.getRequest().spec).toMatchObject({ migrations: { length: 20 }, excluded: [] });
-  }));
+      // That submission has counted as one guess, of the five that lock a user out.
+      await typeCorrectPasswords(form, TWENTY);
+      expect(await trial.submit(form)).toBeUndefined();
+      expect(trial.getRequest().spec).toMatchObject({ migrations: { length: 20 }, excluded: [] });
+    }));
 
-it('names every cluster with a wrong password if the check is too slow for field errors', () =>
-  runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(2) } }, async (trial) => {
-    const notice = await trial.submit(await openSplitForm(trial, TWENTY));
+  it('names every cluster with a wrong password in a notice, if the check is too slow for field errors', () =>
+    runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(2) } }, async (trial) => {
+      const notice = await trial.submit(await openSplitForm(trial, TWENTY));
 
-    expect(TWENTY.filter((name) => notice?.includes(name))).toEqual(TWENTY);
-  }));
+      expect(TWENTY.filter((name) => notice?.includes(name))).toEqual(TWENTY);
+    }));
+});
 
-it('names the clusters for which a shared password fails, and keeps them in the form', () =>
-  runTrial({ inventory }, async (trial) => {
-    const names = NAMES.slice(0, 10);
-    const form = await trial.openForm(names.join());
-    await trial.fill(form);
-    await form.type(FIELDS.rootPassword, 'root-of-shop10');
-    await trial.submit(form);
-    expect(names.filter((name) => form.getError(FIELDS.rootPassword)?.includes(name))).toEqual(
-      names.slice(1),
-    );
+describe('a form with one password for all clusters', () => {
+  it('names the clusters for which that password fails, and keeps them in the form', () =>
+    runTrial({ inventory }, async (trial) => {
+      const names = NAMES.slice(0, 10);
+      const form = await trial.openForm(names.join());
+      await trial.fill(form);
+      await form.type(FIELDS.rootPassword, 'root-of-shop10');
+      await trial.submit(form);
+      const error = form.getError(FIELDS.rootPassword);
+      expect(names.filter((name) => error?.includes(name))).toEqual(names.slice(1));
 
-    await form.check(FIELDS.ownPasswords);
-    await typeCorrectPasswords(await trial.settle(form), names);
-    await trial.submit(form);
-    expect(trial.getRequest().spec.migrations).toHaveLength(10);
-  }));
+      await form.check(FIELDS.ownPasswords);
+      await typeCorrectPasswords(await trial.settle(form), names);
+      await trial.submit(form);
+      expect(trial.getRequest().spec.migrations).toHaveLength(10);
+    }));
 
-it('shows the inputs for each cluster, and tries no login, if the box was checked during a slow check', () =>
-  runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
-    const form = await trial.openForm('shop10 shop11');
-    const checkSecrets = vi.spyOn(trial.getEngine(), 'checkSecrets');
-    await trial.fill(form);
-    await form.submit();
-    await form.check(FIELDS.ownPasswords);
+  it('shows the inputs for each cluster, and tries no further login, if the box was checked during a slow check', () =>
+    runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
+      const form = await trial.openForm('shop10 shop11');
+      const checkSecrets = vi.spyOn(trial.getEngine(), 'checkSecrets');
+      await trial.fill(form);
+      await form.submit();
+      await form.check(FIELDS.ownPasswords);
 
-    await trial.submit(await trial.settle(form));
+      await trial.submit(await trial.settle(form));
 
-    expect(checkSecrets).toHaveBeenCalledOnce();
-    expect(form.hasField('root@sys shop11:1')).toBe(true);
-  }));
+      // Only the first submission has checked a password.
+      expect(checkSecrets).toHaveBeenCalledOnce();
+      expect(form.hasField('root@sys shop11:1')).toBe(true);
+    }));
 
-it('points to the password command for more than 20 clusters', () =>
-  runTrial({ inventory }, async ({ openForm }) => {
-    const form = await openForm(NAMES.join());
+  it('points to the password command, instead of offering inputs for more than 20 clusters', () =>
+    runTrial({ inventory }, async ({ openForm }) => {
+      const form = await openForm(NAMES.join());
 
-    expect(form.hasField(FIELDS.ownPasswords)).toBe(false);
-    expect(form.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
-  }));
+      expect(form.hasField(FIELDS.ownPasswords)).toBe(false);
+      expect(form.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
+    }));
+});
 
-it('asks nothing about passwords if the password command supplies both', () =>
-  runTrial({ inventory, hasPasswordCommand: true }, async ({ openForm }) => {
-    const form = await openForm('shop10 shop11');
+describe('a form with a password command', () => {
+  it('asks nothing about passwords if the command supplies both', () =>
+    runTrial({ inventory, hasPasswordCommand: true }, async ({ openForm }) => {
+      const form = await openForm('shop10 shop11');
 
-    const fields = [FIELDS.ownPasswords, FIELDS.rootPassword, FIELDS.proxyroPassword, FIELDS.noProxy];
-    expect(fields.filter((id) => form.hasField(id))).toEqual([]);
-  }));
+      const fields = [FIELDS.ownPasswords, FIELDS.rootPassword, FIELDS.proxyroPassword, FIELDS.noProxy];
+      expect(fields.filter((id) => form.hasField(id))).toEqual([]);
+    }));
+});

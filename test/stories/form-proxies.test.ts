@@ -1,5 +1,17 @@
-/** How the request form plans around an OBProxy. */
-import { expect, it } from 'vitest';
+/**
+ * How the request form plans around an OBProxy.
+ *
+ * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
+ * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
+ * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
+ * modal was accepted. `complete` does both.
+ * In `inventory`, the OBProxy `odp` serves `c0`, `c2` and `c3`, but not `c1`. It runs on `c0-a1`, one of the three hosts
+ * of `c0`. It must move out before its clusters (`proxy-first`) if the source is older than V4.3.5, or if a request with a
+ * target includes `c0`. Otherwise, it moves last (`clusters-first`), and the source retains the clusters' addresses.
+ * The form offers to add the other clusters of an OBProxy that moves first, so that it is out only once.
+ */
+
+import { describe, expect, it } from 'vitest';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
@@ -27,172 +39,186 @@ function listRequestedNames({ getRequest }: Trial): string[] {
     .map(({ name }) => name);
 }
 
+/** Whether the form warns that someone must be there to move the OBProxy out. */
 function hasPresenceWarning({ view }: ModalDriver): boolean {
   return view.blocks.some(({ block_id }) => block_id === 'proxy-presence');
 }
 
 const inventory = buildProxiedInventory(4, ['c0', 'c2', 'c3']);
-const TENANTS_OF_C3 = 'hz .*1000003/tenants$';
+const TENANTS_OF_C3 = 'hz .*1000003/tenants';
+/** Makes `c3` look like the source's metadata cluster. */
 const withMetadataTenant = {
   [TENANTS_OF_C3]: replaceRows(() => [{ id: 103, name: 'ocp_meta', status: 'NORMAL' }]),
 };
 
-it('records an OBProxy that can move last, and retains the addresses without asking', () =>
-  runTrial({ inventory }, async (trial) => {
-    const form = await trial.openForm('c2 c1 c3');
-    expect(form.text()).toContain('odp');
-    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+describe('the form', () => {
+  it('records an OBProxy that can move last, and retains the addresses without asking', () =>
+    runTrial({ inventory }, async (trial) => {
+      const form = await trial.openForm('c2 c1 c3');
+      expect(form.text()).toContain('odp');
+      expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
 
-    await trial.complete(form);
-    expect(listRequestedNames(trial)).toEqual(['c2', 'c1', 'c3']);
-    expect(trial.getRequest().spec).toMatchObject({
-      keepClusterInfo: true,
-      proxies: [
-        {
-          name: 'odp',
-          order: 'clusters-first',
-          serves: ['c0:1', 'c2:1', 'c3:1'],
-          servers: [{ ip: '10.30.0.1', sqlPort: 2883 }],
-        },
-      ],
-    });
-  }));
+      await trial.complete(form);
+      expect(listRequestedNames(trial)).toEqual(['c2', 'c1', 'c3']);
+      expect(trial.getRequest().spec).toMatchObject({
+        keepClusterInfo: true,
+        proxies: [
+          {
+            name: 'odp',
+            order: 'clusters-first',
+            serves: ['c0:1', 'c2:1', 'c3:1'],
+            servers: [{ ip: '10.30.0.1', sqlPort: 2883 }],
+          },
+        ],
+      });
+    }));
 
-it('makes the clusters of an OBProxy that moves first consecutive', () =>
-  runTrial({ inventory, sourceVersion: '4.3.3' }, async (trial) => {
-    await trial.complete(await trial.openForm('c3 c1 c2'));
+  it('makes the clusters of an OBProxy that moves first consecutive', () =>
+    runTrial({ inventory, sourceVersion: '4.3.3' }, async (trial) => {
+      await trial.complete(await trial.openForm('c3 c1 c2'));
 
-    expect(listRequestedNames(trial)).toEqual(['c3', 'c2', 'c1']);
-    expect(trial.getRequest().spec.proxies).toMatchObject([{ order: 'proxy-first' }]);
-    expect(trial.getRequest().spec.keepClusterInfo).toBeUndefined();
-  }));
+      expect(listRequestedNames(trial)).toEqual(['c3', 'c2', 'c1']);
+      expect(trial.getRequest().spec.proxies).toMatchObject([{ order: 'proxy-first' }]);
+      expect(trial.getRequest().spec.keepClusterInfo).toBeUndefined();
+    }));
 
-it("offers the OBProxy's host and other clusters only while there is a target", () =>
-  runTrial({ inventory }, async ({ openForm, settle, complete, getRequest }) => {
-    const form = await openForm('c0');
-    await form.select(FIELDS.target, NO_TARGET);
-    expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(2);
-    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+  it("offers the OBProxy's host and other clusters only while there is a target", () =>
+    runTrial({ inventory }, async ({ openForm, settle, complete, getRequest }) => {
+      const form = await openForm('c0');
+      await form.select(FIELDS.target, NO_TARGET);
+      // The OBProxy stays for now, so its host is not among those to delete.
+      expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(2);
+      expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
 
-    await form.select(FIELDS.target, 'sh');
-    expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(3);
-    expect(form.hasButton(BUTTONS.addClusters)).toBe(true);
+      // With a target, it moves out first, and all three hosts can go.
+      await form.select(FIELDS.target, 'sh');
+      expect((await settle(form)).listChecked(FIELDS.hosts)).toHaveLength(3);
+      expect(form.hasButton(BUTTONS.addClusters)).toBe(true);
 
-    await complete(form);
-    expect(getRequest().spec.migrations).toMatchObject([[{ retainedHosts: [] }]]);
-  }));
+      await complete(form);
+      expect(getRequest().spec.migrations).toMatchObject([[{ retainedHosts: [] }]]);
+    }));
 
-it('selects all clusters of an OBProxy, and checks the canary only if they move first', () =>
-  runTrial({ inventory: buildProxiedInventory(12) }, async (trial) => {
-    const form = await trial.openForm('');
-    await form.click(BUTTONS.selectAll);
-    await (await trial.settle(form)).submit();
-    expect((await trial.settle(form)).listChecked(FIELDS.canary)).toEqual([]);
+  // The canary is checked by default above five clusters, but its pause would keep an OBProxy that moves first out for long.
+  it('selects all clusters of an OBProxy, and checks the canary only if that OBProxy moves last', () =>
+    runTrial({ inventory: buildProxiedInventory(12) }, async (trial) => {
+      const form = await trial.openForm('');
+      await form.click(BUTTONS.selectAll);
+      await (await trial.settle(form)).submit();
+      expect((await trial.settle(form)).listChecked(FIELDS.canary)).toEqual([]);
 
-    await form.select(FIELDS.target, NO_TARGET);
-    await trial.complete(await trial.settle(form));
-    expect(listRequestedNames(trial)).toHaveLength(12);
-    expect(trial.getRequest().spec).toMatchObject({
-      pauseAfterFirst: true,
-      proxies: [{ order: 'clusters-first' }],
-    });
-  }));
+      await form.select(FIELDS.target, NO_TARGET);
+      await trial.complete(await trial.settle(form));
+      expect(listRequestedNames(trial)).toHaveLength(12);
+      expect(trial.getRequest().spec).toMatchObject({
+        pauseAfterFirst: true,
+        proxies: [{ order: 'clusters-first' }],
+      });
+    }));
 
-it("adds the OBProxy's other clusters, and keeps what was typed", () =>
-  runTrial({ inventory, isExportedInConsole: false }, async (trial) => {
-    const form = await trial.openForm('c0');
-    await trial.fill(form);
-    await form.click(BUTTONS.addClusters);
-    expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
+  it('warns that someone must be present if the start or the turn of the OBProxy comes later', () =>
+    runTrial({ inventory }, async ({ openForm, settle }) => {
+      // The OBProxy must leave right after the approval, when the requester is still there.
+      const form = await openForm('c0 c1');
+      expect(hasPresenceWarning(form)).toBe(false);
 
-    expect(await trial.submit(form)).toBeUndefined();
-    expect(listRequestedNames(trial)).toEqual(['c0', 'c2', 'c3']);
-  }));
+      await form.select(FIELDS.start, 'at');
+      expect(hasPresenceWarning(await settle(form))).toBe(true);
 
-it('asks again for the export in the console once clusters were added', () =>
-  runTrial({ inventory }, async ({ openForm, fill, settle }) => {
-    const form = await openForm('c0');
-    await fill(form);
-    await form.click(BUTTONS.addClusters);
+      // In this order, its turn comes only after `c1` has migrated.
+      expect(hasPresenceWarning(await openForm('c1 c0'))).toBe(true);
+    }));
+});
 
-    expect((await settle(form)).listMissingFields()).toMatchObject([{ blockId: FIELDS.exported }]);
-  }));
+describe("the button for the OBProxy's other clusters", () => {
+  it('adds them, and keeps what was typed', () =>
+    runTrial({ inventory, isExportedInConsole: false }, async (trial) => {
+      const form = await trial.openForm('c0');
+      await trial.fill(form);
+      await form.click(BUTTONS.addClusters);
+      expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
 
-it("without a target, retains an unchecked host and the OBProxy's host when clusters are added", () =>
-  runTrial({ inventory, sourceVersion: '4.3.3' }, async ({ openForm, settle, complete, getRequest }) => {
-    const form = await openForm('c0');
-    await form.select(FIELDS.target, NO_TARGET);
-    await (await settle(form)).uncheck(FIELDS.hosts, /^c0-a2 /);
-    await form.click(BUTTONS.addClusters);
-    await complete(await settle(form));
+      expect(await trial.submit(form)).toBeUndefined();
+      expect(listRequestedNames(trial)).toEqual(['c0', 'c2', 'c3']);
+    }));
 
-    expect(getRequest().spec.migrations.flat()).toMatchObject([
-      { retainedHosts: [{ name: 'c0-a1' }, { name: 'c0-a2' }] },
-      { retainedHosts: [] },
-      { retainedHosts: [] },
-    ]);
-  }));
+  it('clears the confirmation of the export in the console, which did not cover the added clusters', () =>
+    runTrial({ inventory }, async ({ openForm, fill, settle }) => {
+      const form = await openForm('c0');
+      await fill(form);
+      await form.click(BUTTONS.addClusters);
 
-it('adds no more clusters than a request holds', () =>
-  runTrial({ inventory: buildProxiedInventory(52) }, async (trial) => {
-    const form = await trial.openForm('c0');
-    await form.click(BUTTONS.addClusters);
-    expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
+      expect((await settle(form)).listMissingFields()).toMatchObject([{ blockId: FIELDS.exported }]);
+    }));
 
-    await trial.complete(form);
-    expect(listRequestedNames(trial)).toHaveLength(50);
-  }));
+  it("keeps an unchecked host and the OBProxy's host retained, in a request without a target", () =>
+    runTrial({ inventory, sourceVersion: '4.3.3' }, async ({ openForm, settle, complete, getRequest }) => {
+      const form = await openForm('c0');
+      await form.select(FIELDS.target, NO_TARGET);
+      await (await settle(form)).uncheck(FIELDS.hosts, /^c0-a2 /);
+      await form.click(BUTTONS.addClusters);
+      await complete(await settle(form));
 
-it('adds no more clusters than can have their own passwords, and keeps those that were typed', () =>
-  runTrial({ inventory: buildProxiedInventory(22) }, async (trial) => {
-    const form = await trial.openForm('c0 c1');
-    await form.check(FIELDS.ownPasswords);
-    await trial.fill(await trial.settle(form));
-    await form.click(BUTTONS.addClusters);
+      expect(getRequest().spec.migrations.flat()).toMatchObject([
+        { retainedHosts: [{ name: 'c0-a1' }, { name: 'c0-a2' }] },
+        { retainedHosts: [] },
+        { retainedHosts: [] },
+      ]);
+    }));
 
-    const missing = (await trial.settle(form)).listMissingFields().map(({ blockId }) => blockId);
-    expect(missing).toContain('proxyro@sys c2:1');
-    expect(missing).not.toContain('proxyro@sys c1:1');
-    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
-    expect(form.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
+  it('adds no more than the 50 clusters that a request holds', () =>
+    runTrial({ inventory: buildProxiedInventory(52) }, async (trial) => {
+      const form = await trial.openForm('c0');
+      await form.click(BUTTONS.addClusters);
+      expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
 
-    await trial.complete(form);
-    expect(listRequestedNames(trial)).toHaveLength(20);
-  }));
+      await trial.complete(form);
+      expect(listRequestedNames(trial)).toHaveLength(50);
+    }));
 
-it('offers neither a locked cluster nor one whose tenants are unknown', () =>
-  runTrial({ inventory, ocp: { [TENANTS_OF_C3]: rejectCall } }, async ({ openForm, complete }) => {
-    await complete(await openForm('c2'));
-    const form = await openForm('c0');
+  it('adds no more than the 20 clusters that can have their own passwords, and keeps those that were typed', () =>
+    runTrial({ inventory: buildProxiedInventory(22) }, async (trial) => {
+      const form = await trial.openForm('c0 c1');
+      await form.check(FIELDS.ownPasswords);
+      await trial.fill(await trial.settle(form));
+      await form.click(BUTTONS.addClusters);
 
-    expect(form.hasField(FIELDS.phrase)).toBe(true);
-    expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
-  }));
+      const missing = (await trial.settle(form)).listMissingFields().map(({ blockId }) => blockId);
+      expect(missing).toContain('proxyro@sys c2:1');
+      expect(missing).not.toContain('proxyro@sys c1:1');
+      expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+      expect(form.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
 
-it("skips only the cluster for which the metadata cluster's OBProxy would have to move first", () =>
-  runTrial({ inventory, ocp: withMetadataTenant }, async (trial) => {
-    await trial.complete(await trial.openForm('c0 c2'));
+      await trial.complete(form);
+      expect(listRequestedNames(trial)).toHaveLength(20);
+    }));
 
-    expect(trial.getRequest().spec).toMatchObject({
-      excluded: [{ name: 'c0', reason: { cause: { code: 'proxy-serves-metadata', cluster: 'c3:1' } } }],
-      proxies: [{ order: 'clusters-first', requestedClusters: ['c2:1'], metadataClusters: ['c3:1'] }],
-    });
-  }));
+  it('is not shown for a cluster in another request, or for one whose unreadable tenants might be metadata', () =>
+    runTrial({ inventory, ocp: { [TENANTS_OF_C3]: rejectCall } }, async ({ openForm, complete }) => {
+      await complete(await openForm('c2'));
+      const form = await openForm('c0');
 
-it("opens no form if the metadata cluster's OBProxy would have to move first for any target", () =>
-  runTrial({ inventory, ocp: withMetadataTenant, sourceVersion: '4.3.3' }, async ({ openForm }) => {
-    const notice = await openForm('c2');
+      expect(form.hasField(FIELDS.phrase)).toBe(true);
+      expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
+    }));
+});
 
-    expect(notice.listFieldIds()).toEqual([]);
-    expect(notice.text()).toMatch(/odp.*c3/);
-  }));
+describe('an OBProxy that serves the metadata cluster, and so must not move first', () => {
+  it('excludes only the cluster on whose host it runs', () =>
+    runTrial({ inventory, ocp: withMetadataTenant }, async (trial) => {
+      await trial.complete(await trial.openForm('c0 c2'));
 
-it('warns that someone must be present if the start or the turn of the OBProxy comes later', () =>
-  runTrial({ inventory }, async ({ openForm, settle }) => {
-    const form = await openForm('c0 c1');
-    expect(hasPresenceWarning(form)).toBe(false);
+      expect(trial.getRequest().spec).toMatchObject({
+        excluded: [{ name: 'c0', reason: { cause: { code: 'proxy-serves-metadata', cluster: 'c3:1' } } }],
+        proxies: [{ order: 'clusters-first', requestedClusters: ['c2:1'], metadataClusters: ['c3:1'] }],
+      });
+    }));
 
-    await form.select(FIELDS.start, 'at');
-    expect(hasPresenceWarning(await settle(form))).toBe(true);
-    expect(hasPresenceWarning(await openForm('c1 c0'))).toBe(true);
-  }));
+  it('leaves only a notice in a V4.3.3 source, where it would have to move first for any target', () =>
+    runTrial({ inventory, ocp: withMetadataTenant, sourceVersion: '4.3.3' }, async ({ openForm }) => {
+      const notice = await openForm('c2');
+
+      expect(notice.listFieldIds()).toEqual([]);
+      expect(notice.text()).toMatch(/odp.*c3/);
+    }));
+});

@@ -1,4 +1,15 @@
-/** An OBProxy that a user must move out before its clusters. */
+/**
+ * An OBProxy that a user must move out before its clusters, because it shares a host with one, or the source is V4.3.3.
+ *
+ * Stories run in virtual time from 23:59, and migrate `coupons` and `logistics` from OCP hz to OCP sh. They share the
+ * OBProxy, and so form a group. `THREE_CLUSTERS` puts `payments`, which is outside that group, between them.
+ * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ *
+ * Moveout asks for the move-out once the whole group has passed its checks, and waits two hours for it. A blocked
+ * migration is tried again every ten minutes, and also ends after two hours. The OBProxy's follow-up is
+ * `obproxy-requested` until it leaves, and then `obproxy-out`. That becomes `obproxy-unmanaged`, which pages, once a
+ * request with a target has stalled or ended.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { rejectCall } from '../support/stories/ocp-variation.ts';
@@ -65,29 +76,33 @@ function expectOneFailedPrecheck({ world }: StoryDriver, key: string): void {
   expect(calls).toMatchObject(listAddresses(key).map((address) => ({ body: { address } })));
 }
 
-it.each<{ version: string; setup: StorySetup }>([
-  { version: 'V4.3.5', setup: {} },
-  { version: 'V4.3.3', setup: { sourceVersion: '4.3.3' } },
-])('continues once the OBProxy has left $version, deletes its host, and sees its takeover', ({ setup }) =>
-  runWithProxy(setup, async (story) => {
-    await requestAndWait(story);
-    expect(story.listOperations()).toEqual([]);
+describe('a group', () => {
+  it.each<{ version: string; setup: StorySetup }>([
+    { version: 'V4.3.5', setup: {} },
+    { version: 'V4.3.3', setup: { sourceVersion: '4.3.3' } },
+  ])('continues once the OBProxy has left $version, deletes its host, and sees its takeover', ({ setup }) =>
+    runWithProxy(setup, async (story) => {
+      await requestAndWait(story);
+      expect(story.listOperations()).toEqual([]);
 
-    await story.hz.moveProxiesOut([PROXY]);
-    await story.waitMinutes(1);
-    expect(story.listOperations()).toContain('hz moveOut');
+      await story.hz.moveProxiesOut([PROXY]);
+      await story.waitMinutes(1);
+      expect(story.listOperations()).toContain('hz moveOut');
 
-    await waitAndExpect(story, ['migrated', 'migrated']);
-    const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
-    expect(addresses).not.toContain(getEndpoint(COUPONS).address);
-    expect(listRetainedClusters(story)).toEqual([]);
-    expect(isProxyPaging(story)).toBe(true);
+      await waitAndExpect(story, ['migrated', 'migrated']);
 
-    await takeOverProxy(story, 'sh', 'renamed');
-    expect(listProxyFollowUps(story)).toEqual([]);
-    expect(await story.isHealthy()).toBe(true);
-  }),
-);
+      // The shared host is deleted too. The source retains no address, because no OBProxy is left to ask for it.
+      const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
+      expect(addresses).not.toContain(getEndpoint(COUPONS).address);
+      expect(listRetainedClusters(story)).toEqual([]);
+      expect(isProxyPaging(story)).toBe(true);
+
+      await takeOverProxy(story, 'sh', 'renamed');
+      expect(listProxyFollowUps(story)).toEqual([]);
+      expect(await story.isHealthy()).toBe(true);
+    }),
+  );
+});
 
 describe('the request for the move-out', () => {
   it('comes only after the approval and the start time', () =>
@@ -108,16 +123,19 @@ describe('the request for the move-out', () => {
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.click('approve');
       await waitAndExpect(story, ['blocked', 'blocked'], { minutes: 15 });
+
+      // More logins could lock the account, so not even a restart repeats them.
       await story.restart();
       await story.waitMinutes(15);
       expect(story.getRequest().requestedProxies).toEqual([]);
       expectOneFailedPrecheck(story, LOGISTICS);
 
+      // The click enters the new password.
       await story.click('retry-blocked');
       await expectWait(story);
     }));
 
-  it('never comes if one migration of the group stays blocked', () =>
+  it('never comes if one migration of the group stays blocked, so that only the cluster outside it migrates', () =>
     runWithProxy(THREE_CLUSTERS, async (story) => {
       await story.submit();
       await story.cause({ do: 'change', change: 'password', cluster: COUPONS });
@@ -143,9 +161,11 @@ describe('the request for the move-out', () => {
 
   it('does not come after a pause during the checks', () =>
     runWithProxy({ durations: { precheckMs: 40_000 } }, async (story) => {
+      // The two prechecks take 80 seconds, so the click comes during the second.
       await story.request();
       await story.waitMinutes(1);
       await story.click('pause');
+
       await story.waitMinutes(3);
       expect(story.getRequest().requestedProxies).toEqual([]);
     }));
@@ -168,6 +188,8 @@ describe('the request for the move-out', () => {
     runWithProxy(THREE_CLUSTERS, async (story) => {
       await addProxy(story, { name: 'second', serves: ['payments'] });
       await requestAndWait(story);
+
+      // `logistics` is blocked by its new password, and `payments` must wait for it.
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.hz.moveProxiesOut([PROXY]);
       await waitAndExpect(story, ['migrated', 'blocked', 'blocked']);
@@ -187,6 +209,7 @@ describe('the wait for the move-out', () => {
       const { proxyWait } = story.getStatus();
       const precheckCount = story.countWrites('takeOverPreCheck');
 
+      // This ends a few minutes before the deadline.
       await story.restart();
       await story.waitMinutes(110);
       expect(story.getStatus()).toMatchObject({ proxyWait, problems: [] });
@@ -214,6 +237,8 @@ describe('the wait for the move-out', () => {
     runWithProxy({}, async (story) => {
       await requestAndWait(story);
       await story.cause(breakOcp('hz', 'refused'));
+
+      // The group is blocked by now, so no one should move the OBProxy out.
       await story.waitMinutes(12);
       expect(story.getStatus().proxyWait).toBeUndefined();
 
@@ -225,6 +250,7 @@ describe('the wait for the move-out', () => {
   it('ends only its group at the deadline, and leaves a follow-up for a user to confirm', () =>
     runWithProxy(THREE_CLUSTERS, async (story) => {
       await requestAndWait(story);
+
       await waitAndExpect(story, ['not-migrated', 'migrated', 'not-migrated'], { minutes: 125 });
       const { clusters, proxyWait } = story.getStatus();
       expect(clusters.map(({ reason }) => reason?.cause?.code)).toEqual([
@@ -242,14 +268,18 @@ describe('the wait for the move-out', () => {
   it('accepts a move-out in time that Moveout sees only after the deadline', () =>
     runWithProxy({}, async (story) => {
       await requestAndWait(story);
+
+      // The OBProxy leaves two minutes before the deadline, and Moveout is down until two minutes after it.
       await story.waitMinutes(117);
       await story.hz.moveProxiesOut([PROXY]);
       await story.restart(4 * MINUTE);
+
       await waitAndExpect(story, ['migrated', 'migrated']);
     }));
 
   it('ends with the off-peak hours, and begins again the next night', () =>
     runWithProxy({ calendar: 'off-peak-ends' }, async (story) => {
+      // The off-peak hours are 22:00 to 00:30, and no migration starts in their last 30 minutes.
       await story.request();
       await story.waitMinutes(0.5);
       expect(story.getStatus().proxyWait?.until).toBe('2026-11-03T00:00:00.000Z');
@@ -308,6 +338,7 @@ describe('while the OBProxy is out', () => {
       await takeOverProxy(story, 'hz');
       expect(listProxyFollowUps(story)).toEqual([]);
 
+      // `logistics` still needs the OBProxy to leave, so Moveout asks again.
       await story.click('resume');
       await expectWait(story);
     }));
@@ -322,6 +353,7 @@ describe('while the OBProxy is out', () => {
       await story.click('cancel');
       expect(isProxyPaging(story)).toBe(true);
 
+      // The OBProxy is now in sh, but `logistics` is still in hz.
       await takeOverProxy(story, 'sh');
       expect(listProxyFollowUps(story)).toEqual(['obproxy-mismatch']);
     }));
@@ -347,6 +379,8 @@ describe('while the OBProxy is out', () => {
       await story.request({ migrations: ['logistics'] });
       await waitAndExpect(story, ['migrated']);
       expect(story.getStatus(first).proxies).toMatchObject([{ clustersInSource: [] }]);
+
+      // The source cannot be shut down while follow-ups are open.
       expect(await story.fetchVerdict()).toBe('no');
 
       await takeOverProxy(story, 'sh');

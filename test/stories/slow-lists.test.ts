@@ -1,5 +1,12 @@
-/** An OCP that is fast enough for a migration is also fast enough for checks, clicks and doctor. */
-import { expect, it } from 'vitest';
+/**
+ * An OCP that is fast enough for a migration is also fast enough for checks, clicks and doctor. All of them wait 20
+ * seconds for a read.
+ *
+ * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
+ * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ */
+
+import { describe, expect, it } from 'vitest';
 import { createOcpChecks } from '../../src/app/ocp-checks.ts';
 import { groupResults, runChecks } from '../../src/lib/diagnostics.ts';
 import { delayBySeconds } from '../support/stories/ocp-variation.ts';
@@ -7,60 +14,64 @@ import {
   breakOcp,
   runAfterMigration,
   runStory,
+  type StoryDriver,
   stallOnRejectedTakeover,
   waitAndExpect,
 } from '../support/stories/story.ts';
 
 const SLOW_TARGET = { 'sh GET .*/ob/clusters': delayBySeconds(12) };
 
-it('checks a migrated cluster in a slow target', () =>
-  runStory({}, async (story) => {
-    story.vary(SLOW_TARGET);
-    await story.request();
-    await waitAndExpect(story, ['migrated'], { minutes: 10 });
+async function listFailedDoctorChecks(story: StoryDriver) {
+  const checks = createOcpChecks(story.getContext().ocps, { config: { isPractice: false }, isLeader: true });
+  return groupResults(await runChecks(checks, String)).failed;
+}
 
-    expect(Object.values(story.getRequest().checks)).toMatchObject([{ ocps: ['sh'] }]);
-    expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
-  }));
+describe('a target whose cluster list takes 12 seconds', () => {
+  it('is seen to have a migrated cluster, which is left with only the routine follow-ups', () =>
+    runStory({}, async (story) => {
+      story.vary(SLOW_TARGET);
 
-it('rolls back without waiving a slow target', () =>
-  runStory({}, async (story) => {
-    await stallOnRejectedTakeover(story);
-    story.vary(SLOW_TARGET);
+      await story.request();
 
-    await story.click('roll-back');
-    expect(story.world.journal.list('click').at(-1)).toMatchObject({ waivedOcps: [] });
-    await waitAndExpect(story, ['rolled-back'], { minutes: 10 });
-  }));
+      await waitAndExpect(story, ['migrated'], { minutes: 10 });
+      expect(Object.values(story.getRequest().checks)).toMatchObject([{ ocps: ['sh'] }]);
+      expect(story.listFollowUps()).toEqual(['credential-import', 'backup-check']);
+    }));
 
-it('finds a migrated cluster in a slow target when it assesses the source', () =>
-  runAfterMigration({}, async (story) => {
-    await story.closeFollowUps('credential-import');
-    story.vary(SLOW_TARGET);
+  it('need not be waived as unreachable for a rollback', () =>
+    runStory({}, async (story) => {
+      await stallOnRejectedTakeover(story);
+      story.vary(SLOW_TARGET);
 
-    expect(await story.getEngine().assessOcp('hz')).toMatchObject({ strayClusters: [] });
-  }));
+      await story.click('roll-back');
 
-it("passes doctor's checks of a slow target", () =>
-  runStory({}, async (story) => {
-    story.vary(SLOW_TARGET);
-    const checks = createOcpChecks(story.getContext().ocps, {
-      config: { isPractice: false },
-      isLeader: true,
-    });
+      expect(story.world.journal.list('click').at(-1)).toMatchObject({ waivedOcps: [] });
+      await waitAndExpect(story, ['rolled-back'], { minutes: 10 });
+    }));
 
-    expect(groupResults(await runChecks(checks, String)).failed).toEqual([]);
-  }));
+  it("is read for the source's decommissioning verdict, so that a migrated cluster does not seem lost", () =>
+    runAfterMigration({}, async (story) => {
+      await story.closeFollowUps('credential-import');
+      story.vary(SLOW_TARGET);
 
-it('names the setting to check when doctor gets no response at all', () =>
-  runStory({}, async (story) => {
-    await story.cause(breakOcp('sh', 'timeout'));
-    const checks = createOcpChecks(story.getContext().ocps, {
-      config: { isPractice: false },
-      isLeader: true,
-    });
+      expect(await story.getEngine().assessOcp('hz')).toMatchObject({ strayClusters: [] });
+    }));
 
-    expect(groupResults(await runChecks(checks, String)).failed).toMatchObject([
-      { message: expect.stringContaining('OCP_SH_URL') },
-    ]);
-  }));
+  it("passes doctor's checks", () =>
+    runStory({}, async (story) => {
+      story.vary(SLOW_TARGET);
+
+      expect(await listFailedDoctorChecks(story)).toEqual([]);
+    }));
+});
+
+describe('a target that never responds', () => {
+  it("fails one of doctor's checks, which names the setting with its URL", () =>
+    runStory({}, async (story) => {
+      await story.cause(breakOcp('sh', 'timeout'));
+
+      expect(await listFailedDoctorChecks(story)).toMatchObject([
+        { message: expect.stringContaining('OCP_SH_URL') },
+      ]);
+    }));
+});

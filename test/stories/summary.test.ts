@@ -1,6 +1,12 @@
-/** A move-out deletes the backup strategies, so their settings must stay available in the request's summary. */
+/**
+ * A move-out deletes the backup strategies, so their settings must stay available in the request's summary.
+ *
+ * A trial drives the real Slack listeners in virtual time. Here, OCP hz moves clusters out without a target. By default
+ * that is `payments`, whose backups go to a directory in `/obbackup/`. `slack.ask` returns the response to a subcommand.
+ * The checklist is the thread's message about the follow-ups.
+ */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
@@ -55,6 +61,7 @@ function recordUploads({ world }: Trial): string[] {
   return uploads;
 }
 
+/** Counts the distinct backup directories in a text, and thus the strategies that it describes. */
 function countStorages(text: string): number {
   return new Set(text.match(/\/obbackup\/shop\d+\/app\d+/g)).size;
 }
@@ -63,48 +70,60 @@ function readChecklist({ world }: Trial): string | undefined {
   return world.slack.messages.find((message) => readTopic(message)?.kind === 'checklist')?.blocks;
 }
 
-it('keeps the backup follow-up after a confirmed takeover, and the old settings after archiving', () =>
-  runTrial({}, async (trial) => {
-    const id = await trial.request({ hasNoTarget: true });
-    await trial.waitMinutes(4);
-    await trial.closeFollowUps('unmanaged');
-    await trial.waitMinutes(1);
-    expect(trial.listFollowUps()).toEqual(['backup-setup', 'credential-import']);
-    expect(trial.getStatus().severity).toBe('warning');
-    expect(readChecklist(trial)).toContain('/obbackup/');
+describe('the settings of the old strategies', () => {
+  it('stay in the checklist after a confirmed takeover, and in the summary after archiving', () =>
+    runTrial({}, async (trial) => {
+      const id = await trial.request({ hasNoTarget: true });
+      await trial.waitMinutes(4);
 
-    const { followUps } = trial.getStatus();
-    expect(await trial.attempt('close-follow-ups', { followUps })).toBeUndefined();
-    await trial.waitHours(1.1);
-    expect(trial.isArchived()).toBe(true);
-    expect(await trial.slack.ask(`history ${id}`)).toContain('/obbackup/');
-    expect((await trial.click('summary'))?.text()).toContain('/obbackup/');
-    expect(trial.world.journal.list('file')).toEqual([]);
-  }));
+      // This confirms that an OCP unknown to Moveout has the cluster, but not that it has backups there.
+      await trial.closeFollowUps('unmanaged');
+      await trial.waitMinutes(1);
+      expect(trial.listFollowUps()).toEqual(['backup-setup', 'credential-import']);
+      expect(trial.getStatus().severity).toBe('warning');
+      expect(readChecklist(trial)).toContain('/obbackup/');
 
-it('sends all 1,000 strategies of 50 clusters as a file, for the command and for the button', () =>
-  runTrial({ inventory: buildTenantInventory(50, 20) }, async (trial) => {
-    const id = await moveFirstClusterOut(trial);
-    const uploads = recordUploads(trial);
-    const file = { user: APPROVER, name: `${id}-summary.txt` };
+      // A request without follow-ups is archived by the next hourly check.
+      const { followUps } = trial.getStatus();
+      expect(await trial.attempt('close-follow-ups', { followUps })).toBeUndefined();
+      await trial.waitHours(1.1);
+      expect(trial.isArchived()).toBe(true);
 
-    expect(await trial.slack.ask(`history ${id}`)).toContain(file.name);
-    await trial.attempt('cancel');
-    expect((await trial.click('summary'))?.text()).toContain(file.name);
+      // The summary is short enough to need no file.
+      expect(await trial.slack.ask(`history ${id}`)).toContain('/obbackup/');
+      expect((await trial.click('summary'))?.text()).toContain('/obbackup/');
+      expect(trial.world.journal.list('file')).toEqual([]);
+    }));
 
-    expect(trial.world.journal.list('file')).toMatchObject([file, file]);
-    expect(uploads.map(countStorages)).toEqual([1_000, 1_000]);
-  }));
+  it('are sent as a file if 50 clusters have 20 each, for the command and for the button', () =>
+    runTrial({ inventory: buildTenantInventory(50, 20) }, async (trial) => {
+      const id = await moveFirstClusterOut(trial);
+      const uploads = recordUploads(trial);
+      const file = { user: APPROVER, name: `${id}-summary.txt` };
 
-it('points from a shortened checklist to the summary, which says so if Slack rejects its file', () =>
-  runTrial({ inventory: buildTenantInventory(2, 70) }, async (trial) => {
-    const id = await moveFirstClusterOut(trial);
-    expect(readChecklist(trial)).toContain(`/moveout history ${id}`);
-    expect(readChecklist(trial)?.match(/☐/g)).toHaveLength(trial.listFollowUps().length);
+      expect(await trial.slack.ask(`history ${id}`)).toContain(file.name);
 
-    await trial.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
-    const response = await trial.slack.ask(`history ${id}`);
-    expect(response).toContain('file_uploads_disabled');
-    expect(countStorages(response)).toBeGreaterThan(0);
-    expect(response.length).toBeLessThan(11_000);
-  }));
+      // Only the card of an ended request has the button.
+      await trial.attempt('cancel');
+      expect((await trial.click('summary'))?.text()).toContain(file.name);
+
+      expect(trial.world.journal.list('file')).toMatchObject([file, file]);
+      expect(uploads.map(countStorages)).toEqual([50 * 20, 50 * 20]);
+    }));
+
+  it('are left to the summary by a long checklist, and shown in part if Slack rejects the file', () =>
+    runTrial({ inventory: buildTenantInventory(2, 70) }, async (trial) => {
+      const id = await moveFirstClusterOut(trial);
+
+      // The 70 strategies do not fit, but each follow-up keeps its checkbox.
+      expect(readChecklist(trial)).toContain(`/moveout history ${id}`);
+      expect(readChecklist(trial)?.match(/☐/g)).toHaveLength(trial.listFollowUps().length);
+
+      // The response has Slack's error, and as many strategies as a message can safely hold.
+      await trial.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
+      const response = await trial.slack.ask(`history ${id}`);
+      expect(response).toContain('file_uploads_disabled');
+      expect(countStorages(response)).toBeGreaterThan(0);
+      expect(response.length).toBeLessThan(11_000);
+    }));
+});
