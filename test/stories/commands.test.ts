@@ -30,7 +30,7 @@ describe('a command with a name', () => {
       const helpHint = 'moveout help';
       const orders = ['orders:1002', 'orders:1003'];
 
-      /** Lists the request IDs, the keys of `orders`, and the buttons and hint above, in the order of their first mention. */
+      /** Lists the request IDs, the keys of `orders`, the buttons and the help hint in a response, each once. */
       async function listFound(command: string): Promise<string[]> {
         const response = await slack.ask(command);
         return [...new Set(response.match(/MO-\w+|orders:\d+|cancel(?=\|)|form.open.all|moveout help/g))];

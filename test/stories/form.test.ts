@@ -5,7 +5,8 @@
  * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
  * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
  * modal was accepted. `complete` does both.
- * Five submissions with a wrong password within 15 minutes lock a user out. `orders` is a primary (1002) with a standby (1003).
+ * Five submissions with a wrong password within 15 minutes lock a user out.
+ * `orders` is a primary (1002) with a standby (1003).
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';

@@ -37,7 +37,8 @@ describe('a batch', () => {
         await waitAndExpect(story, ['open', 'open'], { minutes: 6 });
         await story.restart(10 * SECOND);
 
-        // Three takeovers need 100 minutes. One long wait would tick only once a minute, which the watchdog would take for a delay.
+        // Three takeovers fit into 100 minutes. One long wait would tick only once a minute,
+        // which the watchdog would take for a delay.
         for (let count = 0; count < 5; count += 1) {
           await story.waitMinutes(20);
         }
