@@ -30,6 +30,7 @@ export function buildLocations(primary: ClusterLocation, standby?: ClusterLocati
   return { [PAYMENTS]: primary, ...(standby && { [STANDBY]: standby }) };
 }
 
+/** The cluster is in the source, and no operation is open. */
 export const WAITING: Migration = {
   clusters: [PAYMENTS],
   clusterSpecs: [buildClusterSpec()],
@@ -40,25 +41,31 @@ export const WAITING: Migration = {
   hostDeletion: NO_HOST_DELETION,
   history: EMPTY_HISTORY,
 };
+/** An operator has asked to send a lost move-out again. */
 export const RESENDING: Migration = { ...WAITING, operation: { kind: 'none', isResend: true } };
+/** The move-out has no response. */
 export const MOVE_OUT_SENT: Migration = {
   ...WAITING,
   operation: { kind: 'sent', intent: MOVE_OUT_OPERATION },
 };
+/** The move-out is task 8. */
 export const MOVING_OUT: Migration = {
   ...WAITING,
   operation: { kind: 'task', id: 8, intent: MOVE_OUT_OPERATION },
 };
+/** The task has succeeded, and the source's list has not confirmed that yet. */
 export const MOVE_OUT_SUCCEEDED: Migration = {
   ...WAITING,
   operation: { kind: 'succeeded', intent: MOVE_OUT_OPERATION },
 };
 /** The move-out is confirmed, and the source has not been seen without the hosts yet. */
 export const UNMANAGED: Migration = { ...WAITING, knownLocations: buildLocations('none') };
+/** The takeover has no response. */
 export const TAKEOVER_SENT: Migration = {
   ...UNMANAGED,
   operation: { kind: 'sent', intent: TAKEOVER_OPERATION },
 };
+/** The takeover is task 8. */
 export const TAKING_OVER: Migration = {
   ...UNMANAGED,
   operation: { kind: 'task', id: 8, intent: TAKEOVER_OPERATION },
@@ -73,7 +80,9 @@ export const withStall = (migration: Migration, stallReason: StallReason): Migra
   ...migration,
   stallReason,
 });
+/** Makes the source the destination, as an operator does with Roll Back. */
 export const rollingBack = (migration: Migration): Migration => ({ ...migration, destination: 'source' });
+/** Makes it the migration of a request that only moves the cluster out. */
 export const withoutTarget = (migration: Migration): Migration => ({
   ...migration,
   approvedDestination: 'none',
@@ -92,6 +101,7 @@ export function withDeletion(progress: Partial<HostDeletion>): Migration {
   return { ...UNMANAGED, hostDeletion: { ...NO_HOST_DELETION, ...progress } };
 }
 
+/** An unmanaged cluster whose hosts no longer delay its takeover, for this reason. */
 export const withClearance = (clearance: HostDeletion['cleared'][string]) =>
   withDeletion({ cleared: { [PAYMENTS]: clearance } });
 
@@ -107,6 +117,7 @@ export function withPendingAction(
 
 export const PAYMENTS_HOST_REF = { cluster: PAYMENTS, name: 'payments-a1' };
 
+/** Builds host 11, `payments-a1`, which the source still lists. By default, it is to be deleted. */
 export function buildRemainingHost(
   status: RemainingHost['status'],
   disposition: RemainingHost['disposition'] = { kind: 'delete' },
@@ -114,6 +125,7 @@ export function buildRemainingHost(
   return { ...PAYMENTS_HOST_REF, id: 11, status, disposition };
 }
 
+/** Builds task 8, by default that of the move-out. */
 export const buildObservedTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATION): ObservedTask => ({
   id: 8,
   intent,
@@ -129,6 +141,7 @@ export const buildStalledEvent = (
   ...details,
 });
 
+/** Builds the event of an operator's click on a recovery button. */
 export function buildRecoveryEvent(
   action: RecoveryAction,
   details?: Partial<EventFields<'recovery-chosen'>>,

@@ -1,5 +1,8 @@
-/** Only approved hosts are deleted, and only the source's inventory shows that they are gone. */
-import { expect, it } from 'vitest';
+/**
+ * Only approved hosts are deleted, and only the inventory of the source `hz` shows that they are gone. The cluster
+ * `orders` has four hosts. Host `n` has the ID `n`, the name `orders-n` and the address `10.0.0.n`.
+ */
+import { describe, expect, it } from 'vitest';
 import type { InventoryHost } from '../../../../src/domain/cluster/cluster.ts';
 import type { RemainingHost } from '../../../../src/domain/hosts/deletion.ts';
 import {
@@ -11,64 +14,115 @@ import { buildClusterFacts, buildExampleHost } from '../../../support/domain/clu
 import { buildRemainingHost, withDeletion } from '../../../support/domain/migration-states.ts';
 import { buildClusterSpec } from '../../../support/domain/requests.ts';
 
-const CHECKED = buildExampleHost(1);
-const UNCHECKED = buildExampleHost(2);
+const TO_DELETE = buildExampleHost(1);
+const TO_KEEP = buildExampleHost(2);
+/** Its deletion was approved, but Moveout has since retained it. */
 const RETAINED_SINCE = buildExampleHost(3);
-const OFFLINE = buildExampleHost(4, [], 'OFFLINE');
-const SPEC = buildClusterSpec({
+/** It may be deleted only if it comes back online. */
+const KEPT_WHILE_OFFLINE = buildExampleHost(4, [], 'OFFLINE');
+
+const ORDERS_SPEC = buildClusterSpec({
   name: 'orders',
   obClusterId: 1002,
-  hostsToDelete: [CHECKED, RETAINED_SINCE],
-  retainedHosts: [UNCHECKED, { ...OFFLINE, deleteIfOnline: true }],
+  hostsToDelete: [TO_DELETE, RETAINED_SINCE],
+  retainedHosts: [TO_KEEP, { ...KEPT_WHILE_OFFLINE, deleteIfOnline: true }],
 });
-const MIGRATION = { ...withDeletion({ retained: [RETAINED_SINCE.name] }), clusterSpecs: [SPEC] };
-const UNKNOWN = { status: 'unknown', disposition: { kind: 'unknown', unreadableOcps: ['hz'] } } as const;
+const ORDERS_MIGRATION = {
+  ...withDeletion({ retained: [RETAINED_SINCE.name] }),
+  clusterSpecs: [ORDERS_SPEC],
+};
+const UNKNOWN_USE = { kind: 'unknown', unreadableOcps: ['hz'] } as const;
 
-it.each<[string, InventoryHost[] | undefined, Partial<RemainingHost>[]]>([
-  [
-    'include only those that may be deleted',
-    [UNCHECKED, RETAINED_SINCE, CHECKED],
-    [{ name: CHECKED.name, status: 'online', disposition: { kind: 'delete' } }],
-  ],
-  [
-    'include an offline host, which stays',
-    [OFFLINE],
-    [{ status: 'offline', disposition: { kind: 'retain', reason: 'offline' } }],
-  ],
-  [
-    'include that host for deletion once it is back online',
-    [buildExampleHost(4)],
-    [{ disposition: { kind: 'delete' } }],
-  ],
-  ['include a host that is being deleted', [{ ...CHECKED, status: 'DELETING' }], [{ status: 'deleting' }]],
-  ['include a renamed host', [{ ...CHECKED, name: 'renamed' }], [{ id: 1 }]],
-  ['include a host that was added again', [{ ...CHECKED, id: 9 }], [{ id: 9 }]],
-  ['exclude another host with the same address', [{ ...UNCHECKED, address: CHECKED.address }], []],
-  ['exclude a host with another address', [{ ...CHECKED, address: '10.9.9.9' }], []],
-  ['are unknown without their address', [{ ...CHECKED, address: '' }], [UNKNOWN]],
-  ['are unknown without the inventory', undefined, [UNKNOWN, UNKNOWN]],
-])('the remaining hosts %s', (_, inventory, expected) => {
-  expect(listRemainingHosts(MIGRATION, SPEC, inventory, buildClusterFacts())).toMatchObject(expected);
-});
-
-it('retains only the hosts whose use is unknown, and names the unreadable OCP', () => {
-  expect(retainUnknownHosts([buildRemainingHost('online')])).toBeUndefined();
-  expect(
-    retainUnknownHosts([buildRemainingHost('online'), buildRemainingHost('online', UNKNOWN.disposition)]),
-  ).toEqual({
-    type: 'hosts-retained',
-    hosts: ['payments-a1'],
-    reason: { code: 'unknown', unreadableOcps: ['hz'] },
+describe('the remaining hosts', () => {
+  it.each<{ title: string; inventory: InventoryHost[] | undefined; remaining: Partial<RemainingHost>[] }>([
+    {
+      title: 'include a host that is to be deleted, but neither one to keep nor one that was retained since',
+      inventory: [TO_KEEP, RETAINED_SINCE, TO_DELETE],
+      remaining: [{ name: TO_DELETE.name, status: 'online', disposition: { kind: 'delete' } }],
+    },
+    {
+      title: 'include a host that may be deleted only when it is online, and retain it while it is offline',
+      inventory: [KEPT_WHILE_OFFLINE],
+      remaining: [{ status: 'offline', disposition: { kind: 'retain', reason: 'offline' } }],
+    },
+    {
+      title: 'include a formerly offline host for deletion once it is back online',
+      inventory: [{ ...KEPT_WHILE_OFFLINE, status: 'ONLINE' }],
+      remaining: [{ disposition: { kind: 'delete' } }],
+    },
+    {
+      title: 'include a host that OCP is still deleting',
+      inventory: [{ ...TO_DELETE, status: 'DELETING' }],
+      remaining: [{ status: 'deleting' }],
+    },
+    {
+      title: 'include a renamed host, which has kept its ID and address',
+      inventory: [{ ...TO_DELETE, name: 'renamed' }],
+      remaining: [{ id: TO_DELETE.id }],
+    },
+    {
+      title: 'include a host that was added again with the same name and address, under its new ID',
+      inventory: [{ ...TO_DELETE, id: 9 }],
+      remaining: [{ id: 9 }],
+    },
+    {
+      title: 'exclude another host that only has the same address, as is possible in another VPC',
+      inventory: [{ ...TO_KEEP, address: TO_DELETE.address }],
+      remaining: [],
+    },
+    {
+      title: 'exclude a host with the same ID and name but another address, which is another machine',
+      inventory: [{ ...TO_DELETE, address: '10.9.9.9' }],
+      remaining: [],
+    },
+    {
+      title: 'include a host as unknown if OCP does not report its address',
+      inventory: [{ ...TO_DELETE, address: '' }],
+      remaining: [{ status: 'unknown', disposition: UNKNOWN_USE }],
+    },
+    {
+      title: 'include both hosts that may be deleted as unknown if the inventory cannot be read',
+      inventory: undefined,
+      remaining: [
+        { id: TO_DELETE.id, status: 'unknown', disposition: UNKNOWN_USE },
+        { id: KEPT_WHILE_OFFLINE.id, status: 'unknown', disposition: UNKNOWN_USE },
+      ],
+    },
+  ])('$title', ({ inventory, remaining }) => {
+    expect(listRemainingHosts(ORDERS_MIGRATION, ORDERS_SPEC, inventory, buildClusterFacts())).toMatchObject(
+      remaining,
+    );
   });
 });
 
-it('retains only the host in use, even if it is offline, and tells it from a namesake', () => {
-  const migration = {
-    ...MIGRATION,
-    clusterSpecs: [SPEC, buildClusterSpec({ retainedHosts: [{ ...OFFLINE, address: '10.9.9.9' }] })],
-  };
-  const inventory = [CHECKED, { ...OFFLINE, services: [{ type: 'OB_PROXY', name: 'odp' }] }];
-  expect(retainHostsInUse(listRemainingHosts(migration, SPEC, inventory, buildClusterFacts()))).toMatchObject(
-    { hosts: ['orders-4 10.0.0.4'] },
-  );
+describe('retaining hosts', () => {
+  const deletable = { ...buildRemainingHost('online', { kind: 'delete' }), name: 'deletable' };
+
+  it('needs no event if the use of every host is known', () => {
+    expect(retainUnknownHosts([deletable])).toBeUndefined();
+  });
+
+  it('covers only the host whose use is unknown, and names the unreadable OCP', () => {
+    const doubtful = { ...buildRemainingHost('online', UNKNOWN_USE), name: 'doubtful' };
+
+    expect(retainUnknownHosts([deletable, doubtful])).toEqual({
+      type: 'hosts-retained',
+      hosts: ['doubtful'],
+      reason: { code: 'unknown', unreadableOcps: ['hz'] },
+    });
+  });
+
+  it('covers only the host that runs an OBProxy, even if it is offline, and adds its address if it has a namesake', () => {
+    const specWithNamesake = buildClusterSpec({
+      retainedHosts: [{ ...KEPT_WHILE_OFFLINE, address: '10.9.9.9' }],
+    });
+    const migration = { ...ORDERS_MIGRATION, clusterSpecs: [ORDERS_SPEC, specWithNamesake] };
+    const inventory = [TO_DELETE, { ...KEPT_WHILE_OFFLINE, services: [{ type: 'OB_PROXY', name: 'odp' }] }];
+
+    const event = retainHostsInUse(
+      listRemainingHosts(migration, ORDERS_SPEC, inventory, buildClusterFacts()),
+    );
+
+    expect(event).toMatchObject({ hosts: ['orders-4 10.0.0.4'] });
+  });
 });

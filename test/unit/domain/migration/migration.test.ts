@@ -1,5 +1,8 @@
-/** What must be checked before a migration continues. */
-import { expect, it } from 'vitest';
+/**
+ * What must be checked before a migration continues. The states are those of `payments`, which is `WAITING` in the
+ * source, and later `UNMANAGED`. A pair is built from the locations of the primary and of the standby, in that order.
+ */
+import { describe, expect, it } from 'vitest';
 import type { ActionKind, OcpRole } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import {
@@ -21,38 +24,100 @@ import {
   withStall,
 } from '../../../support/domain/migration-states.ts';
 
-it.each<[string, Migration, boolean]>([
-  ['precede the first move-out', WAITING, true],
-  ['follow the manual move-out of a standby', buildPairMigration('source', 'none'), true],
-  [
-    'are not repeated for the primary',
-    { ...buildPairMigration('source', 'none'), history: { ...EMPTY_HISTORY, hasMovedOut: true } },
-    false,
-  ],
-  ['do not interrupt an operation', MOVING_OUT, false],
-  ['do not delay a takeover', UNMANAGED, false],
-  ['do not delay a rollback', rollingBack(WAITING), false],
-])('the preflight checks and the credential export %s', (_, migration, expected) => {
-  expect(needsPreparation(migration)).toBe(expected);
+describe('the preflight checks and the delivery of the credentials', () => {
+  it.each<{ title: string; migration: Migration; areNeeded: boolean }>([
+    { title: 'are needed before the first move-out', migration: WAITING, areNeeded: true },
+    {
+      title: 'are still needed for the primary if someone else has moved its standby out',
+      migration: buildPairMigration('source', 'none'),
+      areNeeded: true,
+    },
+    {
+      title: 'are not repeated for the primary if Moveout has moved its standby out',
+      migration: {
+        ...buildPairMigration('source', 'none'),
+        history: { ...EMPTY_HISTORY, hasMovedOut: true },
+      },
+      areNeeded: false,
+    },
+    { title: 'are not needed while a move-out is running', migration: MOVING_OUT, areNeeded: false },
+    { title: 'are not needed once no cluster is left in the source', migration: UNMANAGED, areNeeded: false },
+    {
+      title: 'are not needed in a rollback, which moves nothing out',
+      migration: rollingBack(WAITING),
+      areNeeded: false,
+    },
+  ])('$title', ({ migration, areNeeded }) => {
+    expect(needsPreparation(migration)).toBe(areNeeded);
+  });
+
+  it('cover a cluster that is still in the source', () => {
+    expect(listSpecsInSource(WAITING)).toEqual(WAITING.clusterSpecs);
+  });
+
+  it('do not cover a cluster that has left the source', () => {
+    expect(listSpecsInSource(UNMANAGED)).toEqual([]);
+  });
 });
 
-it('deletes no hosts during a takeover', () => {
-  expect(listClustersForHostCheck(TAKING_OVER)).toEqual([]);
+describe('the hosts in the source', () => {
+  it('are not checked, and so not deleted, while a takeover is running', () => {
+    expect(listClustersForHostCheck(TAKING_OVER)).toEqual([]);
+  });
 });
 
-it('prepares only the clusters that are still in the source', () => {
-  expect([WAITING, UNMANAGED].map(listSpecsInSource)).toEqual([WAITING.clusterSpecs, []]);
-});
-
-it.each<[ActionKind, string, OcpRole | undefined, Migration]>([
-  ['retry', 'before the start', undefined, WAITING],
-  ['retry', 'after a lost move-out', undefined, MOVE_OUT_SENT],
-  ['retry', 'during a move-out', undefined, MOVING_OUT],
-  ['retry', 'during a takeover', 'source', TAKING_OVER],
-  ['retry', 'during a rollback', 'target', rollingBack(UNMANAGED)],
-  ['roll-back', 'during a move-out', 'target', MOVING_OUT],
-  ['roll-forward', 'during a move-out', 'source', MOVING_OUT],
-  ['roll-forward', 'without a target', undefined, rollingBack(withoutTarget(UNMANAGED))],
-])('the OCP that competes with %s %s is %s', (action, _, expected, migration) => {
-  expect(findCompetingOcp(withStall(migration, 'unreachable'), action)).toBe(expected);
+// An OCP competes with an action if it may still manage a cluster that the action would give to the other OCP.
+describe('while a migration is stalled on an outage,', () => {
+  it.each<{ title: string; migration: Migration; action: ActionKind; competitor: OcpRole | undefined }>([
+    {
+      title: 'no OCP competes with a retry before the cluster has left the source',
+      migration: WAITING,
+      action: 'retry',
+      competitor: undefined,
+    },
+    {
+      title: 'no OCP competes with the retry of an unanswered move-out, which takes nothing over',
+      migration: MOVE_OUT_SENT,
+      action: 'retry',
+      competitor: undefined,
+    },
+    {
+      title: 'no OCP competes with the retry of a move-out task, which takes nothing over',
+      migration: MOVING_OUT,
+      action: 'retry',
+      competitor: undefined,
+    },
+    {
+      title: 'the source competes with the retry of a takeover by the target',
+      migration: TAKING_OVER,
+      action: 'retry',
+      competitor: 'source',
+    },
+    {
+      title: 'the target competes with the retry of a rollback',
+      migration: rollingBack(UNMANAGED),
+      action: 'retry',
+      competitor: 'target',
+    },
+    {
+      title: 'the target competes with a rollback, even during the move-out',
+      migration: MOVING_OUT,
+      action: 'roll-back',
+      competitor: 'target',
+    },
+    {
+      title: 'the source competes with continuing to the target during the move-out',
+      migration: MOVING_OUT,
+      action: 'roll-forward',
+      competitor: 'source',
+    },
+    {
+      title: 'no OCP competes with continuing a request without a target, which takes nothing over',
+      migration: rollingBack(withoutTarget(UNMANAGED)),
+      action: 'roll-forward',
+      competitor: undefined,
+    },
+  ])('$title', ({ migration, action, competitor }) => {
+    expect(findCompetingOcp(withStall(migration, 'unreachable'), action)).toBe(competitor);
+  });
 });

@@ -1,28 +1,21 @@
-/** The transition table: a state and an observation go in, and the next step comes out. */
-import { expect, it } from 'vitest';
-import type {
-  ClusterLocation,
-  MigrationEvent,
-  MigrationOutcome,
-  Operation,
-} from '../../../../src/domain/events/events.ts';
-import type { Failure } from '../../../../src/domain/failure/failure.ts';
-import type { RemainingHost } from '../../../../src/domain/hosts/deletion.ts';
+/**
+ * The transition table, apart from its rules about hosts. In a row, a `migration` in a recorded state and what is
+ * `observed` in the OCPs lead to the `next` step. By default, the clusters are observed where they were recorded.
+ *
+ * The states are those of `payments` on its way from the source to the target, and its task has ID 8. A pair is built
+ * from the locations of the primary and of the standby, in that order. The location `none` means unmanaged, and `other`
+ * a third OCP. `isListed` says whether the OCP of the open operation lists the cluster, and is absent if that is unknown.
+ */
+import { describe, it } from 'vitest';
 import type { NextStep } from '../../../../src/domain/migration/effects.ts';
-import type { Observation, ObservedTask } from '../../../../src/domain/migration/location.ts';
-import type { Migration } from '../../../../src/domain/migration/migration.ts';
-import { decideNextStep } from '../../../../src/domain/migration/state-machine.ts';
 import {
   buildLocations,
   buildObservedTask,
   buildPairMigration,
-  buildRemainingHost,
-  buildStalledEvent,
   MANAGED_BY_TARGET,
   MOVE_OUT_SENT,
   MOVE_OUT_SUCCEEDED,
   MOVING_OUT,
-  PAYMENTS_HOST_REF,
   rollingBack,
   STANDBY,
   TAKEOVER_SENT,
@@ -31,346 +24,360 @@ import {
   UNMANAGED,
   WAITING,
   withClearance,
-  withDeletion,
   withoutTarget,
   withPendingAction,
   withStall,
 } from '../../../support/domain/migration-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS } from '../../../support/domain/requests.ts';
+import { expectNextStep, storeEvents, type TransitionCase } from './transition-case.ts';
 
-/** Unless the observation says otherwise, the clusters are in their recorded locations. */
-type TransitionRow = [
-  title: string,
-  migration: Migration,
-  observation: Partial<Observation>,
-  expected: NextStep,
-];
-
-function checkStep(...[, migration, observation, expected]: TransitionRow) {
-  const { transition: _, ...step } = decideNextStep(migration, {
-    locations: migration.knownLocations,
-    ...observation,
-  });
-  expect(step).toEqual(expected);
-}
-
-const seenIn = (primary: ClusterLocation, standby?: ClusterLocation) => ({
-  locations: buildLocations(primary, standby),
-});
-const withTask = (kind: ObservedTask['kind']) => ({ task: buildObservedTask(kind) });
-const store = (...events: MigrationEvent[]): NextStep => ({ kind: 'store', events });
-const send = (intent: Operation): NextStep => ({ kind: 'send', intent });
-const end = (outcome: MigrationOutcome) => store({ type: 'ended', outcome });
-const abandon = (location: ClusterLocation) => store({ type: 'operation-rolled-back', location });
 const failure = { message: 'No.' };
-const FAILED = withTask('failed');
-const RUNNING = withTask('running');
+const RUNNING_TASK = buildObservedTask('running');
+const FAILED_TASK = buildObservedTask('failed');
+
 const WAIT: NextStep = { kind: 'wait' };
+/** Observes again shortly. Unlike a wait, this leads to a stall if its cause lasts. */
 const RECHECK: NextStep = { kind: 'retry', failure: undefined };
-const TAKE_OVER = send(TAKEOVER_OPERATION);
-const CLEAR_STALL = store({ type: 'stall-cleared' });
-const SUCCEED = store({ type: 'operation-succeeded' });
-const ACCEPTED: MigrationEvent = { type: 'operation-accepted', taskId: 8 };
-const MANAGED_TWICE = store(buildStalledEvent('managed-twice', seenIn('both')));
+const STALL_ON_TWO_MANAGERS = storeEvents({
+  type: 'stalled',
+  reason: 'managed-twice',
+  locations: buildLocations('both'),
+});
 
-it.each<TransitionRow>([
-  [
-    'moves a standby out before its primary',
-    buildPairMigration('source', 'source'),
-    {},
-    send({ ...MOVE_OUT_OPERATION, cluster: STANDBY }),
-  ],
-  [
-    'moves every cluster out before a takeover',
-    buildPairMigration('source', 'none'),
-    {},
-    send(MOVE_OUT_OPERATION),
-  ],
-  ['takes a primary over before its standby', buildPairMigration('none', 'none'), {}, TAKE_OVER],
-  [
-    'takes the standby over last',
-    buildPairMigration('target', 'none'),
-    {},
-    send({ ...TAKEOVER_OPERATION, cluster: STANDBY }),
-  ],
-  [
-    'rolls back with a takeover by the source',
-    rollingBack(UNMANAGED),
-    {},
-    send({ ...TAKEOVER_OPERATION, ocp: 'source' }),
-  ],
-  [
-    'moves nothing out during a rollback',
-    rollingBack(buildPairMigration('source', 'target')),
-    {},
-    store(buildStalledEvent('moved-externally')),
-  ],
-  ['sends no move-out while it is blocked', withStall(WAITING, 'blocked'), {}, WAIT],
-  ['does not repeat a rejected takeover', withStall(UNMANAGED, 'rejected'), {}, WAIT],
-  ['sends nothing after its end', { ...WAITING, outcome: 'not-migrated' }, {}, WAIT],
-  ['recreates the backups before it ends', MANAGED_BY_TARGET, {}, { kind: 'recreate-backups' }],
-  [
-    'recreates the backups after a manual return',
-    buildPairMigration('source', 'none'),
-    seenIn('source', 'source'),
-    { kind: 'recreate-backups' },
-  ],
-  ['ends in the target', { ...MANAGED_BY_TARGET, areBackupsRecreated: true }, {}, end('migrated')],
-  ['ends back in the source', { ...rollingBack(WAITING), areBackupsRecreated: true }, {}, end('rolled-back')],
-  [
-    'ends after the move-out if it has no target',
-    withoutTarget(withClearance('confirmed')),
-    {},
-    end('moved-out'),
-  ],
-  [
-    'ends after a manual move-out if it has no target',
-    withStall(withoutTarget(UNMANAGED), 'moved-externally'),
-    {},
-    end('moved-out'),
-  ],
-  [
-    'stalls on a cluster that stays busy in the target',
-    MANAGED_BY_TARGET,
-    { busyState: failure, hasDelayLasted: true },
-    store(buildStalledEvent('listing-mismatch', { failure })),
-  ],
-  ['rechecks an unknown location', WAITING, seenIn('unknown'), RECHECK],
-  [
-    'keeps the reason of its stall during an outage',
-    withStall(UNMANAGED, 'rejected'),
-    seenIn('unknown'),
-    WAIT,
-  ],
-  ['stays stalled while an outage lasts', withStall(WAITING, 'unreachable'), seenIn('unknown'), WAIT],
-  ['resumes after an outage', withStall(WAITING, 'unreachable'), {}, { kind: 'resume' }],
-  ['waits for a task from a console', WAITING, RUNNING, WAIT],
-  [
-    'adopts a failed task from a console',
-    WAITING,
-    FAILED,
-    store({ type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 0 }, ACCEPTED),
-  ],
-  ['adopts no task while it is stalled', withStall(WAITING, 'blocked'), FAILED, WAIT],
-  [
-    'stalls if someone moves one of its clusters',
-    buildPairMigration('source', 'source'),
-    seenIn('source', 'none'),
-    store(buildStalledEvent('moved-externally', seenIn('source', 'none'))),
-  ],
-  [
-    'reports a move only once',
-    withStall(buildPairMigration('other', 'target'), 'moved-externally'),
-    {},
-    WAIT,
-  ],
-  ['stalls if both OCPs manage a cluster', WAITING, seenIn('both'), MANAGED_TWICE],
-  ['reports two managers only once', withStall(WAITING, 'managed-twice'), seenIn('both'), WAIT],
-  ['continues once one manager is left', withStall(WAITING, 'managed-twice'), {}, CLEAR_STALL],
-])('a migration without an open operation %s', checkStep);
-
-it.each<TransitionRow>([
-  ['finds the task after a lost response', MOVE_OUT_SENT, RUNNING, store(ACCEPTED)],
-  ['finds the result after a lost response', MOVE_OUT_SENT, { isListed: false }, SUCCEED],
-  [
-    'asks an operator instead of resending',
-    MOVE_OUT_SENT,
-    { isListed: true, hasDelayLasted: true },
-    store(buildStalledEvent('outcome-unknown')),
-  ],
-  [
-    'reports an outage instead of an unknown outcome',
-    withStall(MOVE_OUT_SENT, 'outcome-unknown'),
-    { explanation: failure, hasDelayLasted: true },
-    store(buildStalledEvent('unreachable', { failure })),
-  ],
-  ['stays stalled while its task is unreadable', withStall(MOVING_OUT, 'unreachable'), {}, WAIT],
-  [
-    'resumes once its task is readable',
-    withStall(MOVING_OUT, 'unreachable'),
-    { ...RUNNING, ...seenIn('unknown') },
-    { kind: 'resume' },
-  ],
-  [
-    'waits for a running task, whatever the lists say',
-    TAKING_OVER,
-    { ...RUNNING, ...seenIn('both'), isListed: true },
-    WAIT,
-  ],
-  ['records a successful task', MOVING_OUT, withTask('succeeded'), SUCCEED],
-  ['rechecks a move-out that is still listed', MOVE_OUT_SUCCEEDED, { isListed: true }, RECHECK],
-  [
-    'confirms a takeover that is listed',
-    TAKEOVER_SUCCEEDED,
-    { isListed: true },
-    store({ type: 'operation-confirmed' }),
-  ],
-  ['reports a failed task', MOVING_OUT, FAILED, { kind: 'report-failed-task' }],
-  ['never retries a failed task by itself', withStall(MOVING_OUT, 'task-failed'), FAILED, WAIT],
-  [
-    'sends the choice of an operator',
-    withPendingAction(MOVING_OUT, 'retry'),
-    FAILED,
-    { kind: 'recover-task' },
-  ],
-  [
-    'drops a retry if the task is running again',
-    withPendingAction(MOVING_OUT, 'retry'),
-    RUNNING,
-    CLEAR_STALL,
-  ],
-  ['keeps a rollback until the task fails', withPendingAction(MOVING_OUT, 'roll-back'), RUNNING, WAIT],
-  ['notices a retry in a console', withStall(MOVING_OUT, 'task-failed'), RUNNING, CLEAR_STALL],
-  ['closes a rolled-back task', MOVING_OUT, withTask('rolled-back'), abandon('source')],
-  [
-    'needs the location after a rolled-back task',
-    MOVING_OUT,
-    { ...withTask('rolled-back'), ...seenIn('unknown') },
-    RECHECK,
-  ],
-  [
-    'does not retry a takeover once the source has the cluster',
-    withPendingAction(TAKING_OVER, 'retry'),
-    { ...FAILED, ...seenIn('source') },
-    abandon('source'),
-  ],
-  [
-    'abandons a stalled takeover once a third OCP has the cluster',
-    withStall(TAKEOVER_SENT, 'outcome-unknown'),
-    seenIn('other'),
-    abandon('other'),
-  ],
-  ['reports two managers before a failed task', MOVING_OUT, { ...FAILED, ...seenIn('both') }, MANAGED_TWICE],
-  [
-    'reports two managers during another stall',
-    withStall(MOVE_OUT_SENT, 'outcome-unknown'),
-    seenIn('both'),
-    MANAGED_TWICE,
-  ],
-  [
-    'keeps reporting two managers during an outage',
-    withStall(MOVING_OUT, 'managed-twice'),
-    { ...FAILED, ...seenIn('unknown') },
-    WAIT,
-  ],
-  [
-    'keeps a retry while the task rolls back',
-    withPendingAction(MOVING_OUT, 'retry'),
-    withTask('rolling-back'),
-    WAIT,
-  ],
-])('a migration with an open operation %s', checkStep);
-
-const listing = (...remaining: RemainingHost[]) => ({ hosts: { remaining } });
-const overdue = (...remaining: RemainingHost[]) => ({ hosts: { remaining, isOverdue: true } });
-const hosts = [PAYMENTS_HOST_REF.name];
-const clusters = [PAYMENTS];
-const ONLINE = buildRemainingHost('online');
-const OFFLINE = buildRemainingHost('offline', { kind: 'retain', reason: 'offline' });
-const UNREADABLE = buildRemainingHost('unknown', { kind: 'unknown', unreadableOcps: ['hz'] });
-const REQUESTED = withDeletion({ requests: [PAYMENTS_HOST_REF] });
-const DELETE: NextStep = { kind: 'delete-hosts', hosts: [ONLINE] };
-const DELETED: MigrationEvent = { type: 'hosts-deleted', clusters, remainingHosts: [] };
-const NOT_DELETED = store(buildStalledEvent('hosts-not-deleted', { hosts }));
-const DENIED: Failure = { kind: 'permission-denied', certainty: 'definite' };
-
-it.each<TransitionRow>([
-  ['waits until the hosts were read', UNMANAGED, {}, WAIT],
-  ['deletes only the hosts that may be deleted', UNMANAGED, listing(ONLINE, OFFLINE), DELETE],
-  ['waits for the deletion of an online host', REQUESTED, listing(ONLINE, OFFLINE), WAIT],
-  [
-    'repeats a deletion when that is due',
-    REQUESTED,
-    { hosts: { remaining: [ONLINE], isRepeatDue: true } },
-    DELETE,
-  ],
-  [
-    'retains a host that now runs another service',
-    UNMANAGED,
-    listing(buildRemainingHost('online', { kind: 'retain', reason: 'in-use', usedBy: [] })),
-    store({ type: 'hosts-retained', hosts, reason: { code: 'in-use' } }),
-  ],
-  ['records that the hosts are gone', REQUESTED, listing(), store(DELETED)],
-  [
-    'does not wait for an offline host',
-    REQUESTED,
-    listing(buildRemainingHost('offline')),
-    store({ ...DELETED, remainingHosts: hosts, isProvisional: true }),
-  ],
-  ['takes over while that host stays offline', withClearance('provisional'), overdue(OFFLINE), TAKE_OVER],
-  ['waits if that host may be back online', withClearance('provisional'), listing(UNREADABLE), WAIT],
-  [
-    'needs no response once the hosts were seen gone',
-    withClearance('confirmed'),
-    listing(UNREADABLE),
-    TAKE_OVER,
-  ],
-  [
-    'waits again for a host that reappears',
-    withClearance('confirmed'),
-    listing(ONLINE),
-    store({ type: 'hosts-reappeared', clusters }),
-  ],
-  ['stalls on the hosts whose deletion is overdue', REQUESTED, overdue(ONLINE, OFFLINE), NOT_DELETED],
-  [
-    'stalls if the hosts stay unreadable',
-    REQUESTED,
-    overdue(UNREADABLE),
-    store(buildStalledEvent('hosts-not-deleted', { hosts, isInventoryUnreadable: true })),
-  ],
-  ['reports those hosts only once', withStall(REQUESTED, 'hosts-not-deleted'), overdue(ONLINE), WAIT],
-  [
-    'reports them again once they are readable',
-    withStall(
-      withDeletion({ requests: [PAYMENTS_HOST_REF], wasInventoryUnreadable: true }),
-      'hosts-not-deleted',
-    ),
-    overdue(ONLINE),
-    NOT_DELETED,
-  ],
-  [
-    'resumes when they are gone',
-    withStall(withClearance('confirmed'), 'hosts-not-deleted'),
-    listing(),
-    store(DELETED),
-  ],
-  [
-    'lists them instead if there is no target',
-    withoutTarget(REQUESTED),
-    overdue(ONLINE),
-    store({ ...DELETED, remainingHosts: hosts }),
-  ],
-  [
-    'waits to repeat a rejected deletion',
-    withDeletion({ requests: [PAYMENTS_HOST_REF], rejection: failure }),
-    listing(ONLINE, OFFLINE),
-    WAIT,
-  ],
-  [
-    'stalls when the last repetition is rejected',
-    withDeletion({ requests: Array(4).fill(PAYMENTS_HOST_REF), rejection: failure }),
-    listing(ONLINE),
-    store(buildStalledEvent('hosts-not-deleted', { hosts, failure })),
-  ],
-  [
-    'stalls at once on a definite rejection',
-    withDeletion({ requests: [PAYMENTS_HOST_REF], rejection: DENIED }),
-    listing(ONLINE),
-    store(buildStalledEvent('hosts-not-deleted', { hosts, failure: DENIED })),
-  ],
-  [
-    'checks no hosts of a cluster that is still in the source',
-    { ...buildPairMigration('source', 'none'), hostDeletion: UNMANAGED.hostDeletion },
-    listing(),
-    store({ ...DELETED, clusters: [STANDBY] }),
-  ],
-  [
-    'records the hosts of the primary after those of its standby',
+describe('a migration between two operations', () => {
+  it.each<TransitionCase>([
     {
-      ...buildPairMigration('none', 'none'),
-      hostDeletion: withDeletion({ cleared: { [STANDBY]: 'confirmed' } }).hostDeletion,
+      title: 'moves a standby out before its primary',
+      migration: buildPairMigration('source', 'source'),
+      next: { kind: 'send', intent: { kind: 'move-out', cluster: STANDBY, ocp: 'source' } },
     },
-    listing(),
-    store({ ...DELETED, clusters: [STANDBY, PAYMENTS] }),
-  ],
-])('after the move-out, a migration %s', checkStep);
+    {
+      title: 'moves the primary out before it has the unmanaged standby taken over',
+      migration: buildPairMigration('source', 'none'),
+      next: { kind: 'send', intent: { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' } },
+    },
+    {
+      title: 'has the primary taken over before its standby',
+      migration: buildPairMigration('none', 'none'),
+      next: { kind: 'send', intent: { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' } },
+    },
+    {
+      title: 'has the standby taken over once the primary is in the target',
+      migration: buildPairMigration('target', 'none'),
+      next: { kind: 'send', intent: { kind: 'takeover', cluster: STANDBY, ocp: 'target' } },
+    },
+    {
+      title: 'rolls back by having the source take the unmanaged cluster over',
+      migration: rollingBack(UNMANAGED),
+      next: { kind: 'send', intent: { kind: 'takeover', cluster: PAYMENTS, ocp: 'source' } },
+    },
+    {
+      title:
+        'stalls in a rollback if the standby is in the target, because it never moves a cluster out of the target',
+      migration: rollingBack(buildPairMigration('source', 'target')),
+      next: storeEvents({ type: 'stalled', reason: 'moved-externally' }),
+    },
+    { title: 'sends no move-out while it is blocked', migration: withStall(WAITING, 'blocked'), next: WAIT },
+    {
+      title: 'does not repeat a rejected takeover by itself',
+      migration: withStall(UNMANAGED, 'rejected'),
+      next: WAIT,
+    },
+    {
+      title: 'sends nothing once it has ended, although its cluster is still in the source',
+      migration: { ...WAITING, outcome: 'not-migrated' },
+      next: WAIT,
+    },
+  ])('$title', expectNextStep);
+});
+
+describe('a migration whose clusters need no further operation', () => {
+  it.each<TransitionCase>([
+    {
+      title: 'recreates the backups in the target before it ends',
+      migration: MANAGED_BY_TARGET,
+      next: { kind: 'recreate-backups' },
+    },
+    {
+      title: 'recreates the backups if someone has returned its unmanaged standby to the source',
+      migration: buildPairMigration('source', 'none'),
+      observed: { locations: buildLocations('source', 'source') },
+      next: { kind: 'recreate-backups' },
+    },
+    {
+      title: 'ends as migrated once the backups are recreated in the target',
+      migration: { ...MANAGED_BY_TARGET, areBackupsRecreated: true },
+      next: storeEvents({ type: 'ended', outcome: 'migrated' }),
+    },
+    {
+      title: 'ends as rolled back once the backups are recreated in the source',
+      migration: { ...rollingBack(WAITING), areBackupsRecreated: true },
+      next: storeEvents({ type: 'ended', outcome: 'rolled-back' }),
+    },
+    {
+      title: 'ends as moved out if it has no target and its hosts were seen gone',
+      migration: withoutTarget(withClearance('confirmed')),
+      next: storeEvents({ type: 'ended', outcome: 'moved-out' }),
+    },
+    {
+      title:
+        'ends as moved out, despite its stall, if it has no target and someone has moved the cluster out',
+      migration: withStall(withoutTarget(UNMANAGED), 'moved-externally'),
+      next: storeEvents({ type: 'ended', outcome: 'moved-out' }),
+    },
+    {
+      title: 'stalls if the target has stayed busy with the cluster for too long',
+      migration: MANAGED_BY_TARGET,
+      observed: { busyState: failure, hasDelayLasted: true },
+      next: storeEvents({ type: 'stalled', reason: 'listing-mismatch', failure }),
+    },
+  ])('$title', expectNextStep);
+});
+
+describe('a migration without an open operation', () => {
+  it.each<TransitionCase>([
+    {
+      title: 'looks again, instead of stalling at once, if the location of its cluster is unknown',
+      migration: WAITING,
+      observed: { locations: buildLocations('unknown') },
+      next: RECHECK,
+    },
+    {
+      title: 'keeps the reason of an earlier stall if the location becomes unknown',
+      migration: withStall(UNMANAGED, 'rejected'),
+      observed: { locations: buildLocations('unknown') },
+      next: WAIT,
+    },
+    {
+      title: 'stays stalled on an outage while the location is unknown',
+      migration: withStall(WAITING, 'unreachable'),
+      observed: { locations: buildLocations('unknown') },
+      next: WAIT,
+    },
+    {
+      title: 'resumes after an outage once the location is known again',
+      migration: withStall(WAITING, 'unreachable'),
+      observed: { locations: buildLocations('source') },
+      next: { kind: 'resume' },
+    },
+    {
+      title: 'waits for a running task that someone has started in a console',
+      migration: WAITING,
+      observed: { task: RUNNING_TASK },
+      next: WAIT,
+    },
+    {
+      title:
+        'records a failed move-out from a console as its own operation, so that an operator can recover it',
+      migration: WAITING,
+      observed: { task: FAILED_TASK },
+      next: storeEvents(
+        { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 0 },
+        { type: 'operation-accepted', taskId: FAILED_TASK.id },
+      ),
+    },
+    {
+      title: 'does not adopt a failed task from a console while it is blocked',
+      migration: withStall(WAITING, 'blocked'),
+      observed: { task: FAILED_TASK },
+      next: WAIT,
+    },
+    {
+      title: 'stalls and records the new locations if someone has moved its standby out',
+      migration: buildPairMigration('source', 'source'),
+      observed: { locations: buildLocations('source', 'none') },
+      next: storeEvents({
+        type: 'stalled',
+        reason: 'moved-externally',
+        locations: buildLocations('source', 'none'),
+      }),
+    },
+    {
+      title: 'does not report a move again while the clusters stay where that stall recorded them',
+      migration: withStall(buildPairMigration('other', 'target'), 'moved-externally'),
+      next: WAIT,
+    },
+    {
+      title: 'stalls if both OCPs manage its cluster',
+      migration: WAITING,
+      observed: { locations: buildLocations('both') },
+      next: STALL_ON_TWO_MANAGERS,
+    },
+    {
+      title: 'does not report two managers again while it is stalled on them',
+      migration: withStall(WAITING, 'managed-twice'),
+      observed: { locations: buildLocations('both') },
+      next: WAIT,
+    },
+    {
+      title: 'ends a stall on two managers once only one is left',
+      migration: withStall(WAITING, 'managed-twice'),
+      observed: { locations: buildLocations('source') },
+      next: storeEvents({ type: 'stall-cleared' }),
+    },
+  ])('$title', expectNextStep);
+});
+
+describe('a migration whose operation got no response', () => {
+  it.each<TransitionCase>([
+    {
+      title: 'tracks the task that OCP shows for it',
+      migration: MOVE_OUT_SENT,
+      observed: { task: RUNNING_TASK },
+      next: storeEvents({ type: 'operation-accepted', taskId: RUNNING_TASK.id }),
+    },
+    {
+      title: 'records the success of a move-out if the source no longer lists the cluster',
+      migration: MOVE_OUT_SENT,
+      observed: { isListed: false },
+      next: storeEvents({ type: 'operation-succeeded' }),
+    },
+    {
+      title:
+        'asks an operator, instead of resending, if the source has shown no trace of the move-out for too long',
+      migration: MOVE_OUT_SENT,
+      observed: { isListed: true, hasDelayLasted: true },
+      next: storeEvents({ type: 'stalled', reason: 'outcome-unknown' }),
+    },
+    {
+      title: 'replaces a stall on the unknown outcome with one on the outage if the source stays unreadable',
+      migration: withStall(MOVE_OUT_SENT, 'outcome-unknown'),
+      observed: { explanation: failure, hasDelayLasted: true },
+      next: storeEvents({ type: 'stalled', reason: 'unreachable', failure }),
+    },
+    {
+      title: 'gives a stalled takeover up once a third OCP has the cluster',
+      migration: withStall(TAKEOVER_SENT, 'outcome-unknown'),
+      observed: { locations: buildLocations('other') },
+      next: storeEvents({ type: 'operation-rolled-back', location: 'other' }),
+    },
+    {
+      title: 'replaces a stall on the unknown outcome if both OCPs manage the cluster, which is more urgent',
+      migration: withStall(MOVE_OUT_SENT, 'outcome-unknown'),
+      observed: { locations: buildLocations('both') },
+      next: STALL_ON_TWO_MANAGERS,
+    },
+  ])('$title', expectNextStep);
+});
+
+describe('a migration with a task', () => {
+  it.each<TransitionCase>([
+    {
+      title: 'waits while the task is running, even if both OCPs list the cluster',
+      migration: TAKING_OVER,
+      observed: { task: RUNNING_TASK, locations: buildLocations('both'), isListed: true },
+      next: WAIT,
+    },
+    {
+      title: 'stays stalled on an outage while the task cannot be read',
+      migration: withStall(MOVING_OUT, 'unreachable'),
+      observed: { task: undefined },
+      next: WAIT,
+    },
+    {
+      title: 'resumes after an outage once the task can be read, even if the location is unknown',
+      migration: withStall(MOVING_OUT, 'unreachable'),
+      observed: { task: RUNNING_TASK, locations: buildLocations('unknown') },
+      next: { kind: 'resume' },
+    },
+    {
+      title: 'records the success of the task',
+      migration: MOVING_OUT,
+      observed: { task: buildObservedTask('succeeded') },
+      next: storeEvents({ type: 'operation-succeeded' }),
+    },
+    {
+      title:
+        'looks again, instead of confirming a successful move-out, while the source still lists the cluster',
+      migration: MOVE_OUT_SUCCEEDED,
+      observed: { isListed: true },
+      next: RECHECK,
+    },
+    {
+      title: 'confirms a successful takeover once the target lists the cluster',
+      migration: TAKEOVER_SUCCEEDED,
+      observed: { isListed: true },
+      next: storeEvents({ type: 'operation-confirmed' }),
+    },
+    {
+      title: "closes a rolled-back move-out with the cluster's location",
+      migration: MOVING_OUT,
+      observed: { task: buildObservedTask('rolled-back'), locations: buildLocations('source') },
+      next: storeEvents({ type: 'operation-rolled-back', location: 'source' }),
+    },
+    {
+      title:
+        "looks again, instead of closing a rolled-back move-out, while the cluster's location is unknown",
+      migration: MOVING_OUT,
+      observed: { task: buildObservedTask('rolled-back'), locations: buildLocations('unknown') },
+      next: RECHECK,
+    },
+  ])('$title', expectNextStep);
+});
+
+// A pending action is an operator's choice that has not been sent to OCP yet.
+describe('a migration whose task has failed', () => {
+  it.each<TransitionCase>([
+    {
+      title: 'reports the failure',
+      migration: MOVING_OUT,
+      observed: { task: FAILED_TASK },
+      next: { kind: 'report-failed-task' },
+    },
+    {
+      title: 'neither retries the task by itself nor reports it again',
+      migration: withStall(MOVING_OUT, 'task-failed'),
+      observed: { task: FAILED_TASK },
+      next: WAIT,
+    },
+    {
+      title: 'sends the retry that an operator has chosen',
+      migration: withPendingAction(MOVING_OUT, 'retry'),
+      observed: { task: FAILED_TASK },
+      next: { kind: 'recover-task' },
+    },
+    {
+      title: 'ends its stall if someone has retried the task in the console',
+      migration: withStall(MOVING_OUT, 'task-failed'),
+      observed: { task: RUNNING_TASK },
+      next: storeEvents({ type: 'stall-cleared' }),
+    },
+    {
+      title: 'drops a pending retry, with `stall-cleared`, if the task is already running again',
+      migration: withPendingAction(MOVING_OUT, 'retry'),
+      observed: { task: RUNNING_TASK },
+      next: storeEvents({ type: 'stall-cleared' }),
+    },
+    {
+      title: 'keeps a pending rollback while the task is running again, in case it fails once more',
+      migration: withPendingAction(MOVING_OUT, 'roll-back'),
+      observed: { task: RUNNING_TASK },
+      next: WAIT,
+    },
+    {
+      title: 'keeps a pending retry while someone is rolling the task back',
+      migration: withPendingAction(MOVING_OUT, 'retry'),
+      observed: { task: buildObservedTask('rolling-back') },
+      next: WAIT,
+    },
+    {
+      title: 'gives the takeover up, instead of retrying it, once the source has the cluster again',
+      migration: withPendingAction(TAKING_OVER, 'retry'),
+      observed: { task: FAILED_TASK, locations: buildLocations('source') },
+      next: storeEvents({ type: 'operation-rolled-back', location: 'source' }),
+    },
+    {
+      title: 'reports two managers instead of the failure, because they are more urgent',
+      migration: MOVING_OUT,
+      observed: { task: FAILED_TASK, locations: buildLocations('both') },
+      next: STALL_ON_TWO_MANAGERS,
+    },
+    {
+      title:
+        'stays stalled on two managers while the location is unknown, since both may still have the cluster',
+      migration: withStall(MOVING_OUT, 'managed-twice'),
+      observed: { task: FAILED_TASK, locations: buildLocations('unknown') },
+      next: WAIT,
+    },
+  ])('$title', expectNextStep);
+});

@@ -1,5 +1,8 @@
-/** When the watchdog alerts. */
-import { expect, it } from 'vitest';
+/**
+ * The watchdog alerts about a cluster that may be unmanaged while nothing is happening. The states are those of
+ * `payments`, which is `WAITING` in the source, and later `UNMANAGED`. The location `none` means unmanaged.
+ */
+import { describe, expect, it } from 'vitest';
 import { EMPTY_HISTORY, type MigrationHistory } from '../../../../src/domain/migration/history.ts';
 import type { Observation } from '../../../../src/domain/migration/location.ts';
 import type { Migration } from '../../../../src/domain/migration/migration.ts';
@@ -21,71 +24,173 @@ import {
 } from '../../../support/domain/migration-states.ts';
 import { atMinute } from '../../../support/domain/requests.ts';
 
-it.each<[string, Migration, Partial<Observation>, boolean]>([
-  ['trusts a running task', UNMANAGED, { task: buildObservedTask('running') }, true],
-  ['trusts a running rollback', UNMANAGED, { task: buildObservedTask('rolling-back') }, true],
-  ['does not trust a task that has ended', UNMANAGED, { task: buildObservedTask('succeeded') }, false],
-  [
-    'trusts a host deletion',
-    UNMANAGED,
-    { hosts: { remaining: [buildRemainingHost('deleting'), buildRemainingHost('online')] } },
-    true,
-  ],
-  [
-    'does not trust a host that is still online',
-    UNMANAGED,
-    { hosts: { remaining: [buildRemainingHost('online')] } },
-    false,
-  ],
-  ['trusts a managed cluster', UNMANAGED, { locations: buildLocations('source') }, true],
-  [
-    'notices an unmanaged standby',
-    buildPairMigration('target', 'none'),
-    { locations: buildLocations('target', 'none') },
-    false,
-  ],
-  ['does not trust an unknown location', WAITING, {}, false],
-  ['trusts the source alone before the move-out', WAITING, { areAllInSource: true }, true],
-])('the watchdog %s', (_, migration, observation, expected) => {
-  expect(isUnderControl(migration, { locations: buildLocations('unknown'), ...observation })).toBe(expected);
+// The location of the cluster is unknown unless a row says otherwise.
+describe('a migration', () => {
+  it.each<{ title: string; migration: Migration; observed: Partial<Observation>; isControlled: boolean }>([
+    {
+      title: 'is under control while a task is running',
+      migration: UNMANAGED,
+      observed: { task: buildObservedTask('running') },
+      isControlled: true,
+    },
+    {
+      title: 'is under control while a task is being rolled back',
+      migration: UNMANAGED,
+      observed: { task: buildObservedTask('rolling-back') },
+      isControlled: true,
+    },
+    {
+      title: 'is not kept under control by a task that has ended',
+      migration: UNMANAGED,
+      observed: { task: buildObservedTask('succeeded') },
+      isControlled: false,
+    },
+    {
+      title: 'is under control while OCP is deleting at least one of its hosts',
+      migration: UNMANAGED,
+      observed: { hosts: { remaining: [buildRemainingHost('deleting'), buildRemainingHost('online')] } },
+      isControlled: true,
+    },
+    {
+      title: 'is not under control while its host merely stays online',
+      migration: UNMANAGED,
+      observed: { hosts: { remaining: [buildRemainingHost('online')] } },
+      isControlled: false,
+    },
+    {
+      title: 'is under control if an OCP is seen to manage its cluster, whatever was recorded',
+      migration: UNMANAGED,
+      observed: { locations: buildLocations('source') },
+      isControlled: true,
+    },
+    {
+      title: 'is not under control if its primary is in the target, but its standby is unmanaged',
+      migration: buildPairMigration('target', 'none'),
+      observed: { locations: buildLocations('target', 'none') },
+      isControlled: false,
+    },
+    {
+      title: 'is not under control while the location of its cluster is unknown',
+      migration: WAITING,
+      observed: { locations: buildLocations('unknown') },
+      isControlled: false,
+    },
+    {
+      title:
+        'is under control before its start if the source lists the cluster, even if a silent target makes the location unknown',
+      migration: WAITING,
+      observed: { areAllInSource: true },
+      isControlled: true,
+    },
+  ])('$title', ({ migration, observed, isControlled }) => {
+    expect(isUnderControl(migration, { locations: buildLocations('unknown'), ...observed })).toBe(
+      isControlled,
+    );
+  });
 });
 
-const ago = (seconds: number) => atMinute(-seconds / 60).toISOString();
-const withHistory = (history: Partial<MigrationHistory>) => ({
-  ...UNMANAGED,
-  history: { ...EMPTY_HISTORY, ...history },
-});
+const CURRENT_TIME = atMinute(0);
+const secondsAgo = (seconds: number) => new Date(CURRENT_TIME.getTime() - seconds * 1_000).toISOString();
 
-it.each<[string, Migration, WatchdogObservation, idleSeconds: number | undefined]>([
-  ['counts from the last progress that was seen', UNMANAGED, { underControlAt: ago(135) }, 135],
-  ['waits for two minutes and 15 seconds', UNMANAGED, { underControlAt: ago(134) }, undefined],
-  ['counts from a later decision', withHistory({ decidedAt: ago(200) }), {}, 200],
-  ['ignores an earlier decision', withHistory({ decidedAt: ago(900) }), {}, 600],
-  ['is not postponed by an event that was stored late', withHistory({ progressAt: ago(10) }), {}, 600],
-  [
-    'is not postponed by a clock that was set back',
-    withHistory({ progressAt: ago(-60), decidedAt: ago(-60) }),
-    {},
-    600,
-  ],
-  [
-    'counts from the stored progress after a restart',
-    withHistory({ progressAt: ago(900) }),
-    { watchedSince: ago(15) },
-    900,
-  ],
-  [
-    'lets a migration continue first after a restart',
-    withHistory({ progressAt: ago(900) }),
-    { watchedSince: ago(14) },
-    undefined,
-  ],
-  ['leaves a stall to its own alert', withStall(UNMANAGED, 'unreachable'), {}, undefined],
-  ['ignores a request without a target', withoutTarget(UNMANAGED), {}, undefined],
-  ['ignores a cluster that has not moved', WAITING, {}, undefined],
-  ['covers a move-out that was sent', MOVE_OUT_SENT, {}, 600],
-  ['covers a cluster that was only seen gone', WAITING, { locations: buildLocations('none') }, 600],
-])('the watchdog %s', (_, migration, observation, idleSeconds) => {
-  const idleSince = findIdleSince(migration, { watchedSince: ago(600), ...observation }, atMinute(0));
-  expect(idleSince).toBe(idleSeconds && ago(idleSeconds));
+/** Returns the unmanaged cluster's migration, with the stored times of its last progress or decision. */
+function buildUnmanagedWith(history: Partial<MigrationHistory>): Migration {
+  return { ...UNMANAGED, history: { ...EMPTY_HISTORY, ...history } };
+}
+
+interface IdleCase {
+  readonly title: string;
+  readonly migration: Migration;
+  /** What this process has seen. `watchedSince` is its first look at the migration. */
+  readonly seen: WatchdogObservation;
+  /** The time that the alert names; `undefined` if there is no alert. */
+  readonly idleSince: string | undefined;
+}
+
+// It alerts after two minutes without progress and a grace period of 15 seconds, so after 135 seconds.
+describe('the watchdog', () => {
+  const watchedSince = secondsAgo(600);
+
+  it.each<IdleCase>([
+    {
+      title: 'alerts 135 seconds after it last saw the migration under control',
+      migration: UNMANAGED,
+      seen: { watchedSince, underControlAt: secondsAgo(135) },
+      idleSince: secondsAgo(135),
+    },
+    {
+      title: 'does not alert 134 seconds after it last saw the migration under control',
+      migration: UNMANAGED,
+      seen: { watchedSince, underControlAt: secondsAgo(134) },
+      idleSince: undefined,
+    },
+    {
+      title: "counts from an operator's decision that is later than its first look",
+      migration: buildUnmanagedWith({ decidedAt: secondsAgo(200) }),
+      seen: { watchedSince },
+      idleSince: secondsAgo(200),
+    },
+    {
+      title: "counts from its first look if an operator's decision is older",
+      migration: buildUnmanagedWith({ decidedAt: secondsAgo(900) }),
+      seen: { watchedSince },
+      idleSince: watchedSince,
+    },
+    {
+      title:
+        'is not postponed by progress that was stored after its first look, since events may be stored late',
+      migration: buildUnmanagedWith({ progressAt: secondsAgo(10) }),
+      seen: { watchedSince },
+      idleSince: watchedSince,
+    },
+    {
+      title: 'is not postponed by stored times that are in the future because the clock was set back',
+      migration: buildUnmanagedWith({ progressAt: secondsAgo(-60), decidedAt: secondsAgo(-60) }),
+      seen: { watchedSince },
+      idleSince: watchedSince,
+    },
+    {
+      title: 'counts from the stored progress 15 seconds after a restart',
+      migration: buildUnmanagedWith({ progressAt: secondsAgo(900) }),
+      seen: { watchedSince: secondsAgo(15) },
+      idleSince: secondsAgo(900),
+    },
+    {
+      title: 'does not alert within 15 seconds of a restart, so that the migration can continue first',
+      migration: buildUnmanagedWith({ progressAt: secondsAgo(900) }),
+      seen: { watchedSince: secondsAgo(14) },
+      idleSince: undefined,
+    },
+    {
+      title: 'does not alert about a stalled migration, which has its own alert',
+      migration: withStall(UNMANAGED, 'unreachable'),
+      seen: { watchedSince },
+      idleSince: undefined,
+    },
+    {
+      title: 'does not alert without a target, because the cluster is then meant to be unmanaged',
+      migration: withoutTarget(UNMANAGED),
+      seen: { watchedSince },
+      idleSince: undefined,
+    },
+    {
+      title: 'does not alert about a cluster that waits in the source',
+      migration: WAITING,
+      seen: { watchedSince },
+      idleSince: undefined,
+    },
+    {
+      title: 'alerts about an unanswered move-out, which may have left the cluster unmanaged',
+      migration: MOVE_OUT_SENT,
+      seen: { watchedSince },
+      idleSince: watchedSince,
+    },
+    {
+      title: 'alerts about a cluster that was seen in no OCP, even if that is not recorded',
+      migration: WAITING,
+      seen: { watchedSince, locations: buildLocations('none') },
+      idleSince: watchedSince,
+    },
+  ])('$title', ({ migration, seen, idleSince }) => {
+    expect(findIdleSince(migration, seen, CURRENT_TIME)).toBe(idleSince);
+  });
 });
