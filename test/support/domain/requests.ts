@@ -1,4 +1,4 @@
-/** Builds requests directly from events, without running the engine. */
+/** The users, the spec and single events of the example request. `request-builder.ts` builds its whole history. */
 
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type {
@@ -9,7 +9,6 @@ import type {
   RequestEvent,
   RequestSpec,
 } from '../../../src/domain/events/events.ts';
-import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestStore } from '../../../src/ports/storage.ts';
 
 export const REQUEST_ID = 'MO-7K3F2A';
@@ -78,9 +77,6 @@ export const TAKEOVER_EVENTS: readonly MigrationEvent[] = [
   { type: 'operation-confirmed' },
 ];
 
-export const inFirstMigration = (...events: readonly MigrationEvent[]): EventBody[] =>
-  events.map((event) => ({ ...event, migration: 0 }));
-
 /** Completes an event as the engine does. A user's event names the action that caused it. */
 export function buildEvent(body: EventBody, actor: string, at: string): RequestEvent {
   const action = actor === 'moveout' ? undefined : findCausingAction(body);
@@ -95,30 +91,6 @@ function findCausingAction(body: EventBody): ActionKind | undefined {
   if (body.type === 'closed')
     return ({ rejected: 'reject', canceled: 'cancel', expired: undefined } as const)[body.outcome];
   return body.type === 'ended' && body.outcome === 'handed-off' ? 'hand-off' : undefined;
-}
-
-/**
- * Builds an event log with one minute between events. Ada is the requester, and Grace performs all other user
- * actions.
- */
-export function buildEventLog(
-  bodies: readonly EventBody[],
-  overrides: Partial<RequestSpec> = {},
-): RequestEvent[] {
-  const requested: EventBody = { type: 'requested', spec: { ...EXAMPLE_SPEC, ...overrides } };
-  const getActor = (body: EventBody) =>
-    'migration' in body && body.type !== 'recovery-chosen' ? 'moveout' : GRACE;
-  return [requested, ...bodies].map((body, minutes) =>
-    buildEvent(body, minutes === 0 ? ADA : getActor(body), atMinute(minutes).toISOString()),
-  );
-}
-
-/** Builds the example request as it stands after the given events. */
-export function foldEventBodies(
-  bodies: readonly EventBody[],
-  overrides?: Partial<RequestSpec>,
-): MigrationRequest {
-  return foldRequest(REQUEST_ID, buildEventLog(bodies, overrides));
 }
 
 /** Builds the event with which Ada requests the migration of one cluster. */
