@@ -132,15 +132,6 @@ export const buildObservedTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_
   kind,
 });
 
-export const buildStalledEvent = (
-  reason: StallReason,
-  details?: Partial<EventFields<'stalled'>>,
-): MigrationEvent => ({
-  type: 'stalled',
-  reason,
-  ...details,
-});
-
 /** Builds the event of an operator's click on a recovery button. */
 export function buildRecoveryEvent(
   action: RecoveryAction,

@@ -3,8 +3,8 @@
  * `TENANT_STRATEGY` is that of the tenant `pay`, and `OTHER_STRATEGY` that of `crm`. The target starts with none.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits.
  *
  * Moveout waits for the backups for five minutes, from second 0 to second 300. It sends a strategy at most every 30
  * seconds, and gives it up after three rejections.
@@ -32,7 +32,7 @@ import {
   AFTER_TAKEOVER,
   approving,
   NEXT_PASS,
-  REPLICA_KEY,
+  STANDBY_CLUSTER_KEY,
   WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
@@ -234,7 +234,7 @@ describe('the strategies of a primary and its standby', () => {
     const backups = { ...REPLICA_SPEC.backups, strategies: [saved.primary, saved.standby] };
     return {
       spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
-      savedStrategies: { [PAYMENTS]: [saved.primary], [REPLICA_KEY]: [saved.standby] },
+      savedStrategies: { [PAYMENTS]: [saved.primary], [STANDBY_CLUSTER_KEY]: [saved.standby] },
       sh: { clusters: [PAYMENTS_CLUSTER, REPLICA_CLUSTER] },
     };
   }

@@ -3,8 +3,8 @@
  * target `sh` takes it over. `bj` is a third OCP. An OCP lists an unrelated cluster and its hosts unless it is `EMPTY_OCP`.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` is a wait.
  *
  * Moveout repeats a deletion after a minute, and stalls if the host may still be there after ten minutes. An OCP that
  * is restarting returns empty lists, so Moveout believes one only if it has a reason to expect it.
@@ -27,7 +27,7 @@ import {
   approving,
   NEXT_PASS,
   READY_TO_TAKE_OVER,
-  REPLICA_KEY,
+  STANDBY_CLUSTER_KEY,
   STANDBY_MOVED_OUT,
   WRITE_NOT_SENT,
   withEvents,
@@ -101,7 +101,7 @@ describe('after a move-out, the planner', () => {
     {
       title: "waits again only for the standby if it is the standby's host that is back",
       given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
-      plans: [{ type: 'hosts-reappeared', clusters: [REPLICA_KEY] }],
+      plans: [{ type: 'hosts-reappeared', clusters: [STANDBY_CLUSTER_KEY] }],
     },
   ]);
 
@@ -225,7 +225,7 @@ describe("the source's host list", () => {
         "is not believed if it is empty after both clusters have moved out, but only the standby's host was deleted",
       given: withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
         type: 'host-deletion-requested',
-        hosts: [{ cluster: REPLICA_KEY, name: 'orders-12' }],
+        hosts: [{ cluster: STANDBY_CLUSTER_KEY, name: 'orders-12' }],
         hasOnlyTheseHosts: true,
       }),
       plans: [LOOKS_AGAIN],

@@ -19,7 +19,7 @@ import {
   JUST_APPROVED,
   NEXT_PASS,
   READY_TO_MOVE_OUT,
-  REPLICA_KEY,
+  STANDBY_CLUSTER_KEY,
   withEvents,
 } from './situations.ts';
 import type { SomeFields } from './steps.ts';
@@ -142,7 +142,7 @@ describe('the observation for the status', () => {
         { type: 'operation-accepted', taskId: 8 },
         { type: 'operation-succeeded' },
       ),
-      shows: { locations: { [REPLICA_KEY]: 'source', [PAYMENTS]: 'unknown' } },
+      shows: { locations: { [STANDBY_CLUSTER_KEY]: 'source', [PAYMENTS]: 'unknown' } },
     },
   ])('$title', ({ shows, ...passes }) => {
     const { context } = runPlanner(passes);

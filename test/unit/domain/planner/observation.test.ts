@@ -3,8 +3,9 @@
  * (ID 5, task 9). `bj` is a third OCP. An OCP given as `{}` lists only an unrelated cluster, and `EMPTY_OCP` nothing.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN`, `STAYS_STALLED` and `POLLS_TASK` are
+ * waits.
  *
  * Lists can be stale, so anything unexpected counts only once it has lasted for a minute, or for five minutes if the
  * list is empty. A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.

@@ -3,8 +3,9 @@
  * `sh`, and what it makes of the responses. `bj` is a third OCP. In a pair, `replica` (on host 12) is the standby.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits. An OCP
+ * given as `{}` lists only an unrelated cluster.
  *
  * A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
  */
@@ -39,7 +40,7 @@ import {
   NEXT_PASS,
   READY_TO_MOVE_OUT,
   READY_TO_TAKE_OVER,
-  REPLICA_KEY,
+  STANDBY_CLUSTER_KEY,
   STANDBY_MOVED_OUT,
   WRITE_NOT_SENT,
   WRITE_UNANSWERED,
@@ -140,9 +141,9 @@ describe('in a pair, the move-out', () => {
       given: APPROVED_PAIR,
       later: [{ isRefreshed: true }],
       plans: [
-        { kind: 'save-backups', cluster: REPLICA_KEY },
+        { kind: 'save-backups', cluster: STANDBY_CLUSTER_KEY },
         { kind: 'save-backups', cluster: PAYMENTS },
-        { type: 'operation-intended', intent: { cluster: REPLICA_KEY } },
+        { type: 'operation-intended', intent: { cluster: STANDBY_CLUSTER_KEY } },
         { kind: 'move-out', clusterId: REPLICA_CLUSTER.id },
       ],
     },

@@ -3,8 +3,8 @@
  * `bj` is a third OCP. In a pair, `replica` (ID 2) was approved as the standby. A failed check stalls as `blocked`.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits.
  */
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
@@ -32,7 +32,7 @@ import {
   NEXT_PASS,
   READY_TO_MOVE_OUT,
   READY_TO_TAKE_OVER,
-  REPLICA_KEY,
+  STANDBY_CLUSTER_KEY,
   WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
@@ -94,7 +94,7 @@ describe('the checks of a primary and its standby', () => {
           ],
         },
       },
-      plans: [{ type: 'started', clusters: [PAYMENTS, REPLICA_KEY] }],
+      plans: [{ type: 'started', clusters: [PAYMENTS, STANDBY_CLUSTER_KEY] }],
     },
     // `objecting` fails only the precheck of `payments`, which is checked second.
     {
@@ -107,7 +107,7 @@ describe('the checks of a primary and its standby', () => {
       title: 'keep a standby in the migration that someone has already moved to the target',
       given: { ...APPROVED_PAIR, hz: managing(), sh: { clusters: [REPLICA_CLUSTER] } },
       later: [{ atSecond: 60 }, { events: [{ type: 'stall-cleared' }] }],
-      plans: [{ type: 'started', clusters: [REPLICA_KEY, PAYMENTS] }],
+      plans: [{ type: 'started', clusters: [STANDBY_CLUSTER_KEY, PAYMENTS] }],
     },
   ]);
 

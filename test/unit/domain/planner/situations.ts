@@ -92,7 +92,7 @@ export const AFTER_TAKEOVER = withEvents(
 // A primary and its standby.
 
 /** The key of the standby `replica`, which has ID 2 in the source, and runs on host 12. */
-export const REPLICA_KEY = 'replica:1001';
+export const STANDBY_CLUSTER_KEY = 'replica:1001';
 
 /** Nothing has happened since the approval. The credentials were exported in the console, so none are delivered. */
 export const APPROVED_PAIR: PlannerSituation = {
@@ -103,12 +103,16 @@ export const APPROVED_PAIR: PlannerSituation = {
 /** The standby is unmanaged and its host was seen gone, so the next pass moves the primary out. */
 export const STANDBY_MOVED_OUT = withEvents(
   { ...APPROVED_PAIR, hz: managing() },
-  { type: 'started', clusters: [REPLICA_KEY, PAYMENTS] },
-  { type: 'operation-intended', intent: { ...MOVE_OUT_OPERATION, cluster: REPLICA_KEY }, lastTaskId: 0 },
+  { type: 'started', clusters: [STANDBY_CLUSTER_KEY, PAYMENTS] },
+  {
+    type: 'operation-intended',
+    intent: { ...MOVE_OUT_OPERATION, cluster: STANDBY_CLUSTER_KEY },
+    lastTaskId: 0,
+  },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
-  { type: 'hosts-deleted', clusters: [REPLICA_KEY], remainingHosts: [] },
+  { type: 'hosts-deleted', clusters: [STANDBY_CLUSTER_KEY], remainingHosts: [] },
 );
 
 // Changes between two passes.

@@ -3,8 +3,9 @@
  * task 8 in the source `hz`. Its takeover is task 9 in the target `sh`, where the cluster has ID 5.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN`, `STAYS_STALLED` and `POLLS_TASK` are
+ * waits. An OCP given as `{}` lists only an unrelated cluster.
  */
 import { describe, expect } from 'vitest';
 import { buildTask, OFFLINE_HOST, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';

@@ -3,8 +3,9 @@
  * Each request has three queues, or lanes: for its `active`, its `blocked` and its `waiting` migrations.
  *
  * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, where a write's response is to the pass before it. `plans` is all that the last pass does: the events that
- * it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` do nothing but wait.
+ * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
+ * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` is a wait. An OCP given as `{}` lists
+ * only an unrelated cluster.
  */
 import { describe, expect, it } from 'vitest';
 import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
