@@ -14,6 +14,7 @@ import {
 import type { Actor } from '../../../../src/domain/actions/permissions.ts';
 import type { ActionKind, ClusterLocations } from '../../../../src/domain/events/events.ts';
 import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../../../src/domain/inventory/selection.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import { ADA, buildClusterSpec, GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
@@ -344,6 +345,16 @@ describe('a click on an outdated card', () => {
       afterRendering: (builder) => builder.send('move-out'),
     },
     {
+      title: 'Cancel is denied if it would now stop the second migration instead of the third',
+      kind: 'cancel',
+      beforeRendering: (builder) => builder.startTask('move-out').nextMigration().send('move-out'),
+      afterRendering: (builder) => {
+        // The second migration waits again, and the third no longer does. The first is still running.
+        builder.rejectOperation().chooseRecovery('retry-blocked');
+        builder.nextMigration().end('not-migrated');
+      },
+    },
+    {
       title: 'a hand-off is denied if it would now end the next migration',
       kind: 'hand-off',
       beforeRendering: (builder) => builder.startTask('move-out'),
@@ -380,6 +391,28 @@ describe('a click on an outdated card', () => {
     expect(decide(builder, kind, { versionToken: oldToken })).toEqual({ denial: 'stale-card' });
     // The same click on a current card is accepted.
     expect(decide(builder, kind)).toEqual({ events: expect.any(Array) });
+  });
+});
+
+describe("a button's version token", () => {
+  it('stays valid if a migration was blocked after the card was rendered, but has recovered by itself', () => {
+    const builder = buildRequest().approve();
+    const oldToken = createVersionToken(builder.request, 'cancel');
+
+    builder.stall({ reason: 'unreachable' }).record({ type: 'stall-cleared' });
+
+    expect(decide(builder, 'cancel', { versionToken: oldToken })).toMatchObject({
+      events: [{ type: 'closed', outcome: 'canceled' }],
+    });
+  });
+
+  it("fits into the 150 characters that Slack allows for a menu option's value, even in the largest request", () => {
+    const migrations = Array.from({ length: MAX_CLUSTERS_PER_REQUEST }, (_, index) => [
+      buildClusterSpec({ name: `cluster${index}` }),
+    ]);
+    const { request } = buildRequest({ migrations }).approve();
+
+    expect(createVersionToken(request, 'cancel').length).toBeLessThanOrEqual(150);
   });
 });
 

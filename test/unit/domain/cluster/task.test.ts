@@ -28,6 +28,15 @@ describe('a running task', () => {
     expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBe(isoAtMinute(39));
   });
 
+  it('is timed by its first subtask that has not succeeded, and not by an earlier one that has', () => {
+    const task = buildRunningTask(
+      { status: 'SUCCESSFUL', startTime: isoAtMinute(20), timeoutSeconds: 60 },
+      { status: 'RUNNING', startTime: isoAtMinute(21), timeoutSeconds: 60 },
+    );
+
+    expect(findSlowSince(task, LAST_EVENT_AT, NOW)).toBe(isoAtMinute(21));
+  });
+
   it('is not slow after 29 minutes at a subtask without a time limit', () => {
     const task = buildRunningTask({ startTime: isoAtMinute(11) });
 

@@ -94,6 +94,14 @@ describe('a cluster whose migration has stalled on two managing OCPs', () => {
     ]);
   });
 
+  it('is taken to be managed by both if the stall has recorded no locations', () => {
+    const builder = buildRequest().approve().stall({ reason: 'managed-twice' });
+
+    expect(listClusterStates(builder)).toEqual([
+      { phase: 'stalled', management: { kind: 'managed', ocps: ['hz', 'sh'] } },
+    ]);
+  });
+
   it('is managed by the source alone if only its standby is in both', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve();
     builder.stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'source', [REPLICA_KEY]: 'both' } });

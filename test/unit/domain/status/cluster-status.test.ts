@@ -179,6 +179,13 @@ describe('the status of a migrated cluster', () => {
 });
 
 describe('the clusters that can be requested again', () => {
+  it('include one that is back in the source after a failure that can be fixed, such as a clock skew', () => {
+    const builder = buildRequest().approve().moveOut().end('rolled-back', { kind: 'clock-skew' });
+    builder.check({ ocps: ['hz'] });
+
+    expect(builder.status.requestableClusters).toMatchObject([{ key: PAYMENTS }]);
+  });
+
   it('are those still in the source: rolled back, canceled or excluded, but not handed off or no longer listed', () => {
     const notListed = { cause: { code: 'not-listed', ocp: 'hz', cluster: 'gone:1' } } as const;
     const excluded = [

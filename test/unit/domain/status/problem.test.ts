@@ -5,6 +5,7 @@
  * `delayed` if Moveout is still waiting. Its `ocp` is where it went wrong, and its `task` is the one to link to.
  */
 import { describe, expect, it } from 'vitest';
+import type { FailedSubtask } from '../../../../src/domain/failure/failure.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
 import {
@@ -143,6 +144,17 @@ describe('a stall after the move-out', () => {
         ...TAKEOVER_IN_TARGET,
       },
     ]);
+  });
+
+  it('blames only the offline host if a task has failed on two hosts', () => {
+    const subtasks: FailedSubtask[] = [
+      { id: 1, name: 'install', host: 'payments-a1' },
+      { id: 2, name: 'install', host: 'payments-a2', isOffline: true },
+    ];
+    const builder = buildRequest().approve().moveOut().startTask('takeover');
+    builder.stall({ reason: 'task-failed', task: { subtasks, prohibitRollback: false } });
+
+    expect(listCauses(builder)).toMatchObject([{ code: 'host-offline', hosts: ['payments-a2'] }]);
   });
 
   it("blames the standby's rejected takeover, although its primary has yet to move out", () => {

@@ -69,6 +69,13 @@ describe('the steps before the move-out', () => {
 
     expect(listSteps(builder)).toEqual(AT_CREDENTIALS);
   });
+
+  it('are done once every credential file is delivered, even before the move-out is sent', () => {
+    const builder = buildRequest().approve().record(PREFLIGHT_PASSED);
+    builder.record({ type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.zip' });
+
+    expect(listSteps(builder)).toEqual(AT_MOVE_OUT);
+  });
 });
 
 describe('the move-out step', () => {

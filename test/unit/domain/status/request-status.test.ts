@@ -96,6 +96,13 @@ describe('a request with a stalled migration', () => {
     });
   });
 
+  it('recommends the retry of a failed move-out even if no migration has been observed yet', () => {
+    const builder = buildRequest().approve().start().startTask('move-out').stall({ reason: 'task-failed' });
+    builder.observeRequest({ migrations: [] });
+
+    expect(builder.status.recommendedAction).toBe('retry');
+  });
+
   it("recommends nothing while another migration's observation awaits confirmation, because all actions are denied", () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().start().startTask('move-out');
     builder
