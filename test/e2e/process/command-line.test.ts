@@ -1,98 +1,212 @@
-/** The arguments of the `moveout` command. Cases that involve files run the build as a child process. */
+/**
+ * The arguments of the `moveout` command. It exits with 1 if a command ran and found a problem, and with 2 if it could
+ * not run at all. Cases that involve files run the build as a child process.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
 import { runInProcess } from '../../support/app/run-program.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { startCommand } from './command.ts';
 
-it('is executable, and prints its version', (context) => {
-  skipWithout(context, 'executable scripts');
+describe('the moveout command', () => {
+  it('is executable, and prints its version', (context) => {
+    skipWithout(context, 'executable scripts');
 
-  expect(execFileSync(moveout.bin.moveout, ['--version'], { encoding: 'utf8' })).toBe(`${moveout.version}\n`);
-});
-
-it.each([
-  ['--help', /--env <file>.*\n {2}start .*\n {2}verify .*\n {2}simulate-ocp /s],
-  ['verify --help', /--sign.*--env <file>.*MOVEOUT_KEY_FILE.*Exit codes/s],
-  ['help simulate-ocp', /OCP_PORT.*Exit codes/s],
-])('prints help for "%s"', async (line, expected) => {
-  const result = await runInProcess(line.split(' '));
-  expect(result).toMatchObject({ code: 0, stdout: expect.stringMatching(expected), stderr: '' });
-});
-
-it.each([
-  ['--env .env strat', 'Did you mean start?'],
-  ['strat', 'Did you mean start?'],
-  ['start foo', 'too many arguments'],
-  ['-x', "unknown option '-x'"],
-  ['--sign', "unknown option '--sign'"],
-  ['verify --sing', 'Did you mean --sign?'],
-  ['--evn .env', 'Did you mean --env?'],
-  ['--env', 'argument missing'],
-  ['--env .env start --env .env', 'only once'],
-])('rejects "%s" with usage', async (line, reason) => {
-  const { stderr, ...result } = await runInProcess(line.split(' '));
-  expect(result).toEqual({ code: 2, stdout: '' });
-  expect(stderr).toContain(reason);
-  expect(stderr).toContain('Usage: moveout');
-});
-
-it.each([
-  ['hunter2', 'unknown command'],
-  ['hunter-correct-horse-battery', 'unknown command'],
-  ['--env mysql://user:hunter@db', 'the path of a file'],
-  ['verify mysql:/hunter', 'The database URL must look like'],
-  ['xoxb-1-hunter', 'unknown command'],
-  ['OCP_HZ_PASSWORD=hunter', "unknown command 'OCP_HZ_PASSWORD=***'"],
-  ['mysql://user:hunter@db/moveout', 'unknown command'],
-  ['verify --password=hunter', "unknown option '--password=***'"],
-  ['verify -phunter', "unknown option '-p***'"],
-  ['--env .env --env=xoxb-1-hunter', 'only once'],
-  ['--env OCP_HZ_PASSWORD=hunter', 'the path of a file'],
-  ['--env xoxb-1-hunter', 'the path of a file'],
-  ['verify user:hunter@db/moveout', 'The database URL must look like'],
-  ['verify mysql://user:1/hunter@127.0.0.1:1/moveout', 'The database URL must look like'],
-])('does not repeat the secret in "%s"', async (line, reason) => {
-  const { code, stdout, stderr } = await runInProcess(line.split(' '));
-  expect(stdout + stderr).not.toContain('hunter');
-  expect(stderr).toContain(reason);
-  expect(code).toBe(2);
-});
-
-it.each([
-  ['--env .env', 'LOG_LEVEL=invalid', 1, /^Moveout cannot start.*LOG_LEVEL/s],
-  ['simulate-ocp --env=.env', 'MOVEOUT_INVENTORY=missing.json', 1, /missing\.json/],
-  ['doctor', 'LOG_LEVEL=invalid', 0, /\.env file .* was not loaded/],
-  [
-    'verify hunter --env .env',
-    'NODE_OPTIONS=x\nOCP_PASSWORD=hunter',
-    2,
-    /^Warning: NODE_OPTIONS.*[/\\]\*\*\* does not exist/s,
-  ],
-])('loads .env only if told to, in "%s"', async (line, text, code, output) => {
-  const { exited, stdout, stderr } = await startCommand(line, {}, { '.env': text });
-  expect(await exited).toMatchObject({ code });
-  expect(stdout() + stderr()).toMatch(output);
-});
-
-it.each([
-  ['--env DIR/missing', /missing: no such file/],
-  ['verify', /[/\\]data does not exist/],
-  ['verify --sign DIR/missing', /missing does not exist/],
-  ['verify DIR', /contains no Moveout data/],
-  ['verify package.json', /is not a directory/],
-  ['verify mysql://user:ECONNREFUSED@127.0.0.1:1/moveout', /unavailable \(\*\*\*\)/],
-])('cannot run "%s", and creates nothing', async (line, reason) => {
-  const directory = await createTempDir();
-  const env = { MOVEOUT_DATA_DIR: `${directory}/data`, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' };
-  expect(await runInProcess(line.replace('DIR', directory).split(' '), env)).toEqual({
-    code: 2,
-    stdout: '',
-    stderr: expect.stringMatching(reason),
+    expect(execFileSync(moveout.bin.moveout, ['--version'], { encoding: 'utf8' })).toBe(
+      `${moveout.version}\n`,
+    );
   });
-  expect(await readdir(directory)).toEqual([]);
+
+  it.each<{ line: string; topics: string; help: RegExp }>([
+    {
+      line: '--help',
+      topics: 'the global option and the commands',
+      help: /--env <file>.*\n {2}start .*\n {2}verify .*\n {2}simulate-ocp /s,
+    },
+    {
+      line: 'verify --help',
+      topics: "that command's options, settings and exit codes",
+      help: /--sign.*--env <file>.*MOVEOUT_KEY_FILE.*Exit codes/s,
+    },
+    {
+      line: 'help simulate-ocp',
+      topics: "that command's settings and exit codes",
+      help: /OCP_PORT.*Exit codes/s,
+    },
+  ])('responds to $line with help on $topics', async ({ line, help }) => {
+    const result = await runInProcess(line.split(' '));
+
+    expect(result).toEqual({ code: 0, stdout: expect.stringMatching(help), stderr: '' });
+  });
+
+  it.each<{ mistake: string; line: string; reason: string }>([
+    { mistake: 'a mistyped command', line: 'strat', reason: 'Did you mean start?' },
+    { mistake: 'a mistyped command after --env', line: '--env .env strat', reason: 'Did you mean start?' },
+    {
+      mistake: 'an argument that the command does not take',
+      line: 'start foo',
+      reason: 'too many arguments',
+    },
+    { mistake: 'an unknown option', line: '-x', reason: "unknown option '-x'" },
+    {
+      mistake: 'an option of verify without that command',
+      line: '--sign',
+      reason: "unknown option '--sign'",
+    },
+    { mistake: 'a mistyped option of a command', line: 'verify --sing', reason: 'Did you mean --sign?' },
+    { mistake: 'a mistyped global option', line: '--evn .env', reason: 'Did you mean --env?' },
+    { mistake: '--env without a file', line: '--env', reason: 'argument missing' },
+    { mistake: 'a second --env', line: '--env .env start --env .env', reason: 'only once' },
+  ])('rejects $mistake, and prints the reason and the usage', async ({ line, reason }) => {
+    const { stderr, ...result } = await runInProcess(line.split(' '));
+
+    expect(result).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toContain(reason);
+    expect(stderr).toContain('Usage: moveout');
+  });
+});
+
+describe('a secret that is pasted into the command line', () => {
+  const NOT_A_FILE = 'the path of a file';
+  const INVALID_URL = 'The database URL must look like';
+
+  // Each secret contains "hunter".
+  it.each<{ mistake: string; line: string; reason: string }>([
+    { mistake: 'a password as the command', line: 'hunter2', reason: 'unknown command' },
+    {
+      mistake: 'a long passphrase as the command',
+      line: 'hunter-correct-horse-battery',
+      reason: 'unknown command',
+    },
+    { mistake: 'a Slack token as the command', line: 'xoxb-1-hunter', reason: 'unknown command' },
+    {
+      mistake: 'a setting as the command',
+      line: 'OCP_HZ_PASSWORD=hunter',
+      reason: "unknown command 'OCP_HZ_PASSWORD=***'",
+    },
+    {
+      mistake: 'a database URL as the command',
+      line: 'mysql://user:hunter@db/moveout',
+      reason: 'unknown command',
+    },
+    {
+      mistake: 'a password in an unknown long option',
+      line: 'verify --password=hunter',
+      reason: "unknown option '--password=***'",
+    },
+    {
+      mistake: 'a password in an unknown short option',
+      line: 'verify -phunter',
+      reason: "unknown option '-p***'",
+    },
+    {
+      mistake: 'a Slack token in a second --env',
+      line: '--env .env --env=xoxb-1-hunter',
+      reason: 'only once',
+    },
+    { mistake: 'a database URL as the --env file', line: '--env mysql://user:hunter@db', reason: NOT_A_FILE },
+    { mistake: 'a setting as the --env file', line: '--env OCP_HZ_PASSWORD=hunter', reason: NOT_A_FILE },
+    { mistake: 'a Slack token as the --env file', line: '--env xoxb-1-hunter', reason: NOT_A_FILE },
+    { mistake: 'a database URL with one slash', line: 'verify mysql:/hunter', reason: INVALID_URL },
+    {
+      mistake: 'a database URL without a scheme',
+      line: 'verify user:hunter@db/moveout',
+      reason: INVALID_URL,
+    },
+    {
+      mistake: 'a database URL with a slash in its password',
+      line: 'verify mysql://user:1/hunter@127.0.0.1:1/moveout',
+      reason: INVALID_URL,
+    },
+  ])('is not repeated in the error about $mistake', async ({ line, reason }) => {
+    const { code, stdout, stderr } = await runInProcess(line.split(' '));
+
+    expect(stdout + stderr).not.toContain('hunter');
+    expect(stderr).toContain(reason);
+    expect(code).toBe(2);
+  });
+});
+
+describe('an .env file in the working directory', () => {
+  it('is loaded with --env, so that its invalid setting stops the default command, start', async () => {
+    const { exited, stdout, stderr } = await startCommand('--env .env', {}, { '.env': 'LOG_LEVEL=invalid' });
+
+    expect(await exited).toMatchObject({ code: 1 });
+    expect(stdout() + stderr()).toMatch(/^Moveout cannot start.*LOG_LEVEL/s);
+  });
+
+  it('is also loaded if --env= follows the command, which then fails on the missing inventory', async () => {
+    const files = { '.env': 'MOVEOUT_INVENTORY=missing.json' };
+
+    const { exited, stdout, stderr } = await startCommand('simulate-ocp --env=.env', {}, files);
+
+    expect(await exited).toMatchObject({ code: 1 });
+    expect(stdout() + stderr()).toContain('missing.json');
+  });
+
+  it('is only mentioned without --env, so that doctor passes despite its invalid setting', async () => {
+    const { exited, stdout, stderr } = await startCommand('doctor', {}, { '.env': 'LOG_LEVEL=invalid' });
+
+    expect(await exited).toMatchObject({ code: 0 });
+    expect(stdout() + stderr()).toMatch(/\.env file .* was not loaded/);
+  });
+
+  it('causes a warning if it sets NODE_OPTIONS, and has its password masked in an error', async () => {
+    const files = { '.env': 'NODE_OPTIONS=x\nOCP_PASSWORD=hunter' };
+
+    // The directory to verify does not exist, and has the same name as the password.
+    const { exited, stdout, stderr } = await startCommand('verify hunter --env .env', {}, files);
+
+    expect(await exited).toMatchObject({ code: 2 });
+    expect(stdout() + stderr()).toMatch(/^Warning: NODE_OPTIONS.*[/\\]\*\*\* does not exist/s);
+  });
+});
+
+describe('a command that cannot run', () => {
+  // `directory` is empty, and the configured data directory is `data` inside it.
+  it.each<{ situation: string; buildArgs: (directory: string) => string[]; reason: RegExp }>([
+    {
+      situation: 'the --env file is missing',
+      buildArgs: (directory) => ['--env', `${directory}/missing`],
+      reason: /missing: no such file/,
+    },
+    {
+      situation: 'the configured data directory is missing',
+      buildArgs: () => ['verify'],
+      reason: /[/\\]data does not exist/,
+    },
+    {
+      situation: 'the directory to sign is missing',
+      buildArgs: (directory) => ['verify', '--sign', `${directory}/missing`],
+      reason: /missing does not exist/,
+    },
+    {
+      situation: 'the directory to verify is empty',
+      buildArgs: (directory) => ['verify', directory],
+      reason: /contains no Moveout data/,
+    },
+    {
+      situation: 'the location to verify is a file',
+      buildArgs: () => ['verify', 'package.json'],
+      reason: /is not a directory/,
+    },
+    {
+      situation: 'the database to verify refuses the connection',
+      // The password equals the error's code, which shows that the message is masked.
+      buildArgs: () => ['verify', 'mysql://user:ECONNREFUSED@127.0.0.1:1/moveout'],
+      reason: /unavailable \(\*\*\*\)/,
+    },
+  ])('says so, exits with 2 and creates nothing if $situation', async ({ buildArgs, reason }) => {
+    const directory = await createTempDir();
+    const env = { MOVEOUT_DATA_DIR: `${directory}/data`, MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' };
+
+    const result = await runInProcess(buildArgs(directory), env);
+
+    expect(result).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(reason) });
+    expect(await readdir(directory)).toEqual([]);
+  });
 });

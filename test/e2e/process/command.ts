@@ -15,7 +15,10 @@ export const OFFLINE_SLACK = {
   OCP_NAMES: 'example',
 };
 
-/** Starts a command in a new directory that contains `files`, and also serves as its temporary directory. */
+/**
+ * Starts `moveout <line>` in a new directory that contains `files`, and also serves as its temporary directory. Without
+ * Slack tokens in `env`, `start` runs the demo.
+ */
 export async function startCommand(line: string, env = {}, files: Record<string, string> = {}) {
   const cwd = await createTempDir();
   for (const [name, text] of Object.entries(files)) await writeFile(join(cwd, name), text);

@@ -1,16 +1,20 @@
-/** The built program leaves an earlier version's data untouched, unless it is the leader and can convert it. */
+/**
+ * The built program leaves an earlier version's data untouched, unless it is the leader and can convert it. It can
+ * convert the data of version 4.0.0, but none that is older.
+ */
 
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { RELEASE_DATA } from '../../support/storage/release-data.ts';
 import { snapshotDirectory } from '../../support/system/directory-snapshot.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
 const REFUSAL = /an earlier version.*Finish any open requests with the previous version.*empty storage/;
+const EARLIER_LEADERS_LEASE = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
 
-/** The simulated OCPs keep their state next to the data, in a subdirectory of MOVEOUT_DATA_DIR. */
+/** Creates a data directory with these files. With simulated OCPs, it is a subdirectory of MOVEOUT_DATA_DIR. */
 async function createSetup(files: Readonly<Record<string, string>>) {
   const parent = await createTempDir();
   const directory = join(parent, 'example');
@@ -24,49 +28,59 @@ async function createSetup(files: Readonly<Record<string, string>>) {
   return { env, directory };
 }
 
-it.each([
-  { command: 'start', code: 1 },
-  { command: 'doctor', code: 1 },
-  { command: 'verify', code: 2 },
-  { command: 'verify --sign', code: 2 },
-])('moveout $command refuses the data of version 3.0.0, and changes no file', async ({ command, code }) => {
-  const { env, directory } = await createSetup({ 'lease-7': 'free', 'unfinished/write': '{' });
-  await cp(join(RELEASE_DATA.directory, '3.0.0'), directory, { recursive: true });
-  const before = await snapshotDirectory(directory);
+describe('with the data of an earlier version', () => {
+  it.each([
+    { command: 'start', code: 1 },
+    { command: 'doctor', code: 1 },
+    // For `verify`, 1 would mean damaged records, and 2 means that the check could not run.
+    { command: 'verify', code: 2 },
+    { command: 'verify --sign', code: 2 },
+  ])(
+    'moveout $command refuses the data of version 3.0.0, exits with $code, and changes no file',
+    async ({ command, code }) => {
+      // A normal start would take the free lease, and remove the unfinished write.
+      const { env, directory } = await createSetup({ 'lease-7': 'free', 'unfinished/write': '{' });
+      await cp(join(RELEASE_DATA.directory, '3.0.0'), directory, { recursive: true });
+      const before = await snapshotDirectory(directory);
 
-  const bot = await startCommand(command, env);
+      const bot = await startCommand(command, env);
 
-  await bot.waitForOutput(REFUSAL);
-  expect(await bot.exited).toMatchObject({ code });
-  expect(await snapshotDirectory(directory)).toEqual(before);
-});
+      await bot.waitForOutput(REFUSAL);
+      expect(await bot.exited).toMatchObject({ code });
+      expect(await snapshotDirectory(directory)).toEqual(before);
+    },
+  );
 
-it.each([
-  { command: 'start', output: /waiting for the leader lease/ },
-  { command: 'doctor', output: /ok +Storage \(/ },
-  { command: 'verify', output: /Intact requests: 3/ },
-])('moveout $command changes no file while version 4.0.0 is the leader', async ({ command, output }) => {
-  const lease = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
-  const { env, directory } = await createSetup({ 'lease-1': lease });
-  await cp(join(RELEASE_DATA.directory, '4.0.0'), directory, { recursive: true });
-  const before = await snapshotDirectory(directory);
+  it.each([
+    { command: 'start', output: /waiting for the leader lease/ },
+    { command: 'doctor', output: /ok +Storage \(/ },
+    // The example data of that release has three requests.
+    { command: 'verify', output: /Intact requests: 3/ },
+  ])(
+    'moveout $command accepts the data of version 4.0.0, but changes no file while that version is the leader',
+    async ({ command, output }) => {
+      const { env, directory } = await createSetup({ 'lease-1': EARLIER_LEADERS_LEASE });
+      await cp(join(RELEASE_DATA.directory, '4.0.0'), directory, { recursive: true });
+      const before = await snapshotDirectory(directory);
 
-  const bot = await startCommand(command, env);
+      const bot = await startCommand(command, env);
 
-  await bot.waitForOutput(output);
-  expect(await snapshotDirectory(directory)).toEqual(before);
-});
+      await bot.waitForOutput(output);
+      expect(await snapshotDirectory(directory)).toEqual(before);
+    },
+  );
 
-it('stops a standby without taking the lease once an earlier version has become the leader', async () => {
-  const lease = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
-  const { env, directory } = await createSetup({ 'lease-1': lease });
-  const standby = await startCommand('start', env);
-  await standby.waitForOutput(/waiting for the leader lease/);
+  it('stops a standby without taking the lease once an earlier version has become the leader', async () => {
+    const { env, directory } = await createSetup({ 'lease-1': EARLIER_LEADERS_LEASE });
+    const standby = await startCommand('start', env);
+    await standby.waitForOutput(/waiting for the leader lease/);
 
-  await writeFile(join(directory, 'version'), '2');
-  const before = await snapshotDirectory(directory);
+    // The leader marks the data with its format, which is too old to convert.
+    await writeFile(join(directory, 'version'), '2');
+    const before = await snapshotDirectory(directory);
 
-  await standby.waitForOutput(REFUSAL);
-  expect(await standby.exited).toMatchObject({ code: 1 });
-  expect(await snapshotDirectory(directory)).toEqual(before);
+    await standby.waitForOutput(REFUSAL);
+    expect(await standby.exited).toMatchObject({ code: 1 });
+    expect(await snapshotDirectory(directory)).toEqual(before);
+  });
 });

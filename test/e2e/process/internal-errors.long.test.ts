@@ -2,7 +2,7 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { submitMoveOutForm } from '../../support/app/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
@@ -12,42 +12,52 @@ import { preload, startCommand } from './command.ts';
 
 const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
 
-it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async (context) => {
-  skipWithout(context, 'signals');
+describe('the minified build', () => {
+  it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async (context) => {
+    skipWithout(context, 'signals');
 
-  // Only an observation's reports have `presence`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
-  const script = `const { reduce } = Array.prototype;
+    // Only an observation's reports have `presence`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
+    const script = `const { reduce } = Array.prototype;
     Array.prototype.reduce = function (...args) {
       if ('presence' in Object(this[0])) throw new TypeError('injected bug');
       return reduce.apply(this, args);
     };
     process.on('SIGUSR2', () => (Array.prototype.reduce = reduce));`;
-  const port = await findFreePort();
-  const child = await startCommand('start', {
-    ...preload(script),
-    MOVEOUT_METRICS_PORT: String(port),
-    MOVEOUT_OCP_PACE_MS: '0',
+    const port = await findFreePort();
+    const child = await startCommand('start', {
+      ...preload(script),
+      MOVEOUT_METRICS_PORT: String(port),
+      MOVEOUT_OCP_PACE_MS: '0',
+    });
+    const url = await child.waitForOutput(UI_URL);
+
+    // The bug strikes as soon as an approved request is reconciled.
+    const ada = new UserDriver(url, 'U0ADA');
+    const card = await submitMoveOutForm(ada, 'payments');
+    await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
+
+    // The log has the error's message, and a path in the source instead of one in the bundle.
+    await child.waitForOutput(/injected bug.*src\/domain\//s);
+
+    // The card and an alert to the requester report it, but never show its message.
+    await ada.waitForUpdate(card, /internal error/);
+    const alert = await ada.waitForReply(card, /internal error/);
+    expect(alert.text).toContain('<@U0ADA>');
+    expect(JSON.stringify(await ada.fetchMessages())).not.toContain('injected');
+
+    const health = await fetch(`http://127.0.0.1:${port}/healthz`);
+    expect(health.status).toBe(503);
+    expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
+
+    // Without the bug, the next retry completes the move-out. The backoff may delay it by 20 seconds.
+    child.kill('SIGUSR2');
+    await waitForCardAction(ada, 'close-follow-ups', card, { timeoutMs: 90_000 });
   });
-  const url = await child.waitForOutput(UI_URL);
-  const ada = new UserDriver(url, 'U0ADA');
-  const card = await submitMoveOutForm(ada, 'payments');
-  await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
 
-  await child.waitForOutput(/injected bug.*src\/domain\//s);
-  await ada.waitForUpdate(card, /internal error/, { timeoutMs: 60_000 });
-  const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
-  expect(alert.text).toContain('<@U0ADA>');
-  expect(JSON.stringify(await ada.fetchMessages())).not.toContain('injected');
-  const health = await fetch(`http://127.0.0.1:${port}/healthz`);
-  expect(health.status).toBe(503);
-  expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
+  it('has source maps for the stack traces, which do not reveal the directory in which it was built', async () => {
+    const maps = (await readdir('dist')).filter((name) => name.endsWith('.map'));
 
-  child.kill('SIGUSR2');
-  await waitForCardAction(ada, 'close-follow-ups', card, { timeoutMs: 90_000 });
-});
-
-it('ships source maps without the path of the build directory', async () => {
-  const maps = (await readdir('dist')).filter((name) => name.endsWith('.map'));
-  expect(maps).not.toEqual([]);
-  for (const name of maps) expect(await readFile(join('dist', name), 'utf8')).not.toContain(process.cwd());
+    expect(maps).not.toEqual([]);
+    for (const name of maps) expect(await readFile(join('dist', name), 'utf8')).not.toContain(process.cwd());
+  });
 });

@@ -1,5 +1,5 @@
 /** Follows the README's quick start with the built program. CI also runs this on Windows and macOS. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SEVERITY_ICONS } from '../../../src/slack/text/icons.ts';
 import { fillRequestForm, openForm, submitMigrationForm } from '../../support/app/app-harness.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
@@ -21,41 +21,50 @@ async function startDemo() {
   };
 }
 
-it('migrates payments from hz to sh in the demo, without a warning', async () => {
-  const { demo, url, ada, grace, controls } = await startDemo();
-  expect((await fetch(`${url}page.js`)).status).toBe(200);
+describe('the quick start', () => {
+  it('migrates payments from hz to sh in the demo, without a warning', async () => {
+    const { demo, url, ada, grace, controls } = await startDemo();
+    expect((await fetch(`${url}page.js`)).status).toBe(200);
 
-  const form = await openForm(ada, 'payments');
-  await fillRequestForm(form, { key: 'Demo-Key-2026' });
-  expect(form.text()).not.toContain(SEVERITY_ICONS.warning);
-  await form.select(FIELDS.credential, /^ops-ssh$/);
-  await form.submit();
+    // Ada requests the migration. Neither the form nor the card may scare a newcomer with a warning.
+    const form = await openForm(ada, 'payments');
+    await fillRequestForm(form, { key: 'Demo-Key-2026' });
+    expect(form.text()).not.toContain(SEVERITY_ICONS.warning);
+    await form.select(FIELDS.credential, /^ops-ssh$/);
+    await form.submit();
 
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect(getMessageText(card)).not.toContain(SEVERITY_ICONS.warning);
-  await clickCardAction(grace, card, 'approve');
-  const finishedCard = await waitForCardAction(ada, 'summary', card);
-  const followUps = await openCardModal(grace, finishedCard, 'close-follow-ups');
-  expect(followUps.text().match(/The demo only needs/g)).toHaveLength(2);
+    const card = await waitForCardAction(ada, 'approve', 'payments');
+    expect(getMessageText(card)).not.toContain(SEVERITY_ICONS.warning);
 
-  const { ocps } = await controls.fetchOcpPanel();
-  const managers = ocps.filter(({ clusters }) => clusters.some(({ key }) => key === 'payments:1001'));
-  expect(managers).toMatchObject([{ name: 'sh', clusters: [{ status: 'RUNNING' }] }]);
-  expect(demo.stderr()).toBe('');
-});
+    // Grace approves. Both follow-ups, about the credential import and the backups, need no real work in the demo.
+    await clickCardAction(grace, card, 'approve');
+    const finishedCard = await waitForCardAction(ada, 'summary', card);
+    const followUps = await openCardModal(grace, finishedCard, 'close-follow-ups');
+    expect(followUps.text().match(/The demo only needs/g)).toHaveLength(2);
 
-it('fails the takeover of payments while the demo blocks ICMP', async () => {
-  const { ada, grace, controls } = await startDemo();
-  await controls.runConsoleActions('block-icmp/sh');
+    // Only OCP sh lists the cluster now, and the terminal shows no warning either.
+    const { ocps } = await controls.fetchOcpPanel();
+    const managers = ocps.filter(({ clusters }) => clusters.some(({ key }) => key === 'payments:1001'));
+    expect(managers).toMatchObject([{ name: 'sh', clusters: [{ status: 'RUNNING' }] }]);
+    expect(demo.stderr()).toBe('');
+  });
 
-  await openForm(ada, 'payments');
-  await submitMigrationForm(ada);
-  const card = await waitForCardAction(ada, 'approve', 'payments');
-  await clickCardAction(grace, card, 'approve');
-  const stalledCard = await waitForCardAction(ada, 'retry', card);
+  it('stalls the takeover of payments while OCP sh cannot ping its hosts, and completes it on a retry afterward', async () => {
+    const { ada, grace, controls } = await startDemo();
+    await controls.runConsoleActions('block-icmp/sh');
 
-  await controls.runConsoleActions('undo-block-icmp/sh');
-  const retryForm = await openCardModal(grace, stalledCard, 'retry');
-  await retryForm.submit();
-  await waitForCardAction(ada, 'summary', card);
+    await openForm(ada, 'payments');
+    await submitMigrationForm(ada);
+    const card = await waitForCardAction(ada, 'approve', 'payments');
+    await clickCardAction(grace, card, 'approve');
+    // The card offers Retry only while the migration is stalled.
+    const stalledCard = await waitForCardAction(ada, 'retry', card);
+
+    await controls.runConsoleActions('undo-block-icmp/sh');
+    const retryForm = await openCardModal(grace, stalledCard, 'retry');
+    await retryForm.submit();
+
+    // It offers Summary only once the request has ended.
+    await waitForCardAction(ada, 'summary', card);
+  });
 });

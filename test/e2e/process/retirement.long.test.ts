@@ -15,15 +15,18 @@ import { UserDriver } from '../../support/slack/user-driver.ts';
 import { waitUntil } from '../../support/system/wait-until.ts';
 
 /** The runbook tells its reader to wait for these words, so this test depends on them too. */
-const [NOT_YET, READY] = ['cannot be shut down', 'can be shut down'];
+const NOT_YET = 'cannot be shut down';
+const READY = 'can be shut down';
 const PATIENT = { timeoutMs: 120_000 };
+
 const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0' });
 afterAll(async () => {
   demo.kill('SIGTERM');
   await demo.exited;
 });
 const url = await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//, PATIENT);
-const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
+const ada = new UserDriver(url, 'U0ADA');
+const grace = new UserDriver(url, 'U0GRACE');
 const controls = new SlackSimulatorControls(url);
 
 const runCommand = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(command));
@@ -50,10 +53,13 @@ async function startMigration(clusters: string, name: string) {
   return card;
 }
 
-it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_000 }, async () => {
+it('says that OCP hz can be shut down only once every step of the runbook is done', {
+  timeout: 600_000,
+}, async () => {
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
 
   // 1. Prepare
+  // Three of the demo's clusters are not ready: one is stopped, one runs a task, and one has the wrong IDC.
   await controls.runConsoleActions(
     'start-cluster/hz/archive_2024:1004',
     'finish-task/hz/search:1006',
@@ -82,11 +88,17 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '6 clusters', PATIENT);
   await clickCardAction(grace, card, 'approve');
+
+  // The request pauses after its canary.
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
+
+  // In the demo, the target cannot reach the backup storage of `loyalty` at first.
   const backupsCard = await waitForCardAction(ada, 'retry-backups', card, PATIENT);
   await controls.runConsoleActions('mount-storage/sh/loyalty:1007');
   await clickCardAction(ada, backupsCard, 'retry-backups');
+
+  // A host of `logistics` goes offline during its move-out.
   const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
   await controls.runConsoleActions('bring-hosts-online/hz/logistics:1005');
   await clickCardAction(ada, stalledCard, 'retry');
@@ -95,18 +107,23 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   // 3. Resolve the follow-ups, here for all requests at once
   const cardsWithBackups = [ordersCard, card];
   for (const requestCard of cardsWithBackups) await confirmFollowUps(ada, requestCard, 'backup-check');
+
+  // `billing` is the only cluster whose backups Moveout could not recreate.
   await waitForResponse('/moveout status hz', (text) => text.includes('missing backups'));
   const backupActions = ['set-up-backups/sh/billing:1010'];
   const actionIds = await controls.listConsoleActions();
   expect(actionIds.filter((id) => id.startsWith('set-up-backups/'))).toEqual(backupActions);
   await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('missing backups'));
+
+  // The credential imports are the last open follow-ups.
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
   for (const requestCard of [firstCard, ordersCard, archiveCard, card]) {
     await confirmCredentialImport(ada, requestCard);
   }
 
   // 6. Shut the old OCP down
+  // Only the OCP's own metadata cluster remains in it, and OCP has rejected none of Moveout's calls.
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));
   expect(verdict).toContain('ocp_meta');
   expect(verdict).not.toContain('loyalty:1007');

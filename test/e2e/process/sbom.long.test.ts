@@ -42,6 +42,7 @@ function findPackageDir(file: string): string {
 }
 
 describe('the packages in the build', () => {
+  // The packages that are really bundled, according to a build of our own.
   let packageDirs: readonly string[];
   beforeAll(async () => {
     const { metafile } = await build({
@@ -56,8 +57,13 @@ describe('the packages in the build', () => {
     packageDirs = [...new Set(Object.keys(metafile.inputs).map(findPackageDir))].filter((dir) => dir !== '.');
   });
 
-  it('are listed in a valid CycloneDX SBOM with their version and license', async () => {
-    expect(await new Validation.JsonStrictValidator(Spec.Version.v1dot6).validate(sbom)).toBeNull();
+  it('are described by an SBOM that is valid CycloneDX 1.6', async () => {
+    const errors = await new Validation.JsonStrictValidator(Spec.Version.v1dot6).validate(sbom);
+
+    expect(errors).toBeNull();
+  });
+
+  it('are exactly the npm packages in the SBOM, with the same version and license', () => {
     const bundled = packageDirs.map((dir) => {
       const { name, version, license } = packageSchema.parse(
         JSON.parse(readFileSync(`${dir}/package.json`, 'utf8')),
@@ -65,24 +71,35 @@ describe('the packages in the build', () => {
       const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
       return { name, version, purl, license };
     });
+
     const listed = components.filter(({ purl }) => purl.startsWith('pkg:npm/'));
     expect(new Set(listed)).toEqual(new Set(bundled));
-    const others = components.filter((component) => !listed.includes(component));
+  });
+
+  it("are joined in the SBOM only by the two fonts of the demo's page", () => {
+    const others = components.filter(({ purl }) => !purl.startsWith('pkg:npm/'));
+
     expect(others.map(({ name }) => name)).toEqual(['Noto Color Emoji', 'DejaVu Sans']);
   });
 
-  it('have their license texts in one file, together with the font licenses', () => {
+  it('each have a heading with their name and version in licenses.txt', () => {
     for (const { name, version } of components) expect(licenseTexts).toContain(`\n${name} ${version}: `);
+  });
+
+  it('have the full text of each license file in licenses.txt, and so have the fonts', () => {
     const files = packageDirs.flatMap((dir) =>
       readdirSync(dir)
         .filter((file) => /^licen[cs]e/i.test(file))
         .map((file) => join(dir, file)),
     );
+    // Some packages ship no license file, but the search must have found most.
     expect(files.length).toBeGreaterThan(components.length / 2);
     const fontLicenses = ['emoji', 'symbols'].map((font) => `src/simulators/slack/ui/${font}-license.txt`);
+
     const missing = [...files, ...fontLicenses].filter(
       (file) => !licenseTexts.includes(readFileSync(file, 'utf8')),
     );
+
     expect(missing).toEqual([]);
   });
 });

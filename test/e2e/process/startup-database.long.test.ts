@@ -6,7 +6,8 @@ import { MARIADB, startDatabase } from '../../support/storage/database-server.ts
 import { describeDatabase } from '../../support/storage/database-suite.ts';
 import { OFFLINE_SLACK, startCommand } from './command.ts';
 
-const PASSWORD = 'Sesame-Open-42';
+/** Both passwords start with `Sesame`, which must never be printed. */
+const DATABASE_PASSWORD = 'Sesame-Open-42';
 const WRONG_PASSWORD = 'Sesame-Shut-7';
 const DOCUMENTED_PRIVILEGES = 'create, select, insert, update, delete';
 
@@ -33,12 +34,15 @@ describeDatabase(MARIADB, (getServer) => {
   async function createEnv({ privileges = DOCUMENTED_PRIVILEGES, userOptions = '', editUrl }: DatabaseSetup) {
     const { host, pathname } = new URL(await getServer().createDatabase());
     const name = pathname.slice(1);
-    await getServer().query(`create user ${name}@localhost identified by '${PASSWORD}' ${userOptions}`);
+    await getServer().query(
+      `create user ${name}@localhost identified by '${DATABASE_PASSWORD}' ${userOptions}`,
+    );
     await getServer().query(`grant ${privileges} on ${name}.* to ${name}@localhost`);
-    const url = `mysql://${name}:${PASSWORD}@${host}/${name}`;
+    const url = `mysql://${name}:${DATABASE_PASSWORD}@${host}/${name}`;
     return { ...ENV, MOVEOUT_DATABASE_URL: editUrl?.(url) ?? url };
   }
 
+  /** Expects that `moveout start` exits with 1, and names this fix and the setting, but no password. */
   async function expectStartupError(env: Record<string, string>, fix: RegExp): Promise<void> {
     const bot = await startCommand('start', env);
     const error = await bot.waitForOutput(/Moveout did not start.*\n/);
@@ -48,16 +52,39 @@ describeDatabase(MARIADB, (getServer) => {
     expect(bot.stderr()).not.toContain('Sesame');
   }
 
-  it.each<[string, DatabaseSetup, RegExp]>([
-    ['a wrong password', { editUrl: (url) => url.replace(PASSWORD, WRONG_PASSWORD) }, /name and password/],
-    ['a mistyped database', { editUrl: (url) => `${url}x` }, /Check the database name/],
-    ['a missing database', { editUrl: (url) => `${url.replace(/\/\/.*@/, '//root@')}x` }, /Create it/],
-    ['a user without CREATE', { privileges: 'select, insert, update, delete' }, /grant its user CREATE/],
-    ['a locked account', { userOptions: 'account lock' }, /is locked.*Unlock/],
-    ['an expired password', { userOptions: 'password expire' }, /has expired.*new password/],
-  ])('stops on %s, and the doctor gives the same fix', async (_, setup, fix) => {
+  it.each<{ mistake: string; setup: DatabaseSetup; fix: RegExp }>([
+    {
+      mistake: 'a wrong password',
+      setup: { editUrl: (url) => url.replace(DATABASE_PASSWORD, WRONG_PASSWORD) },
+      fix: /name and password/,
+    },
+    // The server tells an ordinary user only that access is denied, and tells root that the database does not exist.
+    {
+      mistake: 'a mistyped database',
+      setup: { editUrl: (url) => `${url}x` },
+      fix: /Check the database name/,
+    },
+    {
+      mistake: 'a missing database',
+      setup: { editUrl: (url) => `${url.replace(/\/\/.*@/, '//root@')}x` },
+      fix: /Create it/,
+    },
+    {
+      mistake: 'a user without CREATE',
+      setup: { privileges: 'select, insert, update, delete' },
+      fix: /grant its user CREATE/,
+    },
+    { mistake: 'a locked account', setup: { userOptions: 'account lock' }, fix: /is locked.*Unlock/ },
+    {
+      mistake: 'an expired password',
+      setup: { userOptions: 'password expire' },
+      fix: /has expired.*new password/,
+    },
+  ])('does not start with $mistake, and names the same fix as doctor', async ({ setup, fix }) => {
     const env = await createEnv(setup);
+
     await expectStartupError(env, fix);
+
     const { failed, output } = await runDoctor(env);
     expect(failed).toContainEqual(expect.stringMatching(/^Storage \(/));
     expect(output).toMatch(fix);
@@ -75,26 +102,28 @@ describeDatabase(MARIADB, (getServer) => {
     await expect(getServer().query(`select * from ${table}lease`)).rejects.toThrow("doesn't exist");
   });
 
-  it('stops if the server requires TLS', async () => {
+  it('does not start if the server requires TLS, and says to add ?ssl= to the URL', async () => {
     // This server has no certificate, so the setting could not be undone over TCP.
     const strictServer = await startDatabase(MARIADB);
     onTestFinished(strictServer.stop);
     const url = await strictServer.createDatabase();
     await strictServer.query('set global require_secure_transport = 1');
+
     await expectStartupError({ ...ENV, MOVEOUT_DATABASE_URL: url }, /\?ssl=/);
   });
 
-  it('keeps trying if the server has no TLS, and says so', async () => {
-    const bot = await startCommand(
-      'start',
-      await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` }),
-    );
+  it('keeps waiting, and says why, if the URL asks for TLS and the server does not support it', async () => {
+    const env = await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` });
+
+    const bot = await startCommand('start', env);
+
     await bot.waitForOutput(/waiting for the database.*supports TLS.*MOVEOUT_DATABASE_URL/);
   });
 
   it('waits for a read-only server, and starts with the documented privileges once it is writable', async () => {
     const env = await createEnv({});
     expect((await runDoctor(env)).output).toContain('new installation');
+
     await getServer().query('set global read_only = 1');
     const bot = await startCommand('start', env);
     try {
@@ -102,6 +131,7 @@ describeDatabase(MARIADB, (getServer) => {
     } finally {
       await getServer().query('set global read_only = 0');
     }
-    await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 30_000 });
+
+    await bot.waitForOutput(/"message":"ready"/);
   });
 });

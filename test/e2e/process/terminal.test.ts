@@ -1,30 +1,43 @@
 /** What the built program does if its output is read slowly, or not at all. */
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { FORMAT_VERSION } from '../../../src/storage/format-version.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { preload, startCommand } from './command.ts';
 
-it.each([
-  ['verify .', 'stdout', 0],
-  ['verify missing', 'stderr', 2],
-  ['doctor', 'stdout', 0],
-  ['--help', 'stdout', 0],
-] as const)('keeps the exit code of "%s" if nobody reads %s', async (line, stream, code) => {
-  const command = await startCommand(line, {}, { version: String(FORMAT_VERSION) });
-  command.child[stream].destroy();
-  expect({ ...(await command.exited), stderr: command.stderr() }).toMatchObject({ code, stderr: '' });
-});
+describe('with a slow or missing reader', () => {
+  it.each<{ line: string; stream: 'stdout' | 'stderr'; code: number }>([
+    { line: 'verify .', stream: 'stdout', code: 0 },
+    // The directory does not exist, so the check cannot run.
+    { line: 'verify missing', stream: 'stderr', code: 2 },
+    { line: 'doctor', stream: 'stdout', code: 0 },
+    { line: '--help', stream: 'stdout', code: 0 },
+  ])(
+    'moveout $line exits with its usual code $code, and does not crash, if $stream is closed',
+    async ({ line, stream, code }) => {
+      // The version file makes the working directory an intact data directory without requests.
+      const command = await startCommand(line, {}, { version: String(FORMAT_VERSION) });
 
-it('loses no log line to a slow reader', async (context) => {
-  skipWithout(context, 'non-blocking pipes');
+      command.child[stream].destroy();
 
-  // The pipe is full before Moveout logs its first line.
-  const fullPipe = preload(`import { write } from 'node:fs';
+      expect(await command.exited).toMatchObject({ code });
+      expect(command.stderr()).toBe('');
+    },
+  );
+
+  it('the bot keeps a log line that meets a full pipe, and delivers it once the reader continues', async (context) => {
+    skipWithout(context, 'non-blocking pipes');
+
+    // The pipe is full before Moveout logs its first line.
+    const fullPipe = preload(`import { write } from 'node:fs';
     setInterval(() => write(process.stderr.fd, '.'.repeat(200_000), () => {}), 10);`);
-  const bot = await startCommand('start', { ...fullPipe, LOG_LEVEL: 'info' });
-  bot.child.stderr.pause();
-  await bot.waitForOutput(/http:/);
-  bot.child.stderr.resume();
-  await bot.waitForOutput(/"message":"ready"/);
+    const bot = await startCommand('start', { ...fullPipe, LOG_LEVEL: 'info' });
+
+    // The demo logs "ready" to stderr before it prints its address to stdout.
+    bot.child.stderr.pause();
+    await bot.waitForOutput(/http:/);
+
+    bot.child.stderr.resume();
+    await bot.waitForOutput(/"message":"ready"/);
+  });
 });
