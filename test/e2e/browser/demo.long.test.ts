@@ -2,7 +2,7 @@
 
 import { Memory } from 'lowdb';
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { describe, expect, onTestFinished } from 'vitest';
 import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { type AppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
 import { rejectWith } from '../../support/app/fault-injector.ts';
@@ -22,6 +22,7 @@ import { serveOcp } from '../../support/ocp/ocp-harness.ts';
 import { spawnBot } from '../../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 
+/** Has Ada request the migration of a cluster and Grace approve it, without the browser. Returns the card. */
 async function startMigration({ ada, grace }: AppHarness, cluster: string) {
   await ada.runCommand(`/moveout ${cluster}`);
   expect((await submitMigrationForm(ada)).errors).toEqual({});
@@ -30,115 +31,166 @@ async function startMigration({ ada, grace }: AppHarness, cluster: string) {
   return card;
 }
 
-test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start` runs it', async ({
-  browser,
-}) => {
-  const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
-  onTestFinished(async () => {
-    demo.kill('SIGTERM');
-    await demo.exited;
-  });
-  const page = await openDemoPage(
+describe('the demo', () => {
+  test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start` runs it', async ({
     browser,
-    await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//),
-    'desktop',
-  );
-  const press = async (target: Parameters<typeof tabTo>[0], key = 'Enter') => {
-    await tabTo(target);
-    await page.keyboard.press(key);
-  };
-  const dialog = page.getByRole('dialog');
-  const type = async (label: RegExp, text: string) => {
-    await tabTo(dialog.getByLabel(label));
-    await page.keyboard.type(text);
-  };
-  const welcome = page.getByRole('region', { name: 'Welcome' });
-  expect(await welcome.textContent()).toContain('Everything here is simulated');
-  const key = await welcome.locator('code').innerText();
-
-  await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
-  await dialog.getByText(key).waitFor();
-  await type(/^Encryption key/, key);
-  await tabTo(dialog.locator('select', { hasText: 'ops-ssh' }));
-  await page.keyboard.type('ops-ssh');
-  await type(/^Reason/, 'Trying it out');
-  await press(dialog.locator('.picker summary'));
-  await press(dialog.getByLabel('Grace Hopper'), 'Space');
-  await type(/to confirm/, 'move out');
-  await page.keyboard.press('Enter');
-  await welcome.waitFor({ state: 'detached' });
-  await press(page.getByRole('link', { name: 'Switch to Grace' }));
-  await page.waitForURL(/as=U0GRACE/);
-  // A busy machine could miss a state that lasts only seconds, so the page records every announcement.
-  const announcements = await locatePanel(page)
-    .getByRole('status')
-    .evaluateHandle((status) => {
-      const texts: unknown[] = [];
-      const { MutationObserver } = status.ownerDocument.defaultView;
-      new MutationObserver(() => texts.push(status.textContent)).observe(status, {
-        characterData: true,
-        subtree: true,
-      });
-      return texts;
+  }) => {
+    const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
+    onTestFinished(async () => {
+      demo.kill('SIGTERM');
+      await demo.exited;
     });
-  await press(page.getByRole('button', { name: /^Approve/ }));
-  await press(dialog.getByRole('button', { name: /^Approve/ }));
+    const page = await openDemoPage(
+      browser,
+      await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//),
+      'desktop',
+    );
+    const press = async (target: Parameters<typeof tabTo>[0], key = 'Enter') => {
+      await tabTo(target);
+      await page.keyboard.press(key);
+    };
+    const dialog = page.getByRole('dialog');
+    const type = async (label: RegExp, text: string) => {
+      await tabTo(dialog.getByLabel(label));
+      await page.keyboard.type(text);
+    };
 
-  await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Running').waitFor();
-  expect((await announcements.jsonValue()).join(' ')).toMatch(/OCP hz: Moving out.*OCP sh: Taking over/);
-  await page.getByRole('button', { name: 'Summary' }).waitFor();
-  // Its backup strategy was recreated, so it is listed once and needs no action.
-  const rows = locatePanel(page).getByRole('listitem').filter({ hasText: 'payments' });
-  expect([await rows.count(), await rows.getByRole('button').count()]).toEqual([1, 0]);
+    // The welcome suggests an encryption key.
+    const welcome = page.getByRole('region', { name: 'Welcome' });
+    expect(await welcome.textContent()).toContain('Everything here is simulated');
+    const key = await welcome.locator('code').innerText();
+
+    // Its button opens the form, which repeats that key. The welcome disappears with the first request.
+    await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
+    await dialog.getByText(key).waitFor();
+    await type(/^Encryption key/, key);
+    await tabTo(dialog.locator('select', { hasText: 'ops-ssh' }));
+    await page.keyboard.type('ops-ssh');
+    await type(/^Reason/, 'Trying it out');
+    await press(dialog.locator('.picker summary'));
+    await press(dialog.getByLabel('Grace Hopper'), 'Space');
+    await type(/to confirm/, 'move out');
+    await page.keyboard.press('Enter');
+    await welcome.waitFor({ state: 'detached' });
+
+    await press(page.getByRole('link', { name: 'Switch to Grace' }));
+    await page.waitForURL(/as=U0GRACE/);
+
+    // A busy machine could miss a state that lasts only seconds, so the page records every announcement.
+    const announcements = await locatePanel(page)
+      .getByRole('status')
+      .evaluateHandle((status) => {
+        const texts: unknown[] = [];
+        const { MutationObserver } = status.ownerDocument.defaultView;
+        new MutationObserver(() => texts.push(status.textContent)).observe(status, {
+          characterData: true,
+          subtree: true,
+        });
+        return texts;
+      });
+
+    await press(page.getByRole('button', { name: /^Approve/ }));
+    await press(dialog.getByRole('button', { name: /^Approve/ }));
+
+    // The panel follows the cluster to the target, and announces both operations to a screen reader.
+    await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Running').waitFor();
+    expect((await announcements.jsonValue()).join(' ')).toMatch(/OCP hz: Moving out.*OCP sh: Taking over/);
+    await page.getByRole('button', { name: 'Summary' }).waitFor();
+
+    // Its backup strategy was recreated, so it is listed once and needs no action.
+    const rows = locatePanel(page).getByRole('listitem').filter({ hasText: 'payments' });
+    expect(await rows.count()).toBe(1);
+    expect(await rows.getByRole('button').count()).toBe(0);
+  });
+
+  test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async ({
+    browser,
+  }) => {
+    const names = Array.from({ length: 40 }, (_, index) => `bank-${index + 10}`);
+    const inventory = await writeInventory(buildInventory(names));
+    const app = await startApp({ env: { MOVEOUT_INVENTORY: inventory } });
+    const laptop = await openDemoPage(browser, app.slack.url, 'laptop');
+    const phone = await openDemoPage(browser, `${app.slack.url}?as=U0LINUS`, 'phone');
+    // This inventory has no `payments`, so the welcome must not suggest it.
+    expect(await laptop.getByRole('region', { name: 'Welcome' }).textContent()).not.toContain('payments');
+
+    // The last cluster is out of view at first, and the user has scrolled the list a little.
+    const key = 'bank-49:1';
+    expect(await isInView(locateCluster(laptop, 'OCP hz', key))).toBe(false);
+    const list = laptop.getByRole('list', { name: 'OCP hz clusters' });
+    await list.evaluate((element) => element.scrollTo(0, 100));
+    const expectInView = async (page: Page, group: string, state: string) => {
+      await locateCluster(page, group, key).getByText(state).waitFor();
+      expect(await isInView(locateCluster(page, group, key))).toBe(true);
+    };
+
+    // A failed host holds the cluster in the source, and a slow takeover request between the OCPs.
+    await app.controls.runConsoleActions('fail-host/hz');
+    let allowTakeover = (): void => undefined;
+    const takeoverAllowed = new Promise<void>((resolve) => {
+      allowTakeover = resolve;
+    });
+    onTestFinished(() => allowTakeover());
+    app.faults.inject('sh.takeOver', { kind: 'preceded', action: () => takeoverAllowed });
+
+    // The failed move-out is in view on both devices, and its button repairs the host.
+    const card = await startMigration(app, 'bank-49');
+    await expectInView(laptop, 'OCP hz', 'Task failed');
+    await expectInView(phone, 'OCP hz', 'Task failed');
+    const hostButton = locateCluster(phone, 'OCP hz', key).getByRole('button', {
+      name: /^Bring bank-49-a\d Online/,
+    });
+    await hostButton.click();
+    await hostButton.waitFor({ state: 'detached' });
+
+    // While the user is typing a message, a retry moves the cluster out, and it stays in view.
+    const composer = laptop.getByLabel('Message #database-oncall');
+    await composer.fill('Half a sentence');
+    await clickCardAction(app.grace, await waitForCardAction(app.grace, 'retry', card), 'retry');
+    await expectInView(laptop, 'Unmanaged', 'Still running');
+    await expectInView(phone, 'Unmanaged', 'Still running');
+    expect(await locatePanel(laptop).getByRole('status').textContent()).toBe(`${key} is unmanaged.`);
+
+    allowTakeover();
+    await expectInView(laptop, 'OCP sh', 'Running');
+    await phone.getByText('OCP hz: 39 · Unmanaged: 0 · OCP sh: 1').waitFor();
+
+    // None of that has disturbed the user.
+    expect(await list.evaluate((element) => element.scrollTop)).toBe(100);
+    expect(await hasFocus(composer)).toBe(true);
+    expect(await composer.inputValue()).toBe('Half a sentence');
+  });
+
+  test('rolls a failed takeover back from its alert on a phone, without scrolling', async ({ browser }) => {
+    const app = await startApp();
+    // The target rejects the takeover, and any repetition of it.
+    app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
+    const card = await startMigration(app, 'payments');
+    const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
+
+    // The alert fits on the screen, and its button is in view.
+    const page = await openDemoPage(browser, app.slack.url, 'phone');
+    const alert = page.locator(`main [data-ts="${ts}"]`);
+    const returnButton = alert.getByRole('button', { name: /^Return/ });
+    await expect.poll(() => isInView(returnButton)).toBe(true);
+    const { height } = (await alert.boundingBox()) ?? {};
+    expect(height).toBeLessThan(VIEWPORTS.phone.height);
+
+    // The source needs an SSH credential to add the deleted hosts again.
+    await returnButton.click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('combobox').selectOption({ label: 'ops-ssh' });
+    await dialog.getByRole('button', { name: /^Return/ }).click();
+
+    await waitForCardAction(app.ada, 'summary', card);
+    expect((await app.getStatus(card)).phase).toBe('rolled-back');
+  });
 });
 
-test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async ({
-  browser,
-}) => {
-  const names = Array.from({ length: 40 }, (_, index) => `bank-${index + 10}`);
-  const inventory = await writeInventory(buildInventory(names));
-  const app = await startApp({ env: { MOVEOUT_INVENTORY: inventory } });
-  const laptop = await openDemoPage(browser, app.slack.url, 'laptop');
-  const phone = await openDemoPage(browser, `${app.slack.url}?as=U0LINUS`, 'phone');
-  expect(await laptop.getByRole('region', { name: 'Welcome' }).textContent()).not.toContain('payments');
-  const key = 'bank-49:1';
-  expect(await isInView(locateCluster(laptop, 'OCP hz', key))).toBe(false);
-  const list = laptop.getByRole('list', { name: 'OCP hz clusters' });
-  await list.evaluate((element) => element.scrollTo(0, 100));
-  const expectInView = async (page: Page, group: string, state: string) => {
-    await locateCluster(page, group, key).getByText(state).waitFor();
-    expect(await isInView(locateCluster(page, group, key))).toBe(true);
-  };
-
-  // A failed host holds the cluster in the source, and a slow takeover request between the OCPs.
-  await app.controls.runConsoleActions('fail-host/hz');
-  let allowTakeover = (): void => undefined;
-  const takeoverAllowed = new Promise<void>((resolve) => {
-    allowTakeover = resolve;
-  });
-  onTestFinished(() => allowTakeover());
-  app.faults.inject('sh.takeOver', { kind: 'preceded', action: () => takeoverAllowed });
-  const card = await startMigration(app, 'bank-49');
-  for (const page of [laptop, phone]) await expectInView(page, 'OCP hz', 'Task failed');
-  const hostButton = locateCluster(phone, 'OCP hz', key).getByRole('button', {
-    name: /^Bring bank-49-a\d Online/,
-  });
-  await hostButton.click();
-  await hostButton.waitFor({ state: 'detached' });
-
-  const composer = laptop.getByLabel('Message #database-oncall');
-  await composer.fill('Half a sentence');
-  await clickCardAction(app.grace, await waitForCardAction(app.grace, 'retry', card), 'retry');
-  for (const page of [laptop, phone]) await expectInView(page, 'Unmanaged', 'Still running');
-  expect(await locatePanel(laptop).getByRole('status').textContent()).toBe(`${key} is unmanaged.`);
-  allowTakeover();
-  await expectInView(laptop, 'OCP sh', 'Running');
-  await phone.getByText('OCP hz: 39 · Unmanaged: 0 · OCP sh: 1').waitFor();
-  expect(await list.evaluate((element) => element.scrollTop)).toBe(100);
-  expect([await hasFocus(composer), await composer.inputValue()]).toEqual([true, 'Half a sentence']);
-});
-
-/** Starts practice mode on OCPs with these names. The first one manages the cluster `crm`. */
+/**
+ * Starts practice mode, which only reads the OCPs with these names, and works on simulated copies named `practice-<name>`.
+ * The first OCP manages the cluster `crm`.
+ */
 async function startPractice(names: readonly string[]): Promise<AppHarness> {
   const env = { MOVEOUT_PRACTICE: 'yes', OCP_NAMES: names.join(','), MOVEOUT_OCP_PACE_MS: '1' };
   for (const [index, name] of names.entries()) {
@@ -158,53 +210,49 @@ async function startPractice(names: readonly string[]): Promise<AppHarness> {
   return startApp({ env });
 }
 
-for (const [names, groups] of [
-  [['east'], ['OCP practice-east', 'Unmanaged']],
-  [
-    ['east', 'west', 'north'],
-    ['OCP practice-east', 'Unmanaged', 'OCP practice-west', 'OCP practice-north'],
-  ],
-] as const)
-  test(`shows practice mode for ${names.join()}, and nothing of the example`, async ({ browser }) => {
-    const page = await openDemoPage(browser, (await startPractice(names)).slack.url, 'desktop');
-    expect(await locatePanel(page).getByRole('heading', { level: 3 }).allTextContents()).toEqual(groups);
-    expect(await page.locator('body').textContent()).not.toMatch(/payments|Hangzhou|Shanghai/);
-    const welcome = page.getByRole('region', { name: 'Welcome' });
-    expect(await welcome.textContent()).toMatch(/only read.*Any password/);
-    await welcome.getByRole('button', { name: 'Run /moveout', exact: true }).click();
-    await page.getByRole('dialog').getByText('crm:1').first().waitFor();
+describe('practice mode', () => {
+  test.for([
+    { names: ['east'], groups: ['OCP practice-east', 'Unmanaged'] },
+    {
+      names: ['east', 'west', 'north'],
+      groups: ['OCP practice-east', 'Unmanaged', 'OCP practice-west', 'OCP practice-north'],
+    },
+  ])(
+    'shows the copies of the OCPs $names, with the unmanaged clusters after the first, and nothing of the demo',
+    async ({ names, groups }, { browser }) => {
+      const app = await startPractice(names);
+
+      const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+      expect(await locatePanel(page).getByRole('heading', { level: 3 }).allTextContents()).toEqual(groups);
+      expect(await page.locator('body').textContent()).not.toMatch(/payments|Hangzhou|Shanghai/);
+
+      // The welcome explains practice mode, and its button opens a form that offers the copied cluster.
+      const welcome = page.getByRole('region', { name: 'Welcome' });
+      expect(await welcome.textContent()).toMatch(/only read.*Any password/);
+      await welcome.getByRole('button', { name: 'Run /moveout', exact: true }).click();
+      await page.getByRole('dialog').getByText('crm:1').first().waitFor();
+    },
+  );
+
+  test('stalls a migration on a simulated host failure, and completes it after the repair and a retry', async ({
+    browser,
+  }) => {
+    const app = await startPractice(['east', 'west']);
+    const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+    await page.getByText('Simulate a failure').click();
+    await page.getByRole('button', { name: 'Fail a Host: OCP practice-east' }).click();
+    await page.getByRole('button', { name: /^Undo/ }).waitFor();
+    await waitForCardAction(app.ada, 'retry', await startMigration(app, 'crm'));
+
+    const hostButton = page.getByRole('button', { name: /^Bring crm-a\d Online/ });
+    await hostButton.click();
+    await hostButton.waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Retry' }).first().click();
+
+    // The cluster ends up in the target, and nowhere else.
+    await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
+    expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
   });
-
-test('rehearses a host failure in practice mode', async ({ browser }) => {
-  const app = await startPractice(['east', 'west']);
-  const page = await openDemoPage(browser, app.slack.url, 'desktop');
-  await page.getByText('Simulate a failure').click();
-  await page.getByRole('button', { name: 'Fail a Host: OCP practice-east' }).click();
-  await page.getByRole('button', { name: /^Undo/ }).waitFor();
-  await waitForCardAction(app.ada, 'retry', await startMigration(app, 'crm'));
-  const hostButton = page.getByRole('button', { name: /^Bring crm-a\d Online/ });
-  await hostButton.click();
-  await hostButton.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: 'Retry' }).first().click();
-  await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
-  expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
-});
-
-test('rolls a failed takeover back from its alert on a phone, without scrolling', async ({ browser }) => {
-  const app = await startApp();
-  app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
-  const card = await startMigration(app, 'payments');
-  const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
-  const page = await openDemoPage(browser, app.slack.url, 'phone');
-  const alert = page.locator(`main [data-ts="${ts}"]`);
-  const button = alert.getByRole('button', { name: /^Return/ });
-  await expect.poll(() => isInView(button), { timeout: 60_000 }).toBe(true);
-  const { height } = (await alert.boundingBox()) ?? {};
-  expect(height).toBeLessThan(VIEWPORTS.phone.height);
-  await button.click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox').selectOption({ label: 'ops-ssh' });
-  await dialog.getByRole('button', { name: /^Return/ }).click();
-  await waitForCardAction(app.ada, 'summary', card, { timeoutMs: 60_000 });
-  expect((await app.getStatus(card)).phase).toBe('rolled-back');
 });

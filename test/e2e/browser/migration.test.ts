@@ -1,4 +1,7 @@
-/** A complete migration in the Slack simulator's web UI, at the width of a phone. */
+/**
+ * A complete migration in the Slack simulator's web UI, at the width of a phone. Both passwords of `payments` are
+ * `example-sys`.
+ */
 import { afterAll, expect } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
@@ -12,10 +15,14 @@ import { waitUntil } from '../../support/system/wait-until.ts';
 const app = await startAppHarness();
 afterAll(() => app.stop());
 
-test('migrates a cluster between two OCPs in the browser', async ({ browser }) => {
+test('completes a migration that is requested and approved on a phone, after a wrong password is corrected', async ({
+  browser,
+}) => {
   const page = await browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(60_000);
   await page.goto(app.slack.url);
+
+  // Ada opens the form.
   await page.getByLabel('Message #database-oncall').fill('/moveout payments');
   await page.getByRole('button', { name: 'Send' }).click();
 
@@ -25,6 +32,8 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   const getLabel = (id: string | RegExp) => form.getFieldText(id).split('\n')[0] ?? '';
   const getInput = (id: string | RegExp) => dialog.getByLabel(getLabel(id), { exact: true });
   const submitButton = dialog.getByRole('button', { name: form.view.submit ?? '' });
+
+  // She fills it in, with a wrong root password.
   await getInput(FIELDS.target).selectOption('OCP sh');
   await getInput(FIELDS.rootPassword).fill('not-this-one');
   await dialog.getByRole('textbox', { name: 'proxyro@sys' }).fill('example-sys');
@@ -37,6 +46,7 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   await dialog.getByLabel('Grace Hopper').check();
   await getInput(FIELDS.phrase).fill('move out');
   await submitButton.click();
+
   // The error appears at the password field, and the other fields keep their values.
   const { errors } = await waitUntil(
     async () => (await app.controls.listAcks()).find((ack) => isObject(ack.errors)),
@@ -47,15 +57,16 @@ test('migrates a cluster between two OCPs in the browser', async ({ browser }) =
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 
+  // Grace approves.
   await page.getByRole('link', { name: 'Switch to Grace' }).click();
   const card = await waitForCardAction(app.ada, 'approve', 'payments');
   await page.getByRole('button', { name: formatActionLabel('approve', await app.getStatus(card)) }).click();
   const confirmation = await waitForConfirmation(app.grace, 'approve');
   await dialog.getByRole('button', { name: confirmation.view.submit ?? '' }).click();
+
+  // The request completes, and the page shows the final card's title.
   const finishedCard = await waitForCardAction(app.ada, 'summary', card);
   expect((await app.getStatus(card)).phase).toBe('completed');
-  await page
-    .getByText(getMessageText(finishedCard).replaceAll('*', '').split('\n')[0] ?? '')
-    .first()
-    .waitFor();
+  const [title = ''] = getMessageText(finishedCard).replaceAll('*', '').split('\n');
+  await page.getByText(title).first().waitFor();
 });

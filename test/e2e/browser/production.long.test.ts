@@ -3,7 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { expect } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
@@ -67,106 +67,117 @@ async function clickAndConfirm(
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
-function moveProxyOut(page: Page, proxy: string): Promise<void> {
+function clickMoveProxyOut(page: Page, proxy: string): Promise<void> {
   return locateCluster(page, 'OCP hz', proxy).getByRole('button').click();
 }
 
-async function takeProxyOver(page: Page, proxy: string): Promise<void> {
+async function clickTakeProxyOver(page: Page, proxy: string): Promise<void> {
   await locateCluster(page, 'Unmanaged', proxy).getByRole('button', { name: 'OCP sh' }).click();
   await locateCluster(page, 'OCP sh', proxy).waitFor();
 }
 
+/** An OBProxy has a follow-up while it still has to move to the target. */
 async function listProxiesWithFollowUps(app: AppHarness, card: MessageSnapshot): Promise<string[]> {
   const { followUps } = await app.getStatus(card);
   return followUps.flatMap(({ proxy }) => proxy ?? []);
 }
 
-test('migrates 40 clusters before their OBProxies, with no click between the canary and the end', {
-  timeout: 600_000,
-}, async ({ browser, skip }) => {
-  skipWithout({ skip }, 'executable scripts');
+describe('a production migration', () => {
+  test('migrates 40 clusters before their OBProxies, with no click between the canary and the end', {
+    timeout: 600_000,
+  }, async ({ browser, skip }) => {
+    skipWithout({ skip }, 'executable scripts');
 
-  const passwordCommand = join(await createTempDir(), 'password.sh');
-  await writeFile(passwordCommand, '#!/bin/sh\necho example-sys\n', { mode: 0o700 });
-  const app = await startApp({
-    env: {
-      MOVEOUT_INVENTORY: await writeInventory(buildRehearsalInventory(40)),
-      MOVEOUT_PASSWORD_COMMAND: passwordCommand,
-    },
-    timeouts: TIMEOUTS,
-  });
-  const page = await openDemoPage(browser, app.slack.url, 'desktop');
-
-  await openFormForAllClusters(page);
-  const card = await requestApproval(page, app);
-  await clickAndConfirm(page, app, card, 'approve');
-  await waitForCardAction(app.grace, 'resume', card, PATIENT);
-  expect(await app.getStatus(card)).toMatchObject({ progress: { done: 1 } });
-
-  await clickAndConfirm(page, app, card, 'resume');
-  const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
-  expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
-
-  const proxies = ['obproxy_1', 'obproxy_2', 'obproxy_3'];
-  expect(await listProxiesWithFollowUps(app, card)).toEqual(proxies);
-  for (const [index, proxy] of proxies.entries()) {
-    await moveProxyOut(page, proxy);
-    await takeProxyOver(page, proxy);
-    await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual(proxies.slice(index + 1));
-  }
-  expect(await app.controls.listRejectedCalls()).toEqual([]);
-});
-
-test('migrates ten clusters with different passwords, and asks to move their OBProxy out only after the approval', async ({
-  browser,
-}) => {
-  const inventory = buildProxyFirstInventory(10);
-  const app = await startApp({
-    env: { MOVEOUT_INVENTORY: await writeInventory(inventory) },
-    timeouts: TIMEOUTS,
-  });
-  const page = await openDemoPage(browser, app.slack.url, 'desktop');
-
-  await openFormForAllClusters(page);
-  await locateField(page, FIELDS.ownPasswords).getByRole('checkbox').check();
-  for (const { name } of inventory.clusters) {
-    await locateField(page, `root@sys ${name}:1`).getByRole('textbox').fill(`${name}-root`);
-    await locateField(page, `proxyro@sys ${name}:1`).getByRole('textbox').fill(`${name}-proxyro`);
-  }
-  const card = await requestApproval(page, app);
-  await app.reconcile(card);
-  expect((await app.getStatus(card)).proxyWait).toBeUndefined();
-  expect(await listProxiesWithFollowUps(app, card)).toEqual([]);
-
-  await clickAndConfirm(page, app, card, 'approve');
-  await app.ada.waitForMessage(
-    CHANNEL,
-    (message, text) =>
-      message.thread_ts === card.ts && text.includes('obproxy_1') && text.includes(app.ada.id),
-  );
-  await app.reconcile(card);
-  expect(await app.getStatus(card)).toMatchObject({ proxyWait: { proxies: ['obproxy_1'] } });
-  expect(app.getOcpState().tasks).toEqual([]);
-
-  await moveProxyOut(page, 'obproxy_1');
-  const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
-  expect(clusters.map(({ phase }) => phase)).toEqual(Array(10).fill('migrated'));
-  expect(await listProxiesWithFollowUps(app, card)).toEqual(['obproxy_1']);
-
-  await takeProxyOver(page, 'obproxy_1');
-  await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual([]);
-  expect(await app.controls.listRejectedCalls()).toEqual([]);
-
-  // No login failed, because each one used the passwords of the cluster on that host.
-  const logins = app.faults.calls.filter(({ name }) => /\.(precheckTakeover|takeOver)$/.test(name));
-  expect(logins).not.toEqual([]);
-  for (const { args } of logins) {
-    const login = args[0] as TakeoverParams;
-    const host = inventory.hosts.find(({ innerIpAddress }) => innerIpAddress === login.address);
-    const clusterName = host?.name.split('-')[0];
-    expect(login).toMatchObject({
-      rootSysPassword: `${clusterName}-root`,
-      proxyroPassword: `${clusterName}-proxyro`,
+    // Three OBProxies on hosts of their own serve these clusters, so they can move afterward.
+    const passwordCommand = join(await createTempDir(), 'password.sh');
+    await writeFile(passwordCommand, '#!/bin/sh\necho example-sys\n', { mode: 0o700 });
+    const app = await startApp({
+      env: {
+        MOVEOUT_INVENTORY: await writeInventory(buildRehearsalInventory(40)),
+        MOVEOUT_PASSWORD_COMMAND: passwordCommand,
+      },
+      timeouts: TIMEOUTS,
     });
-  }
+    const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+    // The request pauses after its first migration, the canary.
+    await openFormForAllClusters(page);
+    const card = await requestApproval(page, app);
+    await clickAndConfirm(page, app, card, 'approve');
+    await waitForCardAction(app.grace, 'resume', card, PATIENT);
+    expect(await app.getStatus(card)).toMatchObject({ progress: { done: 1 } });
+
+    // One click on Resume migrates the other 39.
+    await clickAndConfirm(page, app, card, 'resume');
+    const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
+    expect(clusters.map(({ phase }) => phase)).toEqual(Array(40).fill('migrated'));
+
+    // Each OBProxy has a follow-up, which closes by itself once the target has taken that one over.
+    const proxies = ['obproxy_1', 'obproxy_2', 'obproxy_3'];
+    expect(await listProxiesWithFollowUps(app, card)).toEqual(proxies);
+    for (const [index, proxy] of proxies.entries()) {
+      await clickMoveProxyOut(page, proxy);
+      await clickTakeProxyOver(page, proxy);
+      await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual(proxies.slice(index + 1));
+    }
+    expect(await app.controls.listRejectedCalls()).toEqual([]);
+  });
+
+  test('migrates ten clusters with different passwords, and asks to move their OBProxy out only after the approval', async ({
+    browser,
+  }) => {
+    // One OBProxy runs on hosts of all ten clusters, so it must move out before them.
+    const inventory = buildProxyFirstInventory(10);
+    const app = await startApp({
+      env: { MOVEOUT_INVENTORY: await writeInventory(inventory) },
+      timeouts: TIMEOUTS,
+    });
+    const page = await openDemoPage(browser, app.slack.url, 'desktop');
+
+    // Ada enters each cluster's own passwords. Until the approval, Moveout asks for nothing about the OBProxy.
+    await openFormForAllClusters(page);
+    await locateField(page, FIELDS.ownPasswords).getByRole('checkbox').check();
+    for (const { name } of inventory.clusters) {
+      await locateField(page, `root@sys ${name}:1`).getByRole('textbox').fill(`${name}-root`);
+      await locateField(page, `proxyro@sys ${name}:1`).getByRole('textbox').fill(`${name}-proxyro`);
+    }
+    const card = await requestApproval(page, app);
+    await app.reconcile(card);
+    expect((await app.getStatus(card)).proxyWait).toBeUndefined();
+    expect(await listProxiesWithFollowUps(app, card)).toEqual([]);
+
+    // After the approval, it asks Ada in the thread to move the OBProxy out, and starts no task meanwhile.
+    await clickAndConfirm(page, app, card, 'approve');
+    await app.ada.waitForMessage(
+      CHANNEL,
+      (message, text) =>
+        message.thread_ts === card.ts && text.includes('obproxy_1') && text.includes(app.ada.id),
+    );
+    await app.reconcile(card);
+    expect(await app.getStatus(card)).toMatchObject({ proxyWait: { proxies: ['obproxy_1'] } });
+    expect(app.getOcpState().tasks).toEqual([]);
+
+    // Then all clusters migrate, and a follow-up remains until the target has the OBProxy.
+    await clickMoveProxyOut(page, 'obproxy_1');
+    const { clusters } = await app.waitForStatus(card, 'completed', PATIENT);
+    expect(clusters.map(({ phase }) => phase)).toEqual(Array(10).fill('migrated'));
+    expect(await listProxiesWithFollowUps(app, card)).toEqual(['obproxy_1']);
+
+    await clickTakeProxyOver(page, 'obproxy_1');
+    await expect.poll(() => listProxiesWithFollowUps(app, card)).toEqual([]);
+    expect(await app.controls.listRejectedCalls()).toEqual([]);
+
+    // No login failed, because each one used the passwords of the cluster on that host.
+    const logins = app.faults.calls.filter(({ name }) => /\.(precheckTakeover|takeOver)$/.test(name));
+    expect(logins).not.toEqual([]);
+    for (const { args } of logins) {
+      const login = args[0] as TakeoverParams;
+      const host = inventory.hosts.find(({ innerIpAddress }) => innerIpAddress === login.address);
+      const clusterName = host?.name.split('-')[0];
+      expect(login).toMatchObject({
+        rootSysPassword: `${clusterName}-root`,
+        proxyroPassword: `${clusterName}-proxyro`,
+      });
+    }
+  });
 });
