@@ -6,7 +6,7 @@
 import { DateTime } from 'luxon';
 import { expect, it } from 'vitest';
 import { OFF_PEAK_WARNING } from '../../src/slack/text/findings.ts';
-import { CHANNEL, fillRequestForm, openMoveOutForm, submitMoveOutForm } from '../support/app/app-harness.ts';
+import { fillRequestForm, openMoveOutForm, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
@@ -15,7 +15,7 @@ import {
   openCardModal,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import { CHANNEL, FIELDS } from '../support/slack/ids.ts';
 
 it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other start time shows a warning', async () => {
   // The off-peak hours are two days from now.
@@ -68,7 +68,9 @@ it('Only channel members approve, never their own request, and never twice', asy
   // Being on the allowlist does not replace channel membership, and a repeated approval does not count even
   // if another approval came in between.
   const approvers = [grace.id, linus.id, olga.id];
-  const secondApp = await startApp({ env: { MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: approvers.join() } });
+  const secondApp = await startApp({
+    env: { MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: approvers.join() },
+  });
 
   // The form proposes only the two who can approve, and rejects Olga as an approver until she has joined.
   const form = await openMoveOutForm(secondApp.ada, 'payments');

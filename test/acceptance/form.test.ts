@@ -14,7 +14,7 @@ import {
   startAppHarness,
   submitMigrationForm,
 } from '../support/app/app-harness.ts';
-import { alterResponse, rejectWith } from '../support/app/fault-injector.ts';
+import { alterResponse, buildRejectionFault } from '../support/app/fault-injector.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
@@ -162,20 +162,20 @@ it('A standby moves out before its primary, even if another OCP manages the stan
 
 it("If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves", async () => {
   // OCP has no API for checking the move-out permission, so only a missing read permission is detected.
-  faults.inject('hz.fetchCluster', rejectWith('Not for this user.', 'permission-denied'));
+  faults.inject('hz.fetchCluster', buildRejectionFault('Not for this user.', 'permission-denied'));
   const clusterDeniedForm = await openForm(ada, 'logistics');
   expect(clusterDeniedForm.view.submit).toBeUndefined();
   expect(clusterDeniedForm.text()).toContain('Not for this user.');
   await clusterDeniedForm.close();
 
   // The target denies reading the options for adding hosts, which the form needs when it opens.
-  faults.inject('sh.fetchHostOptions', rejectWith('Not for this user.', 'permission-denied'));
+  faults.inject('sh.fetchHostOptions', buildRejectionFault('Not for this user.', 'permission-denied'));
   const hostsDeniedForm = await openForm(ada, 'logistics');
   expect(hostsDeniedForm.text()).toContain('Not for this user.');
   await hostsDeniedForm.close();
 
   // The target denies the takeover's precheck, which runs on submission. No request is created.
-  faults.inject('sh.precheckTakeover', rejectWith('Not for this user.', 'permission-denied'), 99);
+  faults.inject('sh.precheckTakeover', buildRejectionFault('Not for this user.', 'permission-denied'), 99);
   await openForm(ada, 'logistics');
   const form = await submitMigrationForm(ada);
   faults.clear();

@@ -17,7 +17,6 @@ import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/s
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import {
   captureEphemeralReply,
-  ENCRYPTION_KEY,
   fillRequestForm,
   openForm,
   openMoveOutForm,
@@ -26,7 +25,8 @@ import {
   submitMigrationForm,
   submitMoveOutForm,
 } from '../support/app/app-harness.ts';
-import { alterResponse, rejectWith } from '../support/app/fault-injector.ts';
+import { alterResponse, buildRejectionFault } from '../support/app/fault-injector.ts';
+import { ENCRYPTION_KEY } from '../support/ocp/example-secrets.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
@@ -148,7 +148,7 @@ it('The target takes a cluster over only after its online hosts were deleted fro
   const countTakeovers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
 
   // The source rejects the deletion of the hosts, and would also reject its three repeats.
-  faults.inject('hz.deleteHosts', rejectWith('A host is in use.'), 4);
+  faults.inject('hz.deleteHosts', buildRejectionFault('A host is in use.'), 4);
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
   const card = await approveRequest('payments');
@@ -330,7 +330,7 @@ it('`/moveout status` shows where a request stands', async () => {
     kind: 'preceded',
     action: async () => (runningStatus = await fetchStatus()),
   });
-  faults.inject('hz.moveOut', rejectWith('A backup runs.'));
+  faults.inject('hz.moveOut', buildRejectionFault('A backup runs.'));
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'retry-blocked', card);
   expect(runningStatus).toMatch(new RegExp(`^${PHASE_ICONS.running} .*${id}`, 'm'));

@@ -1,15 +1,17 @@
 /** Acceptance tests for crash recovery, invalid settings and unexpected OCP responses. */
+
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import { formatOcpTime } from '../../src/simulators/ocp/errors.ts';
 import type { SimulatedTask } from '../../src/simulators/ocp/state/schemas.ts';
-import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
+import { openForm, startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
 import { openInProcessOcps, serveOcp } from '../support/ocp/ocp-harness.ts';
 import { spawnBot } from '../support/process/bot-process.ts';
 import { startChaosHarness } from '../support/process/chaos-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { CHANNEL } from '../support/slack/ids.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { waitUntil } from '../support/system/wait-until.ts';
 

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
-import { NO_RESPONSE, rejectWith } from '../support/app/fault-injector.ts';
+import { buildRejectionFault, NO_RESPONSE } from '../support/app/fault-injector.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
@@ -24,7 +24,7 @@ const offersRollback = (message: MessageSnapshot) => listCardActions(message).in
 /** Migrates a cluster to OCP sh, which keeps rejecting the takeover. Returns the card and the alert. */
 async function failTakeover(cluster: string) {
   faults.clear();
-  faults.inject('sh.takeOver', rejectWith('Its disk is full.'), 9);
+  faults.inject('sh.takeOver', buildRejectionFault('Its disk is full.'), 9);
 
   await ada.runCommand(`/moveout ${cluster}`);
   const form = await submitMigrationForm(ada);

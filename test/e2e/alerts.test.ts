@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CHANNEL, captureEphemeralReply, submitMoveOutForm } from '../support/app/app-harness.ts';
+import { captureEphemeralReply, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { startApp } from '../support/app/test-app.ts';
 import {
   clickAndReadDenial,
@@ -14,6 +14,7 @@ import {
   listCardActions,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
+import { CHANNEL } from '../support/slack/ids.ts';
 
 describe('a change of the channel', () => {
   it('moves the open cards to the new channel, and denies users outside it', async () => {

@@ -11,7 +11,6 @@ import { PHASE_ICONS } from '../../src/slack/text/icons.ts';
 import { FOLLOW_UPS_CLOSED } from '../../src/slack/views/modals/follow-up-confirmation.ts';
 import {
   type AppHarness,
-  CHANNEL,
   captureEphemeralReply,
   openForm,
   submitMigrationForm,
@@ -28,7 +27,7 @@ import {
   waitForCardIcon,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { BUTTONS, CHANNEL, FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const CLOSE = 'close-follow-ups';

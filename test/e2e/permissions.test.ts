@@ -5,18 +5,14 @@
  */
 
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import {
-  CHANNEL,
-  captureEphemeralReply,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app/app-harness.ts';
+import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import { CHANNEL } from '../support/slack/ids.ts';
 import type { UserDriver } from '../support/slack/user-driver.ts';
 import { createGate } from '../support/system/timeout-control.ts';
 

@@ -9,7 +9,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import {
-  CHANNEL,
   fillRequestForm,
   openMoveOutForm,
   startAppHarness,
@@ -17,7 +16,7 @@ import {
 } from '../support/app/app-harness.ts';
 import { openInProcessOcps, serveOcp } from '../support/ocp/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import { CHANNEL, FIELDS } from '../support/slack/ids.ts';
 
 const KEY = 'a&\\B9-Zebra77-Quartz';
 const OCP_PASSWORD = 'pass:word of the OCP user';

@@ -8,12 +8,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/text/errors.ts';
-import {
-  CHANNEL,
-  captureEphemeralReply,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app/app-harness.ts';
+import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app/app-harness.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
@@ -21,7 +16,7 @@ import {
   listCardActions,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { BUTTONS, CHANNEL, FIELDS } from '../support/slack/ids.ts';
 import { callApi, RawSocketClient } from '../support/slack/simulator-harness.ts';
 
 const app = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' } });

@@ -9,11 +9,12 @@ import { runChecks } from '../../src/lib/diagnostics.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';
 import type { SlackConnectionConfig } from '../../src/slack/client/web-client.ts';
-import { CHANNEL, captureEphemeralReply, openForm, submitMoveOutForm } from '../support/app/app-harness.ts';
+import { captureEphemeralReply, openForm, submitMoveOutForm } from '../support/app/app-harness.ts';
 import { serveExampleOcps, startApp } from '../support/app/test-app.ts';
 import { startStubOcpServer } from '../support/ocp/stub-server.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
+import { CHANNEL } from '../support/slack/ids.ts';
 import { MANIFEST, RawSocketClient } from '../support/slack/simulator-harness.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { startHttpProxy } from '../support/system/http-proxy.ts';
@@ -37,7 +38,7 @@ describe('the Slack checks', () => {
     return Object.fromEntries(failures.map(({ name, message }) => [name, message]));
   }
 
-  interface Case {
+  interface SlackSetupCase {
     readonly mistake: string;
     readonly breakSetup: (controls: SlackSimulatorControls) => Promise<void>;
     /** The only check that fails. */
@@ -46,7 +47,7 @@ describe('the Slack checks', () => {
     readonly fix: RegExp;
   }
 
-  it.each<Case>([
+  it.each<SlackSetupCase>([
     {
       mistake: 'an uninstalled app',
       breakSetup: (controls) => controls.setApp({ bot_token: 'account_inactive' }),

@@ -100,8 +100,8 @@ const threads = await Promise.all(
     .map(renderThread),
 );
 const stalled = buildExample('problem-task-failed').view;
-const withProxy = buildExample('obproxy-wait-paused').view;
-const { proxies } = withProxy.status;
+const pausedProxyWait = buildExample('obproxy-wait-paused').view;
+const { proxies } = pausedProxyWait.status;
 const { spec } = buildExample('running').request;
 
 /** The samples of the thread and of direct messages. */
@@ -112,10 +112,10 @@ export const THREAD_SAMPLES: readonly Sample[] = [
     .flatMap(renderAlerts),
   ...nameSamples({
     'all-clear': formatAllClear(stalled, stalled.status.clusters).text,
-    'all-clear for an OBProxy': formatProxyAllClear(proxies, withProxy).text,
-    'a finished OBProxy move-out': formatFinishedMoveOut(proxies, withProxy).text,
+    'all-clear for an OBProxy': formatProxyAllClear(proxies, pausedProxyWait).text,
+    'a finished OBProxy move-out': formatFinishedMoveOut(proxies, pausedProxyWait).text,
     'a withdrawn OBProxy move-out': formatWithdrawnMoveOut(proxies).text,
-    'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, withProxy).text,
+    'the withdrawal of an OBProxy move-out': formatWithdrawal(proxies, pausedProxyWait).text,
     'a closed alert': formatClosedAlert(formatAlertSummary(stalled, stalled.status.problems[0]), 'resolved')
       .text,
     'a click on an earlier alert': formatStaleClickNotice(stalled, 'MO-3QF0T1').join('\n'),

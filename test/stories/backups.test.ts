@@ -18,7 +18,7 @@ import {
 import { breakOcp, runStory, type StoryState, waitAndExpect } from '../support/stories/story.ts';
 import { MINUTE, sleep } from '../support/system/virtual-time.ts';
 
-const SETUP_TASK_ID = 77;
+const STRATEGY_TASK_ID = 77;
 
 describe('a strategy that the target rejects', () => {
   it('stalls the batch, is not sent again, and succeeds after a repair and Retry Backups', () =>
@@ -141,8 +141,8 @@ describe('a strategy with a setup task', () => {
     runStory({ clusters: ['payments', 'logistics'] }, async (story) => {
       // The target creates the strategy, but names a task that has failed.
       story.vary({
-        'POST .*backupStrategy': patchData(() => buildAcceptance(SETUP_TASK_ID)),
-        ...showTask(SETUP_TASK_ID, 'FAILED'),
+        'POST .*backupStrategy': patchData(() => buildAcceptance(STRATEGY_TASK_ID)),
+        ...showTask(STRATEGY_TASK_ID, 'FAILED'),
       });
       await story.request();
       await waitAndExpect(story, ['backups-failed', 'open'], { minutes: 7 });
@@ -153,15 +153,15 @@ describe('a strategy with a setup task', () => {
       await waitAndExpect(story, ['backups-failed', 'open'], { minutes: 6 });
       expect(story.countWrites('backupStrategy')).toBe(1);
 
-      story.vary(showTask(SETUP_TASK_ID, 'SUCCESSFUL'));
+      story.vary(showTask(STRATEGY_TASK_ID, 'SUCCESSFUL'));
       await waitAndExpect(story, ['migrated', 'migrated']);
     }));
 
   it('is not sent again while its task runs, and gives way to one from the console once that task has failed', () =>
     runStory({}, async (story) => {
       // The target creates nothing, and names a task that keeps running.
-      const create = vi.fn(respondWith(buildAcceptance(SETUP_TASK_ID)));
-      story.vary({ 'POST .*backupStrategy': create, ...showTask(SETUP_TASK_ID, 'RUNNING') });
+      const create = vi.fn(respondWith(buildAcceptance(STRATEGY_TASK_ID)));
+      story.vary({ 'POST .*backupStrategy': create, ...showTask(STRATEGY_TASK_ID, 'RUNNING') });
       await story.request();
       await waitAndExpect(story, ['backups-failed'], { minutes: 7 });
 
@@ -169,7 +169,7 @@ describe('a strategy with a setup task', () => {
       await waitAndExpect(story, ['backups-failed'], { minutes: 6 });
       expect(create).toHaveBeenCalledOnce();
 
-      story.vary(showTask(SETUP_TASK_ID, 'FAILED'));
+      story.vary(showTask(STRATEGY_TASK_ID, 'FAILED'));
       await waitAndExpect(story, ['backups-failed']);
 
       await story.sh.setUpBackups();

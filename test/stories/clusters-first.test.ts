@@ -27,7 +27,7 @@ import {
   LOGISTICS,
   listProxyFollowUps,
   listRetainedClusters,
-  PROXY,
+  PROXY_NAME,
   TWO_CLUSTERS,
   takeOverProxy,
 } from './proxy-steps.ts';
@@ -48,7 +48,7 @@ async function migrateClusters(story: StoryDriver): Promise<void> {
 
 /** Moves the OBProxy out, and waits until the next check has been confirmed. */
 async function moveProxyOut(story: StoryDriver): Promise<void> {
-  await story.hz.moveProxiesOut([PROXY]);
+  await story.hz.moveProxiesOut([PROXY_NAME]);
   await story.checkFollowUps();
   await story.waitMinutes(3);
 }
@@ -63,7 +63,7 @@ describe('an OBProxy that stays in the source', () => {
       expect(await story.fetchVerdict()).toBe('no');
 
       // An OBProxy that was left behind is checked hourly, and recognized by the addresses of its servers.
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await takeOverProxy(story, 'sh', 'renamed');
       await story.waitHours(1);
       expect(story.isArchived()).toBe(true);
@@ -176,7 +176,7 @@ describe('the final check of the OBProxy, when a request ends', () => {
     runWithProxy(async (story) => {
       await story.submit();
       await story.waitMinutes(1);
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.click('cancel');
       await story.waitMinutes(3);
       expect(isProxyPaging(story)).toBe(true);
@@ -194,7 +194,7 @@ describe('the final check of the OBProxy, when a request ends', () => {
 
       // The OBProxy leaves unseen, and the request ends.
       await story.cause(breakOcp('hz', 'error-500', 'proxies'));
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.click('cancel');
       await story.waitMinutes(5);
 
@@ -207,7 +207,7 @@ describe('the final check of the OBProxy, when a request ends', () => {
     runWithProxy(async (story) => {
       await story.submit();
       await story.waitMinutes(1);
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.click('cancel');
 
       // The first read comes at once. The source fails before the second, which is due a minute later.

@@ -13,11 +13,11 @@ import { assert, describe, expect, it, vi } from 'vitest';
 import { ACTION_FAILURES } from '../../src/slack/text/errors.ts';
 import { buildInventory } from '../support/ocp/large-inventory.ts';
 import { buildClick } from '../support/slack/button-finder.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { BUTTONS, CHANNEL, FIELDS } from '../support/slack/ids.ts';
 import { rejectWith } from '../support/stories/ocp-variation.ts';
 import { runTrial } from '../support/stories/trial.ts';
 import { submitForm } from '../support/world/actors/slack-user.ts';
-import { ADMIN, APPROVER, CHANNEL, NOMINEE, REQUESTER } from '../support/world/slack.ts';
+import { ADMIN, APPROVER, NOMINEE, REQUESTER } from '../support/world/slack.ts';
 
 const requests = [{ migrations: ['payments', 'orders', 'billing', 'loyalty'] }] as const;
 const OVERVIEW_COMMANDS = ['status', 'status hz', 'list', 'history'];

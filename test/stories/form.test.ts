@@ -10,10 +10,10 @@
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';
+import { ENCRYPTION_KEY, EXAMPLE_PASSWORD } from '../support/ocp/example-secrets.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import { delayBySeconds, rejectCall, respondIf, type Variation } from '../support/stories/ocp-variation.ts';
-import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
-import { ENCRYPTION_KEY } from '../support/world/actors/slack-user.ts';
+import { type Conditions, runTrial, type Trial } from '../support/stories/trial.ts';
 import { listAddresses } from '../support/world/inventory.ts';
 import { REQUESTER } from '../support/world/slack.ts';
 
@@ -21,7 +21,7 @@ import { REQUESTER } from '../support/world/slack.ts';
 async function openFilledForm({ openForm, fill }: Trial, clusters?: string) {
   const form = await openForm(clusters);
   await fill(form);
-  await form.type(FIELDS.proxyroPassword, PASSWORD);
+  await form.type(FIELDS.proxyroPassword, EXAMPLE_PASSWORD);
   return form;
 }
 
@@ -40,7 +40,7 @@ describe.each([
 
         expect(trial.world.storage.listRequests()).toHaveLength(1);
         expect(trial.slack.ephemerals).toEqual([]);
-        expect(trial.slack.received.join()).not.toContain(PASSWORD);
+        expect(trial.slack.received.join()).not.toContain(EXAMPLE_PASSWORD);
         expect(trial.slack.received.join()).not.toContain(ENCRYPTION_KEY);
       },
     );
@@ -68,7 +68,7 @@ describe.each([
       expect(await trial.submit(form)).toContain(account);
       expect(form.values).toEqual(values);
 
-      await form.type(field, PASSWORD);
+      await form.type(field, EXAMPLE_PASSWORD);
       expect(await trial.submit(form)).toBeUndefined();
     }),
   );
@@ -200,7 +200,7 @@ describe('while a slow precheck checks a submission, the form', () => {
 
   it('sends no private message about a success if the user has closed it', () =>
     runTrial({ ocp }, async (trial) => {
-      expect(await submitAndClose(trial, PASSWORD)).toEqual([]);
+      expect(await submitAndClose(trial, EXAMPLE_PASSWORD)).toEqual([]);
     }));
 });
 
@@ -214,7 +214,7 @@ describe('the passwords of a form', () => {
       }
 
       // During the lockout, even the right password is denied.
-      await form.type(FIELDS.proxyroPassword, PASSWORD);
+      await form.type(FIELDS.proxyroPassword, EXAMPLE_PASSWORD);
       await trial.waitMinutes(10);
       for (let attempt = 1; attempt <= 5; attempt += 1) {
         expect(await trial.submit(form)).toBeDefined();

@@ -11,6 +11,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ActionKind } from '../../src/domain/events/events.ts';
 import type { ProblemCode } from '../../src/domain/status/problem.ts';
+import { EXAMPLE_PASSWORD } from '../support/ocp/example-secrets.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import {
   type ApiData,
@@ -25,12 +26,12 @@ import {
   respondWith,
   type Variation,
 } from '../support/stories/ocp-variation.ts';
-import { type Conditions, PASSWORD, runTrial, type Trial } from '../support/stories/trial.ts';
+import { type Conditions, runTrial, type Trial } from '../support/stories/trial.ts';
 import { MINUTE, sleep } from '../support/system/virtual-time.ts';
 
 const TASK = 'instances/\\d+';
 const STRATEGY = 'GET .*backupStrategy';
-const CLUSTER_STRATEGY = 'GET .*clusters/\\d+/backup/config/backupStrategy';
+const CLUSTER_STRATEGY_CALL = 'GET .*clusters/\\d+/backup/config/backupStrategy';
 const PROXIED = [{ migrations: ['payments'], isProxied: true }] as const;
 
 const forbid = rejectWith(403, 'IAM11000', 'No permission.');
@@ -43,7 +44,8 @@ const respondAfterMoveOut = (respond: Responder) =>
 const respondRightAfterTakeover = (respond: Responder) =>
   respondIf(({ secondsSince }) => secondsSince('takeOver') >= 0 && secondsSince('takeOver') < 100, respond);
 /** Adds the password that the simulator needs, as if OCP needed none. */
-const supplyProxyro: Responder = ({ body, forward }) => forward({ ...body, proxyroPassword: PASSWORD });
+const supplyProxyro: Responder = ({ body, forward }) =>
+  forward({ ...body, proxyroPassword: EXAMPLE_PASSWORD });
 const patchSubtasks = (changes: ApiData) =>
   patchData(({ subtasks }) => ({
     subtasks: subtasks.map((subtask: ApiData) => ({ ...subtask, ...changes })),
@@ -223,14 +225,14 @@ describe('a migration', () => {
   it.each<[string, Conditions]>([
     [
       'it has no thresholds',
-      { ocp: { [CLUSTER_STRATEGY]: patchData(() => ({ obBackupThresholdConfig: null })) } },
+      { ocp: { [CLUSTER_STRATEGY_CALL]: patchData(() => ({ obBackupThresholdConfig: null })) } },
     ],
     ["the source is V4.2.2, which has no API for a tenant's", { sourceVersion: '4.2.2' }],
     [
       'it is only a summary',
       {
         ocp: {
-          [`hz ${CLUSTER_STRATEGY}`]: respondWith({ backupEnabled: true, tenantBackupStrategyList: [] }),
+          [`hz ${CLUSTER_STRATEGY_CALL}`]: respondWith({ backupEnabled: true, tenantBackupStrategyList: [] }),
         },
       },
     ],

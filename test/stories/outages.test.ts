@@ -52,14 +52,14 @@ describe('an operation whose outcome is unknown', () => {
 });
 
 describe('a lasting failure', () => {
-  interface Case {
+  interface OutageCase {
     readonly title: string;
     readonly from: Milestone;
     readonly fault: Action;
     readonly problem: { readonly code: ProblemCode; readonly ocp?: OcpName };
   }
 
-  it.each<Case>([
+  it.each<OutageCase>([
     {
       title: 'of a source that refuses writes is an outage of that OCP',
       from: 'approved',

@@ -31,7 +31,7 @@ import {
   LOGISTICS,
   listProxyFollowUps,
   listRetainedClusters,
-  PROXY,
+  PROXY_NAME,
   TWO_CLUSTERS,
   takeOverProxy,
 } from './proxy-steps.ts';
@@ -47,7 +47,7 @@ function runWithProxy(setup: StorySetup, script: (story: StoryDriver) => Promise
 }
 
 /** Waits a minute, after which Moveout must be asking for the move-out of this OBProxy. */
-async function expectWait(story: StoryDriver, name = PROXY): Promise<void> {
+async function expectWait(story: StoryDriver, name = PROXY_NAME): Promise<void> {
   await story.waitMinutes(1);
   expect(story.getStatus().proxyWait?.proxies).toEqual([name]);
 }
@@ -62,7 +62,7 @@ async function requestAndWait(story: StoryDriver, form?: Partial<RequestSetup>):
 async function stallWhileOut(story: StoryDriver): Promise<void> {
   story.vary({ 'sh .*takeOver': rejectCall });
   await requestAndWait(story);
-  await story.hz.moveProxiesOut([PROXY]);
+  await story.hz.moveProxiesOut([PROXY_NAME]);
   await waitAndExpect(story, ['rejected', 'open']);
   await story.repair();
 }
@@ -85,7 +85,7 @@ describe('a group', () => {
       await requestAndWait(story);
       expect(story.listOperations()).toEqual([]);
 
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.waitMinutes(1);
       expect(story.listOperations()).toContain('hz moveOut');
 
@@ -175,7 +175,7 @@ describe('the request for the move-out', () => {
       await addProxy(story, { name: 'second', serves: ['payments'] });
       await requestAndWait(story);
 
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open', 'migrated']);
       await expectWait(story, 'second');
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out', 'obproxy-requested']);
@@ -191,9 +191,9 @@ describe('the request for the move-out', () => {
 
       // `logistics` is blocked by its new password, and `payments` must wait for it.
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'blocked', 'blocked']);
-      expect(story.getRequest().requestedProxies).toEqual([PROXY]);
+      expect(story.getRequest().requestedProxies).toEqual([PROXY_NAME]);
       expect(isProxyPaging(story)).toBe(true);
 
       await story.click('retry-blocked');
@@ -223,7 +223,7 @@ describe('the wait for the move-out', () => {
       runWithProxy({}, async (story) => {
         await requestAndWait(story);
         await story.cause(breakOcp('hz', 'error-500', list));
-        await story.hz.moveProxiesOut([PROXY]);
+        await story.hz.moveProxiesOut([PROXY_NAME]);
         await story.waitMinutes(12);
         expect(story.listOperations()).toEqual([]);
         expect(listProxyFollowUps(story)).toEqual(['obproxy-requested']);
@@ -271,7 +271,7 @@ describe('the wait for the move-out', () => {
 
       // The OBProxy leaves two minutes before the deadline, and Moveout is down until two minutes after it.
       await story.waitMinutes(117);
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.restart(4 * MINUTE);
 
       await waitAndExpect(story, ['migrated', 'migrated']);
@@ -311,7 +311,7 @@ describe('the wait for the move-out', () => {
       await story.waitMinutes(5);
       expect(story.getStatus()).toMatchObject({ phase: 'canceled', proxyWait: undefined });
 
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await story.waitMinutes(2);
       expect(isProxyPaging(story)).toBe(true);
     }));
@@ -346,7 +346,7 @@ describe('while the OBProxy is out', () => {
   it('a cancellation pages, and a takeover ahead of a cluster does not close the follow-up', () =>
     runWithProxy({}, async (story) => {
       await requestAndWait(story, { hasCanary: true });
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open']);
       expect(isProxyPaging(story)).toBe(false);
 
@@ -362,7 +362,7 @@ describe('while the OBProxy is out', () => {
     runWithProxy({}, async (story) => {
       await requestAndWait(story);
       story.on('moved-out', { do: 'restart', seconds: 60 });
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
 
       await waitAndExpect(story, ['migrated', 'migrated'], { minutes: 6 });
       expect(story.listOperations()).toEqual([...ONE_OF_EACH, ...ONE_OF_EACH]);
@@ -372,7 +372,7 @@ describe('while the OBProxy is out', () => {
   it('a second request moves its other cluster without waiting', () =>
     runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
       const first = await requestAndWait(story, { migrations: ['coupons'] });
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated']);
       expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
 
@@ -390,7 +390,7 @@ describe('while the OBProxy is out', () => {
   it('the source can be removed from the settings before the takeover', () =>
     runWithProxy({}, async (story) => {
       await requestAndWait(story);
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'migrated']);
       await story.cause({ do: 'remove-ocp', ocp: 'hz' });
       await story.waitMinutes(2);
@@ -403,12 +403,12 @@ describe('while the OBProxy is out', () => {
   it('nothing pages without a target, and a user confirms the takeover', () =>
     runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
       await requestAndWait(story, { hasNoTarget: true });
-      await story.hz.moveProxiesOut([PROXY]);
+      await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['moved-out', 'moved-out']);
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
       expect(await story.isHealthy()).toBe(true);
 
-      await story.attempt('close-follow-ups', { followUps: [{ kind: 'obproxy-out', proxy: PROXY }] });
+      await story.attempt('close-follow-ups', { followUps: [{ kind: 'obproxy-out', proxy: PROXY_NAME }] });
       expect(listProxyFollowUps(story)).toEqual([]);
     }));
 });

@@ -7,7 +7,7 @@ import type { StoryDriver, StorySetup } from '../support/stories/story.ts';
 import { getEndpoint } from '../support/world/inventory.ts';
 import { MIGRATIONS, type RequestSetup } from '../support/world/scenario.ts';
 
-export const PROXY = 'odp';
+export const PROXY_NAME = 'odp';
 export const [COUPONS] = MIGRATIONS.coupons;
 export const [LOGISTICS] = MIGRATIONS.logistics;
 export const TWO_CLUSTERS = { clusters: ['coupons', 'logistics'] } satisfies StorySetup;
@@ -22,7 +22,7 @@ interface ProxySetup {
 /** Adds an OBProxy with one server to the source. */
 export async function addProxy(
   story: StoryDriver,
-  { name = PROXY, serves = TWO_CLUSTERS.clusters, onHostOf }: ProxySetup = {},
+  { name = PROXY_NAME, serves = TWO_CLUSTERS.clusters, onHostOf }: ProxySetup = {},
 ): Promise<void> {
   const keys: string[] = serves.flatMap((migration) => MIGRATIONS[migration]);
 
@@ -49,7 +49,7 @@ export async function addProxy(
 }
 
 /** Takes over the OBProxy that has moved out last, under this name, and waits two minutes. */
-export async function takeOverProxy(story: StoryDriver, ocp: 'hz' | 'sh', name = PROXY): Promise<void> {
+export async function takeOverProxy(story: StoryDriver, ocp: 'hz' | 'sh', name = PROXY_NAME): Promise<void> {
   const proxy = story.hz.state().releasedProxies.at(-1);
   assert(proxy !== undefined, 'No OBProxy has moved out.');
 

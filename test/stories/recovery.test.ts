@@ -26,7 +26,7 @@ import {
 import type { OcpFault, OcpName } from '../support/world/scenario.ts';
 
 describe('a failed task', () => {
-  interface Case {
+  interface RecoveryStoryCase {
     readonly title: string;
     /** The move-out runs in hz, and the takeover in sh. */
     readonly ocp: OcpName;
@@ -35,7 +35,7 @@ describe('a failed task', () => {
     readonly operations: readonly string[];
   }
 
-  it.each<Case>([
+  it.each<RecoveryStoryCase>([
     {
       title: 'of the move-out continues after Skip Failed Step',
       ocp: 'hz',

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import moveout from '../../package.json' with { type: 'json' };
 import { DAY_MS } from '../../src/domain/schedule/calendar.ts';
 import { startAppHarness, submitMigrationForm } from '../support/app/app-harness.ts';
-import { rejectWith } from '../support/app/fault-injector.ts';
+import { buildRejectionFault } from '../support/app/fault-injector.ts';
 import { buildShopInventory } from '../support/ocp/large-inventory.ts';
 import {
   clickCardAction,
@@ -49,7 +49,7 @@ await waitUntil(
   { intervalMs: 500 },
 );
 
-app.faults.inject('sh.takeOver', rejectWith('The disk is full.'));
+app.faults.inject('sh.takeOver', buildRejectionFault('The disk is full.'));
 const unmanaged = await requestMigration('shop02');
 await clickCardAction(app.grace, unmanaged, 'approve');
 await waitForCardAction(app.ada, 'retry', unmanaged);

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, onTestFinished } from 'vitest';
 import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { type AppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
-import { rejectWith } from '../../support/app/fault-injector.ts';
+import { buildRejectionFault } from '../../support/app/fault-injector.ts';
 import { startApp, writeInventory } from '../../support/app/test-app.ts';
 import { test } from '../../support/browser/browser-test.ts';
 import {
@@ -164,7 +164,7 @@ describe('the demo', () => {
   test('rolls a failed takeover back from its alert on a phone, without scrolling', async ({ browser }) => {
     const app = await startApp();
     // The target rejects the takeover, and any repetition of it.
-    app.faults.inject('sh.takeOver', rejectWith('There is no space left on the device.'), 9);
+    app.faults.inject('sh.takeOver', buildRejectionFault('There is no space left on the device.'), 9);
     const card = await startMigration(app, 'payments');
     const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
 

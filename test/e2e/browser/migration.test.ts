@@ -2,11 +2,13 @@
  * A complete migration in the Slack simulator's web UI, at the width of a phone. Both passwords of `payments` are
  * `example-sys`.
  */
+
 import { afterAll, expect } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
-import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app/app-harness.ts';
+import { startAppHarness, waitForForm } from '../../support/app/app-harness.ts';
 import { test } from '../../support/browser/browser-test.ts';
+import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';
 import { waitForCardAction, waitForConfirmation } from '../../support/slack/card-driver.ts';
 import { FIELDS } from '../../support/slack/ids.ts';

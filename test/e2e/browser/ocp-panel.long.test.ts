@@ -6,7 +6,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, describe, expect } from 'vitest';
-import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { openForm, startAppHarness, submitMigrationForm } from '../../support/app/app-harness.ts';
 import { startApp, writeInventory } from '../../support/app/test-app.ts';
 import { test } from '../../support/browser/browser-test.ts';
 import {
@@ -20,6 +20,7 @@ import {
 } from '../../support/browser/demo-page.ts';
 import { buildInventory } from '../../support/ocp/large-inventory.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { CHANNEL } from '../../support/slack/ids.ts';
 import { callApi } from '../../support/slack/simulator-harness.ts';
 
 const app = await startAppHarness();

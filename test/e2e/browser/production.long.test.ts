@@ -7,13 +7,14 @@ import { describe, expect } from 'vitest';
 import type { TakeoverParams } from '../../../src/domain/observation/precheck.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { formatActionLabel } from '../../../src/slack/text/actions.ts';
-import { type AppHarness, CHANNEL, ENCRYPTION_KEY } from '../../support/app/app-harness.ts';
+import type { AppHarness } from '../../support/app/app-harness.ts';
 import { startApp, writeInventory } from '../../support/app/test-app.ts';
 import { test } from '../../support/browser/browser-test.ts';
 import { locateCluster, openDemoPage } from '../../support/browser/demo-page.ts';
+import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';
 import { buildProxyFirstInventory, buildRehearsalInventory } from '../../support/ocp/large-inventory.ts';
 import { waitForCardAction } from '../../support/slack/card-driver.ts';
-import { FIELDS } from '../../support/slack/ids.ts';
+import { CHANNEL, FIELDS } from '../../support/slack/ids.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 

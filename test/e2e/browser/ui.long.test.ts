@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect } from 'vitest';
 import { test } from '../../support/browser/browser-test.ts';
-import { actions, button, many, plain } from '../../support/slack/block-kit-builders.ts';
+import { buildActions, buildButton, buildMany, buildPlain } from '../../support/slack/block-kit-builders.ts';
 import { startSlackHarness } from '../../support/slack/simulator-harness.ts';
 import { waitUntil } from '../../support/system/wait-until.ts';
 
@@ -51,8 +51,8 @@ describe("the simulator's page", () => {
     'shows five of eight buttons, and the other three on request, where they work too',
     async ({ page }) => {
       // The buttons are numbered from 0, so "Do 5" is the sixth.
-      const row = actions(
-        ...many(8, (index) => button({ action_id: `${index}`, text: plain(`Do ${index}`) })),
+      const row = buildActions(
+        ...buildMany(8, (index) => buildButton({ action_id: `${index}`, text: buildPlain(`Do ${index}`) })),
       );
       await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks: [row] });
       await page.getByRole('button', { name: 'Do 4' }).waitFor();
@@ -68,7 +68,7 @@ describe("the simulator's page", () => {
   );
 
   pageTest('folds a long section until "See more" is clicked, unless it sets `expand`', async ({ page }) => {
-    const text = plain(many(8, (index) => `Step ${index}`).join('\n'));
+    const text = buildPlain(buildMany(8, (index) => `Step ${index}`).join('\n'));
     const blocks = [false, true].map((expand) => ({ type: 'section', text, expand }));
     await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
 
@@ -192,7 +192,9 @@ describe("the simulator's page", () => {
       // Gives the reply a button with a long label, which must fit the screen and reach the bot from this pane.
       const editAndClick = async (pane: string) => {
         const label = `Return ${pane}_${'x'.repeat(50)} to OCP hz`;
-        const blocks = [actions(button({ action_id: pane, text: plain(label), style: 'danger' }))];
+        const blocks = [
+          buildActions(buildButton({ action_id: pane, text: buildPlain(label), style: 'danger' })),
+        ];
         await harness.call('chat.update', { channel, ts, blocks });
         const locator = page.locator(pane).getByRole('button', { name: label });
         await locator.click();
@@ -218,8 +220,8 @@ describe("the simulator's page", () => {
   pageTest(
     'shows a whole menu at the top of a thread, and returns the focus when it closes',
     async ({ page }) => {
-      const options = many(5, (index) => ({ text: plain(`Option ${index}`), value: `${index}` }));
-      const blocks = [actions({ type: 'overflow', action_id: 'menu', options })];
+      const options = buildMany(5, (index) => ({ text: buildPlain(`Option ${index}`), value: `${index}` }));
+      const blocks = [buildActions({ type: 'overflow', action_id: 'menu', options })];
       const { ts } = await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
       await page.goto(`${harness.slack.url}?thread=${ts}`);
       const opener = page.locator('aside').getByLabel('More actions');
@@ -239,7 +241,7 @@ describe("the simulator's page", () => {
 
   pageTest('keeps the scroll position while later messages arrive, grow and shrink', async ({ page }) => {
     const channel = 'C0ONCALL';
-    const toLines = (label: string, count: number) => many(count, () => label).join('\n');
+    const toLines = (label: string, count: number) => buildMany(count, () => label).join('\n');
     await harness.call('chat.postMessage', { channel, text: toLines('Before', 20) });
     await harness.call('chat.postMessage', { channel, text: 'Being read' });
     const { ts } = await harness.call('chat.postMessage', { channel, text: toLines('After', 80) });

@@ -2,9 +2,9 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { CHANNEL } from '../../support/app/app-harness.ts';
 import type { WatchedProcess } from '../../support/process/bot-process.ts';
 import { startSlackProcess } from '../../support/process/slack-process.ts';
+import { CHANNEL } from '../../support/slack/ids.ts';
 import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { startCommand } from './command.ts';

@@ -7,7 +7,8 @@ import PQueue from 'p-queue';
 import type { OcpSimulator } from '../../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import type { CardAction } from '../../../src/slack/ids.ts';
-import { ENCRYPTION_KEY, selectNoTarget, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { selectNoTarget, submitMigrationForm } from '../../support/app/app-harness.ts';
+import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';
 import {
   type ChaosHarness,
   type ChaosHarnessOptions,

@@ -71,7 +71,7 @@ const undeletedHosts = fc.record({
   scope: pick('delete-hosts'),
   seconds,
 });
-const click = fc.record({
+const buttonClick = fc.record({
   do: pick('click'),
   button: fc.oneof(fc.nat(11), fc.nat(11), fc.nat(11), pick('pause', 'roll-back', 'hand-off')),
 });
@@ -144,7 +144,7 @@ function combineStep(
   return fc.tuple(timing, fc.oneof(...actions)).map(([time, action]) => ({ ...time, ...action }));
 }
 const anyTime = fc.oneof(duringMigration, duringMigration, afterTrouble);
-const reaction = combineStep(afterTrouble, click, click, click, consoleAction, taskFault);
+const reaction = combineStep(afterTrouble, buttonClick, buttonClick, buttonClick, consoleAction, taskFault);
 
 /** Most scenarios begin with one of these, because the steps that react to trouble would otherwise never run. */
 const opening = fc.oneof(
@@ -158,7 +158,9 @@ const opening = fc.oneof(
   fc.oneof(
     combineStep(fc.constant({ on: 'started' }), lostWrite).map((step) => [step]),
     combineStep(fc.constant({ on: 'started' }), undeletedHosts, change, storageFault).map((step) => [step]),
-    combineStep(fc.constant({ on: 'move-out-accepted', after: 1 }), click, downtime).map((step) => [step]),
+    combineStep(fc.constant({ on: 'move-out-accepted', after: 1 }), buttonClick, downtime).map((step) => [
+      step,
+    ]),
     pick(1_300, 1_300, 1_300, 7_800).map((wait): Step[] => [
       { on: 'approved', do: 'change', change: 'password' },
       { on: 'stalled', do: 'wait', seconds: wait },
@@ -180,7 +182,7 @@ const THEMES = [
     reaction,
   ],
   [
-    combineStep(duringMigration, change, change, click, taskFault, lostWrite, undeletedHosts, oddity),
+    combineStep(duringMigration, change, change, buttonClick, taskFault, lostWrite, undeletedHosts, oddity),
     reaction,
   ],
   [
@@ -212,8 +214,8 @@ const proxySteps = fc.array(
     combineStep(
       aroundProxyWait,
       proxyMove,
-      click,
-      click,
+      buttonClick,
+      buttonClick,
       kill,
       ocpOutage,
       wrongList,

@@ -1,7 +1,8 @@
 /** What the log says about a migration of `payments` from OCP hz to OCP sh. */
+
 import { describe, expect, it, vi } from 'vitest';
+import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';
 import { breakOcp, runStory, waitAndExpect } from '../../support/stories/story.ts';
-import { ENCRYPTION_KEY } from '../../support/world/actors/slack-user.ts';
 import { PASSWORDS } from '../../support/world/changes.ts';
 
 describe('the log of a migration', () => {

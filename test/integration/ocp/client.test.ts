@@ -2,11 +2,13 @@
  * Runs the client over HTTP against the OCP simulator, which must refuse what a real OCP refuses. OCP hz manages the
  * example clusters, and OCP sh has none. The tests share both OCPs, so each one uses its own clusters.
  */
+
 import assert from 'node:assert';
 import { Decrypter } from 'age-encryption';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
+import { EXAMPLE_PASSWORD } from '../../support/ocp/example-secrets.ts';
 import { openOcpsOverHttp } from '../../support/ocp/ocp-harness.ts';
 
 const { hz, sh, simulators, stop } = await openOcpsOverHttp();
@@ -36,7 +38,6 @@ const ERROR_CODES = {
   rollbackProhibited: 'TSK10009',
 };
 
-const EXAMPLE_PASSWORD = 'example-sys';
 const SSH_CREDENTIAL_IDS = { working: 7, wrong: 17 };
 /** A move-out that deletes no host, and leaves a Moved Out record. */
 const KEEP_ALL = { deleteHostIds: [], skipHostIds: [], keepClusterInfo: true };

@@ -373,7 +373,7 @@ describe('a request that a crash or a restored backup has left both active and a
 });
 
 describe('a damaged file', () => {
-  interface Case {
+  interface StoredRecordCase {
     flaw: string;
     damage(text: string): string;
     /** A pattern for what the report says after the file's path. */
@@ -381,7 +381,7 @@ describe('a damaged file', () => {
   }
 
   // The current format is 5, and format 4 would be converted.
-  it.each<Case>([
+  it.each<StoredRecordCase>([
     {
       flaw: 'is cut off',
       damage: (text) => text.slice(0, -20),

@@ -21,11 +21,12 @@ import type { OcpSimulator } from '../../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace, type WorkspaceSeed } from '../../../src/simulators/slack/workspace-seed.ts';
+import { ENCRYPTION_KEY } from '../ocp/example-secrets.ts';
 import { toIdleHostInventory } from '../ocp/target-inventory.ts';
 import { getMessageText } from '../slack/block-text.ts';
 import { getRequestId, waitForCardAction } from '../slack/card-driver.ts';
 import { SlackSimulatorControls } from '../slack/control-client.ts';
-import { FIELDS, FORM_CALLBACK_ID, NO_TARGET } from '../slack/ids.ts';
+import { CHANNEL, FIELDS, FORM_CALLBACK_ID, NO_TARGET } from '../slack/ids.ts';
 import type { ModalDriver } from '../slack/modal-driver.ts';
 import { UserDriver } from '../slack/user-driver.ts';
 import { createScratchDirectory } from '../system/scratch-directory.ts';
@@ -34,8 +35,6 @@ import { createFaultInjector } from './fault-injector.ts';
 import { memoizeOcpReads } from './memoized-reads.ts';
 import { reconcileUntilIdle } from './reconciliation.ts';
 
-export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
-export const CHANNEL = 'C0ONCALL';
 const FAST_TIMEOUTS = {
   ...DEFAULT_TIMEOUTS,
   taskPollMs: 20,

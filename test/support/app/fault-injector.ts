@@ -19,7 +19,7 @@ export interface RecordedCall {
 }
 
 /** Creates a fault in which OCP rejects the call with the given message. */
-export function rejectWith(message: string, kind?: FailureKind): InjectedFault {
+export function buildRejectionFault(message: string, kind?: FailureKind): InjectedFault {
   return { kind: 'throws', error: new OcpError({ message, kind }, { outcome: 'rejected' }) };
 }
 

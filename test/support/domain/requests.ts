@@ -14,7 +14,12 @@ import type { RequestStore } from '../../../src/ports/storage.ts';
 export const REQUEST_ID = 'MO-7K3F2A';
 export const ADA = 'U0ADA';
 export const GRACE = 'U0GRACE';
+
+/** The keys of the example clusters. `replica` is the standby of `payments`. */
 export const PAYMENTS = 'payments:1001';
+export const LOYALTY = 'loyalty:1001';
+export const CARDS = 'cards:1001';
+export const REPLICA = 'replica:1001';
 
 const START_TIME_MS = Date.parse('2026-11-02T10:00:00Z');
 /** Returns the time this many minutes after the example request was made, on Monday at 10:00 UTC. */
@@ -56,6 +61,9 @@ export const EXAMPLE_SPEC: RequestSpec = {
 };
 export const TWO_MIGRATIONS: Partial<RequestSpec> = {
   migrations: [[buildClusterSpec()], [buildClusterSpec({ id: 2, name: 'loyalty' })]],
+};
+export const THREE_MIGRATIONS: Partial<RequestSpec> = {
+  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
 };
 
 /** A schedule policy in UTC with no off-peak hours and no change freeze. */

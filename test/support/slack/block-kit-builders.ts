@@ -1,49 +1,49 @@
 import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 
-export function many<Item>(count: number, make: (index: number) => Item): Item[] {
+export function buildMany<Item>(count: number, make: (index: number) => Item): Item[] {
   return Array.from({ length: count }, (_, index) => make(index));
 }
 
-export const plain = (text: string): JsonObject => ({ type: 'plain_text', text });
-export const mrkdwn = (text: string): JsonObject => ({ type: 'mrkdwn', text });
-export const option = (value: string | number): JsonObject => ({
-  text: plain(`${value}`),
+export const buildPlain = (text: string): JsonObject => ({ type: 'plain_text', text });
+export const buildMrkdwn = (text: string): JsonObject => ({ type: 'mrkdwn', text });
+export const buildOption = (value: string | number): JsonObject => ({
+  text: buildPlain(`${value}`),
   value: `${value}`,
 });
-export const button = (overrides: JsonObject = {}): JsonObject => ({
+export const buildButton = (overrides: JsonObject = {}): JsonObject => ({
   type: 'button',
   action_id: 'go',
-  text: plain('Go'),
+  text: buildPlain('Go'),
   ...overrides,
 });
-export const actions = (...elements: JsonObject[]): JsonObject => ({
+export const buildActions = (...elements: JsonObject[]): JsonObject => ({
   type: 'actions',
   block_id: 'row',
   elements,
 });
-export const choices = (type: string, count = 2): JsonObject => ({
+export const buildChoices = (type: string, count = 2): JsonObject => ({
   type,
   action_id: 'a',
-  options: many(count, option),
+  options: buildMany(count, buildOption),
 });
-export const textInput = (overrides: JsonObject = {}): JsonObject => ({
+export const buildTextInput = (overrides: JsonObject = {}): JsonObject => ({
   type: 'plain_text_input',
   action_id: 'a',
   ...overrides,
 });
 /** Builds an optional input block that uses its block ID as its label. */
-export const input = (id: string, element: JsonObject, overrides: JsonObject = {}): JsonObject => ({
+export const buildInput = (id: string, element: JsonObject, overrides: JsonObject = {}): JsonObject => ({
   type: 'input',
   block_id: id,
   optional: true,
-  label: plain(id),
+  label: buildPlain(id),
   element,
   ...overrides,
 });
-export const modal = (overrides: JsonObject = {}): JsonObject => ({
+export const buildModal = (overrides: JsonObject = {}): JsonObject => ({
   type: 'modal',
-  title: plain('One'),
-  submit: plain('Send'),
-  blocks: [actions(button())],
+  title: buildPlain('One'),
+  submit: buildPlain('Send'),
+  blocks: [buildActions(buildButton())],
   ...overrides,
 });

@@ -44,3 +44,6 @@ export const FORM_CALLBACK_ID = 'form';
 
 /** The value of the target option for a move-out without a takeover. */
 export const NO_TARGET = '-';
+
+/** The channel of the simulated workspace in which Moveout works. */
+export const CHANNEL = 'C0ONCALL';

@@ -1,4 +1,5 @@
 /** Joins the Slack simulator's modals to the real Bolt listeners without a socket, so that both run in virtual time. */
+
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:querystring';
 import { App } from '@slack/bolt';
@@ -15,9 +16,10 @@ import { parseArgs } from '../../../src/simulators/slack/web-api/call.ts';
 import { viewMethods } from '../../../src/simulators/slack/web-api/views.ts';
 import { createWorkspace } from '../../../src/simulators/slack/workspace.ts';
 import { exampleWorkspace } from '../../../src/simulators/slack/workspace-seed.ts';
+import { CHANNEL } from '../slack/ids.ts';
 import { ModalDriver } from '../slack/modal-driver.ts';
 import { now, sleep } from '../system/virtual-time.ts';
-import { CHANNEL, toResponse } from '../world/slack.ts';
+import { toResponse } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 
 const manifest = parseAppManifest(readFileSync('manifest.yml', 'utf8'));

@@ -8,10 +8,11 @@ import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
 import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
+import { ENCRYPTION_KEY } from '../ocp/example-secrets.ts';
 import { HOUR, MINUTE, runInVirtualTime, sleep } from '../system/virtual-time.ts';
 import { useConsole } from '../world/actors/console-user.ts';
 import { performAction, repairOcp, startScript } from '../world/actors/script.ts';
-import { click, ENCRYPTION_KEY, submitForm } from '../world/actors/slack-user.ts';
+import { click, submitForm } from '../world/actors/slack-user.ts';
 import { PASSWORDS } from '../world/changes.ts';
 import type {
   Action,

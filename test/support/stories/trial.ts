@@ -1,23 +1,21 @@
 /** A first migration with default settings, from the slash command on, in the simulated world. */
+
 import { assert } from 'vitest';
 import type { ActionKind } from '../../../src/domain/events/events.ts';
 import { filterObjects } from '../../../src/simulators/slack/shared/json.ts';
 import type { CardAction } from '../../../src/slack/ids.ts';
+import { ENCRYPTION_KEY, EXAMPLE_PASSWORD } from '../ocp/example-secrets.ts';
 import { flattenBlocks } from '../slack/block-text.ts';
 import { buildClick } from '../slack/button-finder.ts';
 import { FIELDS } from '../slack/ids.ts';
 import type { ModalDriver } from '../slack/modal-driver.ts';
 import { MINUTE, now, runInVirtualTime, SECOND, sleep } from '../system/virtual-time.ts';
-import { ENCRYPTION_KEY } from '../world/actors/slack-user.ts';
 import type { Setup } from '../world/scenario.ts';
 import { APPROVER, REQUESTER } from '../world/slack.ts';
 import { createWorld } from '../world/world.ts';
 import { applyVariation, assertVariationsHadEffect, type Variation } from './ocp-variation.ts';
 import { startWithSlackClient } from './slack-client.ts';
 import { createStory, type StoryDriver } from './story.ts';
-
-/** The password of both accounts of every example cluster. */
-export const PASSWORD = 'example-sys';
 
 export interface Conditions extends Partial<Setup> {
   readonly ocp?: Variation;
@@ -72,7 +70,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
       credential: '7',
     };
     for (const { blockId, element } of modal.listMissingFields()) {
-      if (element.type === 'plain_text_input') await modal.type(blockId, texts[blockId] ?? PASSWORD);
+      if (element.type === 'plain_text_input') await modal.type(blockId, texts[blockId] ?? EXAMPLE_PASSWORD);
       else if (element.type === 'checkboxes') await modal.check(blockId);
       else if (blockId === FIELDS.approvers) await modal.selectUsers(blockId, [APPROVER]);
       else await modal.select(blockId, /./);
@@ -99,7 +97,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
     if (!reason?.includes('proxyro@sys')) return reason;
 
     const inputs = modal.listFieldIds().filter((id) => FIELDS.proxyroPassword.test(id));
-    for (const id of inputs) await modal.type(id, PASSWORD);
+    for (const id of inputs) await modal.type(id, EXAMPLE_PASSWORD);
     return submit(modal);
   }
 

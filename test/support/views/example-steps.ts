@@ -46,7 +46,7 @@ export interface ExampleScenario {
   readonly needsFirstBackup?: true;
 }
 
-export const WITHOUT_TARGET = { target: undefined };
+export const NO_TARGET_SPEC = { target: undefined };
 export const buildOtherTaskFailure = (cluster = ''): Failure => ({
   cause: { code: 'other-task-running', ocp: 'hz', cluster },
 });
@@ -92,9 +92,9 @@ export const failSubtask = (
       subtasks: [{ ...AGENT_SUBTASK, host: builder.hostNames[2], ...subtask }],
     },
   });
-export const failTakeover = (builder: ExampleBuilder) =>
+export const failTakeoverTask = (builder: ExampleBuilder) =>
   failSubtask(startTakeover(builder), { detail: 'No space left on device.' });
-export const failMoveOut = (builder: ExampleBuilder) =>
+export const failMoveOutTask = (builder: ExampleBuilder) =>
   failSubtask(
     startMoveOut(builder),
     { detail: 'Connection refused.' },
@@ -103,7 +103,7 @@ export const failMoveOut = (builder: ExampleBuilder) =>
 export const rejectTakeover = (builder: ExampleBuilder, failure: Failure) =>
   builder.begin().moveOut().send('takeover').rejectOperation(failure);
 export const beginRollback = (builder: ExampleBuilder) =>
-  failTakeover(builder)
+  failTakeoverTask(builder)
     .chooseRecovery('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' });
 export const rollBackTakeover = (builder: ExampleBuilder) =>
@@ -112,7 +112,7 @@ export const rollBackTakeover = (builder: ExampleBuilder) =>
     .check({ ocps: ['hz'] })
     .end('rolled-back');
 export const abortMoveOut = (builder: ExampleBuilder) =>
-  failMoveOut(builder)
+  failMoveOutTask(builder)
     .record({ type: 'operation-rolled-back', location: 'source' })
     .check(STILL_IN_SOURCE)
     .record({
@@ -148,12 +148,17 @@ export const withFinding =
   (builder) =>
     migrateAll(builder.willFind(finding));
 
-export const PROXY_FIRST = { order: 'proxy-first' } as const;
-export const CLUSTERS_FIRST = { order: 'clusters-first' } as const;
+export const IN_PROXY_FIRST_ORDER = { order: 'proxy-first' } as const;
+export const IN_CLUSTERS_FIRST_ORDER = { order: 'clusters-first' } as const;
 export const THREE_PROXIES: Partial<ProxySpec>[] = [
-  CLUSTERS_FIRST,
-  { ...CLUSTERS_FIRST, name: 'obproxy_web', serves: ['search:1090'] },
-  { ...CLUSTERS_FIRST, name: 'obproxy_ocp', serves: ['ocp_meta:1'], metadataClusters: ['ocp_meta:1'] },
+  IN_CLUSTERS_FIRST_ORDER,
+  { ...IN_CLUSTERS_FIRST_ORDER, name: 'obproxy_web', serves: ['search:1090'] },
+  {
+    ...IN_CLUSTERS_FIRST_ORDER,
+    name: 'obproxy_ocp',
+    serves: ['ocp_meta:1'],
+    metadataClusters: ['ocp_meta:1'],
+  },
 ];
 export const awaitProxyMoveOut = (builder: ExampleBuilder) => askForMoveOut(builder.approve());
-export const moveProxyOut = (builder: ExampleBuilder) => seeProxiesGone(awaitProxyMoveOut(builder));
+export const completeProxyMoveOut = (builder: ExampleBuilder) => seeProxiesGone(awaitProxyMoveOut(builder));

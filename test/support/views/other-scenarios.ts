@@ -13,20 +13,21 @@ import {
   blockOnOtherTask,
   buildOtherTaskFailure,
   buildThreeHostCluster,
-  CLUSTERS_FIRST,
   cancelIfOpen,
+  completeProxyMoveOut,
   EXCLUDED_SEARCH,
   type ExampleScenario,
   type ExampleSteps,
   FIRST_BACKUP_NEEDED,
-  failMoveOut,
+  failMoveOutTask,
   failSubtask,
-  failTakeover,
+  failTakeoverTask,
   handOffMigration,
+  IN_CLUSTERS_FIRST_ORDER,
+  IN_PROXY_FIRST_ORDER,
   migrateAll,
-  moveProxyOut,
+  NO_TARGET_SPEC,
   POINTS_STRATEGY,
-  PROXY_FIRST,
   rejectStorage,
   rejectTakeover,
   rollBackTakeover,
@@ -35,7 +36,6 @@ import {
   startTakeover,
   TARGET_TIMEOUT,
   THREE_PROXIES,
-  WITHOUT_TARGET,
   withFinding,
 } from './example-steps.ts';
 import { PAUSE_SCENARIOS } from './state-scenarios.ts';
@@ -78,32 +78,35 @@ export const OTHER_SCENARIOS = {
     proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
     steps: (builder) => builder,
   },
-  'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [CLUSTERS_FIRST] },
-  'obproxy-rolled-back': { proxies: [CLUSTERS_FIRST], steps: rollBackTakeover },
+  'canary-with-obproxy': { ...PAUSE_SCENARIOS['pause-canary'], proxies: [IN_CLUSTERS_FIRST_ORDER] },
+  'obproxy-rolled-back': { proxies: [IN_CLUSTERS_FIRST_ORDER], steps: rollBackTakeover },
   'obproxy-wait-paused': {
-    proxies: [PROXY_FIRST],
+    proxies: [IN_PROXY_FIRST_ORDER],
     steps: (builder) => awaitProxyMoveOut(builder).pause(),
   },
   'obproxy-wait-canceled': {
-    proxies: [PROXY_FIRST],
+    proxies: [IN_PROXY_FIRST_ORDER],
     steps: (builder) => cancelIfOpen(awaitProxyMoveOut(builder)),
   },
-  'obproxy-out-canceled': { proxies: [PROXY_FIRST], steps: (builder) => cancelIfOpen(moveProxyOut(builder)) },
+  'obproxy-out-canceled': {
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => cancelIfOpen(completeProxyMoveOut(builder)),
+  },
   'obproxy-out-stalled': {
-    proxies: [PROXY_FIRST],
-    steps: (builder) => failSubtask(moveProxyOut(builder).start().startTask('move-out'), {}),
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => failSubtask(completeProxyMoveOut(builder).start().startTask('move-out'), {}),
   },
   'obproxy-out-overnight': {
     proxies: [{ serves: ['search:1090'] }],
     steps: (builder) =>
-      moveProxyOut(builder)
+      completeProxyMoveOut(builder)
         .migrateRest()
         .waitMinutes(12 * 60),
   },
   'obproxy-out-unwatched': {
-    proxies: [PROXY_FIRST],
-    spec: WITHOUT_TARGET,
-    steps: (builder) => moveProxyOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
+    proxies: [IN_PROXY_FIRST_ORDER],
+    spec: NO_TARGET_SPEC,
+    steps: (builder) => completeProxyMoveOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
   },
   'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
   'backups-task-failed': (builder) =>
@@ -139,7 +142,7 @@ export const OTHER_SCENARIOS = {
   },
   'canary-without-target': {
     needsQueue: true,
-    spec: { ...WITHOUT_TARGET, pauseAfterFirst: true },
+    spec: { ...NO_TARGET_SPEC, pauseAfterFirst: true },
     steps: (builder) => builder.approve().migrate(),
   },
   'routine-follow-ups-in-both-ocps': {
@@ -171,7 +174,7 @@ export const OTHER_SCENARIOS = {
       blockOnOtherTask(builder).nextMigration().stall({ reason: 'unreachable', failure: TARGET_TIMEOUT }),
   },
   'hosts-retained': {
-    spec: WITHOUT_TARGET,
+    spec: NO_TARGET_SPEC,
     steps: (builder) =>
       startMoveOut(builder)
         .completeTask()
@@ -183,7 +186,7 @@ export const OTHER_SCENARIOS = {
         }),
   },
   'step-skipped': (builder) =>
-    failMoveOut(builder).record({
+    failMoveOutTask(builder).record({
       type: 'recovery-chosen',
       action: 'skip',
       skip: [7],
@@ -213,14 +216,14 @@ export const OTHER_SCENARIOS = {
     spec: { pauseAfterFirst: true },
     steps: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
   },
-  'stalled-with-pause-requested': (builder) => failTakeover(builder).pause(),
+  'stalled-with-pause-requested': (builder) => failTakeoverTask(builder).pause(),
   'canceled-after-approval': (builder) => cancelIfOpen(builder.approve()),
   'expired-after-approval': (builder) =>
     builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,
-  'source-emptied-without-target': { spec: WITHOUT_TARGET, steps: stallOnEmptySource },
+  'source-emptied-without-target': { spec: NO_TARGET_SPEC, steps: stallOnEmptySource },
   'busy-after-takeover': (builder) =>
     startTakeover(builder)
       .record({ type: 'operation-succeeded' })
@@ -241,7 +244,7 @@ export const OTHER_SCENARIOS = {
     },
     steps: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
   },
-  'awaiting-approval-without-target': { spec: WITHOUT_TARGET, steps: (builder) => builder },
+  'awaiting-approval-without-target': { spec: NO_TARGET_SPEC, steps: (builder) => builder },
   'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
@@ -267,7 +270,7 @@ export const OTHER_SCENARIOS = {
     startMoveOut(builder).stall({ reason: 'unreachable', failure: { ...TARGET_TIMEOUT, ocp: 'hz' } }),
   'paused-after-hand-off': {
     needsQueue: true,
-    steps: (builder) => handOffMigration(failTakeover(builder)),
+    steps: (builder) => handOffMigration(failTakeoverTask(builder)),
   },
   'all-failed-with-long-errors': (builder) => {
     builder.approve();
@@ -278,26 +281,26 @@ export const OTHER_SCENARIOS = {
     return builder;
   },
   'target-down-after-failed-takeover': (builder) =>
-    failTakeover(builder).observe({ inconclusiveOcps: ['sh'] }),
+    failTakeoverTask(builder).observe({ inconclusiveOcps: ['sh'] }),
   'target-down-with-old-record': (builder) =>
     rejectTakeover(builder, { kind: 'record-exists' }).observe({ inconclusiveOcps: ['sh'] }),
   'stalled-after-hand-off': {
     needsQueue: true,
     steps: (builder) =>
       failSubtask(
-        handOffMigration(failTakeover(builder)).resume().nextMigration().start().startTask('move-out'),
+        handOffMigration(failTakeoverTask(builder)).resume().nextMigration().start().startTask('move-out'),
         {},
       ),
   },
   'failed-again': (builder) =>
-    failSubtask(failTakeover(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
+    failSubtask(failTakeoverTask(builder).chooseRecovery('retry').record({ type: 'task-recovery-sent' }), {
       detail: 'No space left on device.',
     }),
   'rollback-failed-without-target': {
-    spec: WITHOUT_TARGET,
+    spec: NO_TARGET_SPEC,
     steps: (builder) =>
       failSubtask(
-        failMoveOut(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
+        failMoveOutTask(builder).chooseRecovery('roll-back').record({ type: 'task-recovery-sent' }),
         { detail: 'Connection refused.' },
         { name: 'Uninstall agent', isOffline: true },
       ),
@@ -329,15 +332,15 @@ export const OTHER_SCENARIOS = {
   'two-stalled': {
     needsQueue: true,
     steps: (builder) =>
-      failMoveOut(builder)
+      failMoveOutTask(builder)
         .nextMigration()
         .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   },
   'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
   'move-out-aborted': abortMoveOut,
-  'handed-off': (builder) => cancelIfOpen(handOffMigration(failTakeover(builder))),
+  'handed-off': (builder) => cancelIfOpen(handOffMigration(failTakeoverTask(builder))),
   'handed-off-and-taken-over': (builder) =>
-    cancelIfOpen(handOffMigration(failTakeover(builder)))
+    cancelIfOpen(handOffMigration(failTakeoverTask(builder)))
       .waitMinutes(30)
       .recheck(BACKUPS_OFF),
   'completed-with-follow-ups': {
@@ -386,7 +389,7 @@ export const OTHER_SCENARIOS = {
   'closed-with-backups-off': (builder) =>
     migrateAll(builder.willFind(BACKUPS_OFF)).closeFollowUps({ reason: 'Test data <only>.' }),
   'closed-without-target': {
-    spec: WITHOUT_TARGET,
+    spec: NO_TARGET_SPEC,
     steps: (builder) => migrateAll(builder).waitMinutes(30).closeFollowUps(),
   },
 } as const satisfies Record<string, ExampleScenario | ExampleSteps>;

@@ -11,16 +11,17 @@ import {
   blockOnOtherTask,
   buildOtherTaskFailure,
   cancelIfOpen,
+  completeProxyMoveOut,
   type ExampleScenario,
   type ExampleSteps,
   FIRST_BACKUP_NEEDED,
-  failMoveOut,
+  failMoveOutTask,
   failSubtask,
-  failTakeover,
+  failTakeoverTask,
   handOffMigration,
+  IN_PROXY_FIRST_ORDER,
   migrateAll,
-  moveProxyOut,
-  PROXY_FIRST,
+  NO_TARGET_SPEC,
   RUNNING_TASK_FIELDS,
   rejectStorage,
   rejectTakeover,
@@ -32,7 +33,6 @@ import {
   startTakeover,
   TARGET_TIMEOUT,
   THREE_PROXIES,
-  WITHOUT_TARGET,
   withFinding,
 } from './example-steps.ts';
 import { seeProxyTakeover } from './proxy-steps.ts';
@@ -45,7 +45,7 @@ export const PHASE_SCENARIOS = {
     steps: (builder) => builder.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
   },
   running: startTakeover,
-  'needs-attention': failMoveOut,
+  'needs-attention': failMoveOutTask,
   paused: {
     needsQueue: true,
     steps: (builder) => startMoveOut(builder).pause().completeTask().takeOver().check().end('migrated'),
@@ -115,7 +115,7 @@ export const PROBLEM_SCENARIOS = {
     rejectTakeover(builder, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
   'problem-record-exists': (builder) =>
     rejectTakeover(builder, { detail: 'The cluster already exists.', kind: 'record-exists' }),
-  'problem-task-failed': failTakeover,
+  'problem-task-failed': failTakeoverTask,
   'problem-clock-skew': (builder) =>
     failSubtask(
       startTakeover(builder),
@@ -128,7 +128,7 @@ export const PROBLEM_SCENARIOS = {
       { detail: 'Check failed.', kind: 'host-check-failed' },
       { name: 'Pre check for create host' },
     ),
-  'problem-host-offline': failMoveOut,
+  'problem-host-offline': failMoveOutTask,
   'problem-task-rolled-back': (builder) =>
     startTakeover(builder).record({ type: 'operation-rolled-back', location: 'none' }),
   'problem-outcome-unknown': (builder) =>
@@ -205,32 +205,33 @@ export const PROBLEM_SCENARIOS = {
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
-  'follow-up-unmanaged': { steps: migrateAll, spec: WITHOUT_TARGET },
+  'follow-up-unmanaged': { steps: migrateAll, spec: NO_TARGET_SPEC },
   'follow-up-managed-twice': (builder) => migrateAll(builder).recheck({ ocps: ['hz', 'sh'] }),
   'follow-up-obproxy-takeover': { steps: migrateAll, spec: { hasUnwatchedProxy: true } },
   'follow-up-backups-off': withFinding(BACKUPS_OFF),
   'follow-up-backup-setup': {
-    spec: WITHOUT_TARGET,
+    spec: NO_TARGET_SPEC,
     steps: (builder) => migrateAll(builder).closeFollowUps({ kind: 'unmanaged' }),
   },
   'follow-up-first-backup': withFinding(FIRST_BACKUP_NEEDED),
-  'follow-up-obproxy-requested': { proxies: [PROXY_FIRST], steps: awaitProxyMoveOut },
+  'follow-up-obproxy-requested': { proxies: [IN_PROXY_FIRST_ORDER], steps: awaitProxyMoveOut },
   'follow-up-obproxy-out': {
-    proxies: [PROXY_FIRST],
-    steps: (builder) => moveProxyOut(builder).moveOut().startTask('takeover'),
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => completeProxyMoveOut(builder).moveOut().startTask('takeover'),
   },
   'follow-up-obproxy-unmanaged': {
-    proxies: [PROXY_FIRST],
-    steps: (builder) => moveProxyOut(builder).migrateRest(),
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => completeProxyMoveOut(builder).migrateRest(),
   },
   'follow-up-obproxy-mismatch': {
-    proxies: [PROXY_FIRST],
-    steps: (builder) => seeProxyTakeover(moveProxyOut(builder).migrateRest(), { serverCount: 1 }),
+    proxies: [IN_PROXY_FIRST_ORDER],
+    steps: (builder) => seeProxyTakeover(completeProxyMoveOut(builder).migrateRest(), { serverCount: 1 }),
   },
   'follow-up-obproxy-left-behind': { proxies: THREE_PROXIES, steps: migrateAll },
   'follow-up-backup-check': withFinding(BACKUPS_ON),
   'follow-up-backups-unknown': withFinding({ backups: { points: { kind: 'unreadable' } } }),
-  'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: WITHOUT_TARGET },
-  'follow-up-hand-off': (builder) => cancelIfOpen(handOffMigration(failMoveOut(builder), STILL_IN_SOURCE)),
+  'follow-up-location-unknown': { steps: withFinding({ ocps: undefined }), spec: NO_TARGET_SPEC },
+  'follow-up-hand-off': (builder) =>
+    cancelIfOpen(handOffMigration(failMoveOutTask(builder), STILL_IN_SOURCE)),
   'follow-up-credential-import': migrateAll,
 } as const satisfies Record<`follow-up-${FollowUp['kind']}`, ExampleScenario | ExampleSteps>;

@@ -10,13 +10,14 @@ import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import type { LogFields, Logger, PasswordProvider } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../../../src/simulators/ocp/operations/credentials.ts';
+import { CHANNEL } from '../slack/ids.ts';
 import { HOUR, MINUTE, now, SECOND, sleep } from '../system/virtual-time.ts';
 import { getPassword } from './changes.ts';
 import { type Faults, PlantedError } from './faults.ts';
 import type { Journal } from './journal.ts';
 import type { OcpNetwork } from './ocp-network.ts';
 import { CALENDARS, type OcpName, type Setup, START_TIME } from './scenario.ts';
-import { ADMIN, CHANNEL, type FakeSlack } from './slack.ts';
+import { ADMIN, type FakeSlack } from './slack.ts';
 import { createSecretStore, type Storage } from './storage.ts';
 
 /** The secrets in Moveout's settings. */

@@ -33,7 +33,8 @@ export function getEndpoint(key: string) {
 /** Creates the inventory of each OCP that the scenario has. */
 export function createInventories(setup: Setup): Map<OcpName, Inventory> {
   const keys = listClusterKeys(setup);
-  const source = setup.inventory ?? selectClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
+  const source =
+    setup.inventory ?? pickExampleClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
   const offline = listClusterKeys({
     requests: setup.requests.filter(({ hasOfflineHost }) => hasOfflineHost),
   }).map((key) => getEndpoint(key).address);
@@ -44,7 +45,9 @@ export function createInventories(setup: Setup): Map<OcpName, Inventory> {
     ['hz', withProxies({ ...source, hosts }, setup)],
     ['sh', toIdleHostInventory(source)],
   ]);
-  const third = setup.hasNamesakes ? toNamesakes(selectClusters(keys)) : selectClusters(['search:1006']);
+  const third = setup.hasNamesakes
+    ? toNamesakes(pickExampleClusters(keys))
+    : pickExampleClusters(['search:1006']);
   return setup.hasThirdOcp ? inventories.set('bj', third) : inventories;
 }
 
@@ -115,7 +118,7 @@ function toNamesakes(inventory: Inventory): Inventory {
 }
 
 /** Selects clusters of the example, without the defects that the demo plants in their hosts. */
-function selectClusters(keys: readonly string[]): Inventory {
+function pickExampleClusters(keys: readonly string[]): Inventory {
   const hosts = EXAMPLE.hosts
     .filter(({ services }) => services.some(({ name }) => keys.includes(name)))
     .map(({ goesDown: _goesDown, idcName: _idcName, ...host }) => ({

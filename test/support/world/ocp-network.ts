@@ -20,11 +20,11 @@ const LATE_EXECUTION_MS = 45 * SECOND;
 /** The faults that only change what reads show. */
 const READ_MODES: readonly string[] = ['empty', 'stale', 'restored', 'operating', ...BLOCKERS];
 
-const toResponse = (status: number, body: string): RawResponse => ({ status, body: Buffer.from(body) });
+const toOcpResponse = (status: number, body: string): RawResponse => ({ status, body: Buffer.from(body) });
 const toRejection = (status: number, code: string, message: string) =>
-  toResponse(status, JSON.stringify({ successful: false, status, error: { code, message } }));
+  toOcpResponse(status, JSON.stringify({ successful: false, status, error: { code, message } }));
 
-const GATEWAY_ERROR = toResponse(502, '<html>Bad Gateway</html>');
+const GATEWAY_ERROR = toOcpResponse(502, '<html>Bad Gateway</html>');
 /** The responses of the faults in which OCP does nothing. */
 const RESPONSES = {
   gateway: GATEWAY_ERROR,
@@ -32,7 +32,7 @@ const RESPONSES = {
   forbidden: toRejection(403, 'IAM10017', 'Access is denied.'),
   'login-rejected': toRejection(401, 'IAM10001', 'The password is wrong.'),
   throttled: toRejection(429, 'COM10429', 'Too many requests.'),
-  ignored: toResponse(200, JSON.stringify({ successful: true, status: 200 })),
+  ignored: toOcpResponse(200, JSON.stringify({ successful: true, status: 200 })),
 };
 
 export type OcpNetwork = ReturnType<typeof createOcpNetwork>;
@@ -52,7 +52,8 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
 
   async function execute(backend: OcpBackend, request: OcpHttpRequest): Promise<RawResponse> {
     const buildVersion = versions[backend.name];
-    if (request.path === INFO_PATH && buildVersion) return toResponse(200, JSON.stringify({ buildVersion }));
+    if (request.path === INFO_PATH && buildVersion)
+      return toOcpResponse(200, JSON.stringify({ buildVersion }));
     if (OCP_SCOPES.clusters.test(`${request.method} ${request.path}`))
       for (const record of backend.state().clusters.map(({ id }) => `${backend.name} ${id}`)) {
         const times = listingTimes.get(record) ?? [];

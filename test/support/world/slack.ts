@@ -1,10 +1,11 @@
 /** The part of Slack's Web API that the engine and the publisher call. Faults appear as HTTP responses. */
+
 import type { FetchFunction } from '@slack/web-api';
 import type { ReplyTopic } from '../../../src/slack/views/thread/reply.ts';
+import { CHANNEL } from '../slack/ids.ts';
 import type { Faults, StartedFault } from './faults.ts';
 import type { Journal } from './journal.ts';
 
-export const CHANNEL = 'C0ONCALL';
 export const REQUESTER = 'U0ADA';
 export const APPROVER = 'U0GRACE';
 /** The approver whom the requester has selected. They approve only a request that needs two approvals. */

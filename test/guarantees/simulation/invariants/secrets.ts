@@ -2,7 +2,7 @@
 
 import { isCredentialFailure } from '../../../../src/domain/failure/failure.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
-import { ENCRYPTION_KEY } from '../../../support/world/actors/slack-user.ts';
+import { ENCRYPTION_KEY } from '../../../support/ocp/example-secrets.ts';
 import { LOGINS } from '../../../support/world/bot.ts';
 import { findChangeTime, PASSWORDS } from '../../../support/world/changes.ts';
 import type { Entry } from '../../../support/world/journal.ts';

@@ -150,14 +150,14 @@ describe('a takeover', () => {
 });
 
 describe.each(['precheckTakeover', 'takeOver'] as const)('a failed call of %s', (method) => {
-  interface Case {
+  interface TakeoverApiCase {
     title: string;
     reply: StubHandler;
     outcome: OcpError['outcome'];
     kind?: FailureKind;
   }
 
-  it.each<Case>([
+  it.each<TakeoverApiCase>([
     {
       title: 'is rejected if an error echoes the request, whose word "password" suggests the cause',
       reply: replyWithError(400, 0, JSON.stringify(PARAMS)),

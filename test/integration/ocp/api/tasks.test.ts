@@ -17,14 +17,14 @@ async function fetchTask(fields: object) {
 }
 
 describe("a task's state", () => {
-  interface Case {
+  interface TaskApiCase {
     title: string;
     /** What OCP reports. Each subtask is given by its status, in which DISREGARDED means skipped. */
     reported: { status: string; operation?: string; subtasks?: string[] };
     expected: Pick<Task, 'state' | 'isRollback'>;
   }
 
-  it.each<Case>([
+  it.each<TaskApiCase>([
     {
       title: 'is running if the task is ready to start',
       reported: { status: 'READY', operation: 'EXECUTE' },

@@ -12,7 +12,7 @@ import {
 } from '../../../support/ocp/stub-server.ts';
 
 describe('a backoff', () => {
-  interface Case {
+  interface HttpCallCase {
     cause: string;
     status: number;
     /** OCP's error code, or 0 for none. */
@@ -22,7 +22,7 @@ describe('a backoff', () => {
   }
 
   // OCP counts requests in windows of 10 seconds, and locks an account after a few failed logins.
-  it.each<Case>([
+  it.each<HttpCallCase>([
     {
       cause: 'a rate limit',
       status: 429,

@@ -27,7 +27,7 @@ function replyWithWebPage(status: number): StubHandler {
 }
 
 describe('the outcome of a failed call', () => {
-  interface Case {
+  interface FailedResponseCase {
     response: string;
     reply: StubHandler;
   }
@@ -43,7 +43,7 @@ describe('the outcome of a failed call', () => {
     return { read: readError.outcome, write: writeError.outcome };
   }
 
-  it.each<Case>([
+  it.each<FailedResponseCase>([
     { response: 'a client error', reply: replyWithError(409, NO_CODE, '') },
     {
       response: 'a rejected access key, which needs no backoff since OCP never locks it',
@@ -59,7 +59,7 @@ describe('the outcome of a failed call', () => {
   });
 
   // Any reason shows that OCP did not execute a write, but a read may just have hit a passing fault.
-  it.each<Case>([
+  it.each<FailedResponseCase>([
     { response: 'a message', reply: replyWithError(500, NO_CODE, 'A backup runs.') },
     {
       response: 'a sub-error',
@@ -70,7 +70,7 @@ describe('the outcome of a failed call', () => {
     expect(await fetchOutcomes(reply)).toEqual({ read: 'unknown', write: 'rejected' });
   });
 
-  it.each<Case>([
+  it.each<FailedResponseCase>([
     { response: 'a server error without a reason', reply: replyWithError(500, NO_CODE, '') },
     {
       response: 'a server error without a reason that comes with HTTP 200',
@@ -205,7 +205,7 @@ describe('a rejection', () => {
 });
 
 describe('the message for a rejection by OCP eu-west-1, which always quotes its reason', () => {
-  interface Case {
+  interface ResponseBodyCase {
     title: string;
     code: string;
     login: OcpConnection['login'];
@@ -213,7 +213,7 @@ describe('the message for a rejection by OCP eu-west-1, which always quotes its 
   }
 
   // IAM10000, IAM10003 and IAM10004 are all codes for a rejected login.
-  it.each<Case>([
+  it.each<ResponseBodyCase>([
     {
       title: 'names the setting, the lockout and the backoff for a password, but not its unmatched quotes',
       code: 'IAM10003',

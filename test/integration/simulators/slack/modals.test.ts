@@ -5,12 +5,12 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
-  actions,
-  button,
-  input,
-  modal,
-  plain,
-  textInput,
+  buildActions,
+  buildButton,
+  buildInput,
+  buildModal,
+  buildPlain,
+  buildTextInput,
 } from '../../../support/slack/block-kit-builders.ts';
 import { startSlackHarness } from '../../../support/slack/simulator-harness.ts';
 
@@ -24,14 +24,14 @@ async function listModalTitles(): Promise<string[]> {
 
 describe('a trigger ID', () => {
   it('opens only one modal', async () => {
-    const args = { trigger_id: await harness.createTrigger(), view: modal() };
+    const args = { trigger_id: await harness.createTrigger(), view: buildModal() };
 
     expect(await harness.call('views.open', args)).toMatchObject({ ok: true });
     expect(await harness.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
   });
 
   it('expires after three seconds', async () => {
-    const args = { trigger_id: await harness.createTrigger(), view: modal() };
+    const args = { trigger_id: await harness.createTrigger(), view: buildModal() };
 
     nowMs += 3_001;
 
@@ -41,24 +41,24 @@ describe('a trigger ID', () => {
 
 describe('an update of a modal', () => {
   it('needs the latest hash, which each update changes', async () => {
-    const { view } = await harness.openModal(modal());
+    const { view } = await harness.openModal(buildModal());
     const { id, hash } = view as JsonObject;
-    const update = { view_id: id, hash, view: modal({ title: plain('Two') }) };
+    const update = { view_id: id, hash, view: buildModal({ title: buildPlain('Two') }) };
 
     expect(await harness.call('views.update', update)).toMatchObject({ ok: true });
     expect(await harness.call('views.update', update)).toMatchObject({ error: 'hash_conflict' });
   });
 
   it('keeps what was typed only where the block and action IDs are unchanged', async () => {
-    const blocks = [input('retained', textInput()), input('removed', textInput())];
-    const { view } = await harness.openModal(modal({ blocks }));
+    const blocks = [buildInput('retained', buildTextInput()), buildInput('removed', buildTextInput())];
+    const { view } = await harness.openModal(buildModal({ blocks }));
     const { id, hash } = view as JsonObject;
     const openView = await harness.ada.waitForView();
     await openView.type('retained', 'first text');
     await openView.type('removed', 'second text');
 
-    const newBlocks = [input('retained', textInput()), input('new', textInput())];
-    await harness.call('views.update', { view_id: id, hash, view: modal({ blocks: newBlocks }) });
+    const newBlocks = [buildInput('retained', buildTextInput()), buildInput('new', buildTextInput())];
+    await harness.call('views.update', { view_id: id, hash, view: buildModal({ blocks: newBlocks }) });
     await openView.refresh();
 
     expect(openView.values).toMatchObject({
@@ -72,24 +72,24 @@ describe('a submission', () => {
   it.each<{ flaw: string; block: JsonObject; typed: string; error: string }>([
     {
       flaw: 'an empty required field',
-      block: input('text', textInput(), { optional: false }),
+      block: buildInput('text', buildTextInput(), { optional: false }),
       typed: '',
       error: 'Please complete this required field.',
     },
     {
       flaw: 'text below min_length, in which an emoji counts as one character',
-      block: input('text', textInput({ min_length: 3 })),
+      block: buildInput('text', buildTextInput({ min_length: 3 })),
       typed: 'é🚢',
       error: 'Please enter at least 3 characters.',
     },
     {
       flaw: 'text above max_length',
-      block: input('text', textInput({ max_length: 2 })),
+      block: buildInput('text', buildTextInput({ max_length: 2 })),
       typed: 'abc',
       error: 'Please enter at most 2 characters.',
     },
   ])('is rejected before it reaches the bot if it has $flaw', async ({ block, typed, error }) => {
-    await harness.openModal(modal({ blocks: [block] }));
+    await harness.openModal(buildModal({ blocks: [block] }));
     const view = await harness.ada.waitForView();
     await view.type('text', typed);
     const countBefore = harness.bot.envelopes.length;
@@ -104,7 +104,9 @@ describe('a submission', () => {
 describe("the bot's response to a submission", () => {
   /** Submits a modal with the input block `text` and the actions block `row`, and returns what the user gets. */
   async function submitWithResponse(response: JsonObject) {
-    await harness.openModal(modal({ blocks: [input('text', textInput()), actions(button())] }));
+    await harness.openModal(
+      buildModal({ blocks: [buildInput('text', buildTextInput()), buildActions(buildButton())] }),
+    );
     const view = await harness.ada.waitForView();
     harness.bot.ackPayload = response;
     onTestFinished(() => {
@@ -116,7 +118,7 @@ describe("the bot's response to a submission", () => {
   it('may replace the modal with another view', async () => {
     const result = await submitWithResponse({
       response_action: 'update',
-      view: modal({ title: plain('Two') }),
+      view: buildModal({ title: buildPlain('Two') }),
     });
 
     expect(result).toMatchObject({ ok: true });
@@ -141,7 +143,7 @@ describe("the bot's response to a submission", () => {
 describe('closing a modal', () => {
   /** Opens and closes a modal, and returns the types of the payloads that the bot gets for the closing. */
   async function closeModal(fields: JsonObject) {
-    await harness.openModal(modal(fields));
+    await harness.openModal(buildModal(fields));
     const view = await harness.ada.waitForView();
     const countBefore = harness.bot.envelopes.length;
     await view.close();

@@ -2,14 +2,14 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
 import {
-  actions,
-  button,
-  choices,
-  input,
-  modal,
-  option,
-  plain,
-  textInput,
+  buildActions,
+  buildButton,
+  buildChoices,
+  buildInput,
+  buildModal,
+  buildOption,
+  buildPlain,
+  buildTextInput,
 } from '../../../support/slack/block-kit-builders.ts';
 import { startSlackHarness } from '../../../support/slack/simulator-harness.ts';
 
@@ -18,7 +18,7 @@ afterAll(() => harness.stop());
 
 const ADA_IN_PAYLOAD = { id: 'U0ADA', username: 'ada', name: 'ada', team_id: 'T0LOCAL' };
 /** Blocks with the button "Go", whose action ID is `go`. */
-const CARD = [actions(button({ value: 'MO-1' }), choices('overflow'))];
+const CARD = [buildActions(buildButton({ value: 'MO-1' }), buildChoices('overflow'))];
 const channel = 'C0ONCALL';
 
 describe('the payload of a click', () => {
@@ -87,13 +87,13 @@ describe('the payload of a submission', () => {
   it('includes every field, with null or [] for an empty one', async () => {
     // Each element has the action ID `a`.
     const blocks: JsonObject[] = [
-      input('text', textInput()),
-      input('boxes', choices('checkboxes')),
-      input('people', { type: 'multi_users_select', action_id: 'a' }),
-      input('start', { type: 'datetimepicker', action_id: 'a' }),
-      input('menu', { ...choices('static_select'), initial_option: option(1) }),
+      buildInput('text', buildTextInput()),
+      buildInput('boxes', buildChoices('checkboxes')),
+      buildInput('people', { type: 'multi_users_select', action_id: 'a' }),
+      buildInput('start', { type: 'datetimepicker', action_id: 'a' }),
+      buildInput('menu', { ...buildChoices('static_select'), initial_option: buildOption(1) }),
     ];
-    await harness.openModal(modal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
+    await harness.openModal(buildModal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
     const view = await harness.ada.waitForView();
 
     await view.submit();
@@ -105,7 +105,7 @@ describe('the payload of a submission', () => {
       view: { callback_id: 'form', private_metadata: 'MO-1', previous_view_id: null },
     });
     // Slack adds `emoji` to every plain text.
-    const initialOption = { text: { ...plain('1'), emoji: true }, value: '1' };
+    const initialOption = { text: { ...buildPlain('1'), emoji: true }, value: '1' };
     expect((submission.view as { state: JsonObject }).state.values).toEqual({
       text: { a: { type: 'plain_text_input', value: null } },
       boxes: { a: { type: 'checkboxes', selected_options: [] } },

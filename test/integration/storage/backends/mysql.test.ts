@@ -123,7 +123,7 @@ describe('the connection', () => {
 });
 
 describe("a server's error", () => {
-  interface Case {
+  interface DatabaseErrorCase {
     cause: string;
     /** The server's number for the error, and its SQLSTATE. */
     errno: number;
@@ -132,12 +132,12 @@ describe("a server's error", () => {
   }
 
   /** Returns the error with which the first read of the storage fails. */
-  async function captureError({ errno, sqlState }: Case) {
+  async function captureError({ errno, sqlState }: DatabaseErrorCase) {
     const { backend } = await openScripted({ 'read file': Array(10).fill(encodeError(errno, sqlState)) });
     return hasData(backend).catch((error: unknown) => error);
   }
 
-  it.each<Case>([
+  it.each<DatabaseErrorCase>([
     { cause: 'a shutdown', errno: 1053, sqlState: '08S01', advice: /host and port/ },
     { cause: 'the read-only option', errno: 1290, sqlState: 'HY000', advice: /read-only/ },
     { cause: 'read-only mode', errno: 1836, sqlState: 'HY000', advice: /read-only/ },
@@ -153,7 +153,7 @@ describe("a server's error", () => {
     expect(String(error)).toMatch(testCase.advice);
   });
 
-  it.each<Case>([
+  it.each<DatabaseErrorCase>([
     { cause: 'a wrong password', errno: 1045, sqlState: '28000', advice: /user name and password/ },
     {
       cause: 'a wrong password on OceanBase',

@@ -14,6 +14,7 @@ import type { RequestStatus } from '../../../../src/domain/status/status.ts';
 import type { Engine, RequestSubmission } from '../../../../src/ports/engine.ts';
 import { ignoreOperationalError } from '../../../../src/ports/errors.ts';
 import { SSH_CREDENTIALS } from '../../../../src/simulators/ocp/operations/takeover.ts';
+import { ENCRYPTION_KEY } from '../../ocp/example-secrets.ts';
 import { MINUTE, now, SECOND, sleep } from '../../system/virtual-time.ts';
 import { getPassword } from '../changes.ts';
 import { PlantedError } from '../faults.ts';
@@ -22,7 +23,6 @@ import { MIGRATIONS, type RequestSetup, type UserName } from '../scenario.ts';
 import { NOMINEE, REQUESTER, USER_IDS } from '../slack.ts';
 import type { World } from '../world.ts';
 
-export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 const READING_MS = 2.5 * SECOND;
 const [WORKING_CREDENTIAL, WRONG_CREDENTIAL] = SSH_CREDENTIALS;
 

@@ -4,6 +4,7 @@
  * Ada has asked to migrate `payments` from OCP hz to OCP sh, and `.approve()` is Grace's approval. Unless a test says
  * otherwise, Linus clicks, who holds every role, and his card is current. An event's `migration` is an index.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
 import {
@@ -16,16 +17,20 @@ import type { ActionKind, ClusterLocations } from '../../../../src/domain/events
 import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../../src/domain/inventory/selection.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { ADA, buildClusterSpec, GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import {
+  ADA,
+  buildClusterSpec,
+  CARDS,
+  GRACE,
+  LOYALTY,
+  PAYMENTS,
+  REPLICA,
+  THREE_MIGRATIONS,
+  TWO_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
 
 const LINUS: Actor = { id: 'U0LINUS', isAdmin: false };
-const LOYALTY_KEY = 'loyalty:1001';
-const CARDS_KEY = 'cards:1001';
-const REPLICA_KEY = 'replica:1001';
 
-const BATCH_OF_THREE = {
-  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
-};
 const PAYMENTS_WITH_REPLICA = {
   migrations: [[buildClusterSpec({ name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
 };
@@ -122,7 +127,7 @@ describe('the controls of an approved request', () => {
   });
 
   it('hand off only the migration that is in progress, which is the second of three', () => {
-    const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().start().startTask('move-out');
+    const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().start().startTask('move-out');
 
     expect(decide(builder, 'hand-off')).toEqual({
       events: [{ action: 'hand-off', migration: 1, type: 'ended', outcome: 'handed-off' }],
@@ -165,10 +170,10 @@ describe('a recovery action', () => {
 
   it("stores the observed order after a role switch, and each cluster's location under its own key", () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).stall({ reason: 'task-failed' });
+    builder.startTask('move-out', { cluster: REPLICA }).stall({ reason: 'task-failed' });
     // `payments` has become the standby, so it now comes first.
-    const clusters = [PAYMENTS, REPLICA_KEY];
-    const locations: ClusterLocations = { [REPLICA_KEY]: 'none', [PAYMENTS]: 'source' };
+    const clusters = [PAYMENTS, REPLICA];
+    const locations: ClusterLocations = { [REPLICA]: 'none', [PAYMENTS]: 'source' };
 
     expect(decide(builder, 'retry', { observed: { 0: { clusters, locations } } })).toEqual({
       events: [{ ...CHOICE, action: 'retry', clusters, locations }],
@@ -241,11 +246,11 @@ describe('a recovery action', () => {
     });
 
     it('is denied in the third migration of a batch too, if the confirmation did not name the source', () => {
-      const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().nextMigration();
+      const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().nextMigration();
       builder.start().startTask('move-out').stall({ reason: 'unreachable' });
 
       const decision = decide(builder, 'retry', {
-        observed: { 2: { clusters: [CARDS_KEY], locations: {}, unreachableOcps: ['hz'] } },
+        observed: { 2: { clusters: [CARDS], locations: {}, unreachableOcps: ['hz'] } },
       });
 
       expect(decision).toEqual({ denial: 'stale-card' });
@@ -255,18 +260,18 @@ describe('a recovery action', () => {
 
 describe('the retry of blocked migrations', () => {
   it('stores one choice for each blocked migration, with only its own observation', () => {
-    const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().nextMigration().stall({ reason: 'blocked' });
 
     const decision = decide(builder, 'retry-blocked', {
-      observed: { 2: { clusters: [CARDS_KEY], locations: { [CARDS_KEY]: 'source' } } },
+      observed: { 2: { clusters: [CARDS], locations: { [CARDS]: 'source' } } },
     });
 
     const choice = { type: 'recovery-chosen', action: 'retry-blocked' };
     expect(decision).toEqual({
       events: [
         { ...choice, migration: 0, clusters: [PAYMENTS], locations: {} },
-        { ...choice, migration: 2, clusters: [CARDS_KEY], locations: { [CARDS_KEY]: 'source' } },
+        { ...choice, migration: 2, clusters: [CARDS], locations: { [CARDS]: 'source' } },
       ],
     });
   });
@@ -278,7 +283,7 @@ describe('the retry of blocked migrations', () => {
     const decision = decide(builder, 'retry-blocked', {
       observed: {
         0: { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'source' } },
-        1: { clusters: [LOYALTY_KEY], locations: { [LOYALTY_KEY]: 'none' }, isUnconfirmed: true },
+        1: { clusters: [LOYALTY], locations: { [LOYALTY]: 'none' }, isUnconfirmed: true },
       },
     });
 
@@ -290,25 +295,25 @@ describe('Continue Without Backups', () => {
   const CHOICE = { type: 'recovery-chosen', action: 'skip-backups', locations: {} };
 
   function stallSecondOfThreeOnBackups(): RequestBuilder {
-    const builder = buildRequest(BATCH_OF_THREE).approve().migrate().nextMigration();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate().nextMigration();
     return builder.moveOut().takeOver().stall({ reason: 'backups-failed' });
   }
 
   it('concerns only the stalled migration by default', () => {
     expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
-      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY_KEY] }],
+      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY] }],
     });
   });
 
   it('covers the rest of the request if the operator asks for that', () => {
     expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
-      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY_KEY], coversRest: true }],
+      events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY], coversRest: true }],
     });
   });
 });
 
 describe('a click on an outdated card', () => {
-  interface Case {
+  interface DecisionCase {
     readonly title: string;
     readonly kind: ActionKind;
     /** What happens to an approved batch of three migrations before the card is rendered, and afterward. */
@@ -316,7 +321,7 @@ describe('a click on an outdated card', () => {
     readonly afterRendering: (builder: RequestBuilder) => unknown;
   }
 
-  it.each<Case>([
+  it.each<DecisionCase>([
     {
       title: 'Retry is denied if the task has failed again since',
       kind: 'retry',
@@ -382,7 +387,7 @@ describe('a click on an outdated card', () => {
       afterRendering: (builder) => builder.stall({ reason: 'blocked', failure: { kind: 'wrong-password' } }),
     },
   ])('$title', ({ kind, beforeRendering, afterRendering }) => {
-    const builder = buildRequest(BATCH_OF_THREE).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     beforeRendering(builder);
     const oldToken = createVersionToken(builder.request, kind);
 

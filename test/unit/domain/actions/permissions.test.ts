@@ -103,7 +103,7 @@ describe('a role', () => {
 describe("the permission to act on Ada's request", () => {
   const OUTSIDE_CHANNEL = { requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' } as const;
 
-  interface Case {
+  interface PermissionCase {
     readonly title: string;
     readonly actor: Actor;
     readonly approvalDenial: RoleDenial | 'own-request' | undefined;
@@ -111,7 +111,7 @@ describe("the permission to act on Ada's request", () => {
     readonly operationDenial: RoleDenial | undefined;
   }
 
-  it.each<Case>([
+  it.each<PermissionCase>([
     {
       title: 'Ada may operate her own request but not approve it, even with every role',
       actor: { id: ADA, isAdmin: true },

@@ -4,13 +4,13 @@
  * The request migrates `payments` from OCP hz to OCP sh. In some tests, it has the standby `replica`. A standby moves
  * out first, and is taken over last. The location `none` means that no OCP manages a cluster.
  */
+
 import { describe, expect, it } from 'vitest';
 import { findTakeoverNeedingInput, listRecoveryActions } from '../../../../src/domain/actions/recovery.ts';
 import type { ClusterLocations } from '../../../../src/domain/events/events.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 
-const REPLICA_KEY = 'replica:1001';
 const payments = buildClusterSpec();
 const replica = buildClusterSpec({ id: 2, name: 'replica', type: 'STANDBY' });
 const PAYMENTS_WITH_REPLICA = { migrations: [[replica, payments]] };
@@ -23,7 +23,7 @@ describe('a migration that has stalled in an outage', () => {
 
   function moveOnlyStandbyOut(): RequestBuilder {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().start();
-    return builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+    return builder.startTask('move-out', { cluster: REPLICA }).completeTask();
   }
 
   it('has nothing to roll back if no cluster has left the source', () => {
@@ -37,7 +37,7 @@ describe('a migration that has stalled in an outage', () => {
   it('offers nothing once all clusters are back in the source, because it then ends as rolled back', () => {
     const offered = listActionsInOutage(moveOnlyStandbyOut(), {
       [PAYMENTS]: 'source',
-      [REPLICA_KEY]: 'source',
+      [REPLICA]: 'source',
     });
 
     expect(offered).toEqual([]);
@@ -159,7 +159,7 @@ describe('the request for passwords', () => {
 
   it('covers a primary in the source as well as its unmanaged standby, because both must be taken over', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
-    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none', [PAYMENTS]: 'source' } });
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA]: 'none', [PAYMENTS]: 'source' } });
 
     expect(findTakeoverNeedingInput('retry', builder.request)).toEqual({
       role: 'target',
@@ -169,7 +169,7 @@ describe('the request for passwords', () => {
 
   it('leaves out a primary that the target already has', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
-    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none', [PAYMENTS]: 'target' } });
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA]: 'none', [PAYMENTS]: 'target' } });
 
     expect(findTakeoverNeedingInput('retry', builder.request)).toEqual({
       role: 'target',

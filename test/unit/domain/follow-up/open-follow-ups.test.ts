@@ -5,18 +5,20 @@
  * it that strategy and its credentials, even if it returns. A check, and each follow-up, names the OCPs that manage it
  * (`ocps`). `.migrate()` ends with a check that finds it in sh, and reports on no strategy.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { StrategyState } from '../../../../src/domain/backup/strategy-state.ts';
 import type { FollowUpRef } from '../../../../src/domain/events/follow-up-ref.ts';
 import { listFollowUps } from '../../../../src/domain/follow-up/open-follow-ups.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, GRACE, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
-
-const LOYALTY_KEY = 'loyalty:1001';
-const CARDS_KEY = 'cards:1001';
-const BATCH_OF_THREE = {
-  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
-};
+import {
+  CARDS,
+  GRACE,
+  LOYALTY,
+  PAYMENTS,
+  THREE_MIGRATIONS,
+  TWO_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
 
 /** What a check can find of the strategy of the tenant `pay`. */
 const PAY_IS_ON: Record<string, StrategyState> = { pay: { kind: 'on' } };
@@ -166,28 +168,28 @@ describe('a cluster that was handed off during its move-out', () => {
 
 describe('the follow-ups of a batch, which are sorted by urgency instead of by cluster,', () => {
   it('have a cluster that is managed twice before an unmanaged one, and an unknown location last', () => {
-    const builder = buildRequest(BATCH_OF_THREE).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     migrateAndImport(builder).check({ ocps: undefined }).nextMigration();
     migrateAndImport(builder).check({ ocps: [] }).nextMigration();
     migrateAndImport(builder).check({ ocps: ['hz', 'sh'] });
 
     expect(listOpen(builder)).toEqual([
-      { kind: 'managed-twice', cluster: CARDS_KEY, ocps: ['hz', 'sh'] },
-      { kind: 'unmanaged', cluster: LOYALTY_KEY, ocps: [] },
+      { kind: 'managed-twice', cluster: CARDS, ocps: ['hz', 'sh'] },
+      { kind: 'unmanaged', cluster: LOYALTY, ocps: [] },
       { kind: 'location-unknown', cluster: PAYMENTS, ocps: [] },
     ]);
   });
 
   it('have backups that are off before unknown ones, and the routine check of active ones last', () => {
-    const builder = buildRequest(BATCH_OF_THREE).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     migrateAndImport(builder).check({ backups: PAY_IS_UNREADABLE }).nextMigration();
     migrateAndImport(builder).check({ backups: PAY_IS_ON }).nextMigration();
     migrateAndImport(builder).check({ backups: PAY_IS_OFF });
 
     expect(listOpen(builder)).toEqual([
-      { kind: 'backups-off', cluster: CARDS_KEY, scope: 'pay', ocps: ['sh'] },
+      { kind: 'backups-off', cluster: CARDS, scope: 'pay', ocps: ['sh'] },
       { kind: 'backups-unknown', cluster: PAYMENTS, scope: 'pay', ocps: ['sh'] },
-      { kind: 'backup-check', cluster: LOYALTY_KEY, ocps: ['sh'] },
+      { kind: 'backup-check', cluster: LOYALTY, ocps: ['sh'] },
     ]);
   });
 });
@@ -297,6 +299,6 @@ describe('a follow-up that a user has closed', () => {
       .migrate()
       .check({ ocps: ['bj'] });
 
-    expect(listOpen(builder)).toEqual([{ kind: 'credential-import', cluster: LOYALTY_KEY, ocps: ['bj'] }]);
+    expect(listOpen(builder)).toEqual([{ kind: 'credential-import', cluster: LOYALTY, ocps: ['bj'] }]);
   });
 });

@@ -2,13 +2,13 @@
  * What a migration remembers of its events. The request migrates `payments` from OCP hz to OCP sh, and deletes its host
  * `payments-a1` from the source. The clock starts at minute 0, and moves only where a test sets it.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
 import { EMPTY_HISTORY } from '../../../../src/domain/migration/history.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, isoAtMinute, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 
-const REPLICA_KEY = 'replica:1001';
 const PAYMENTS_WITH_REPLICA = {
   migrations: [[buildClusterSpec({ name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
 };
@@ -87,19 +87,19 @@ describe('the history of operations', () => {
 
   it('keeps the IDs, the status and the credential file of a primary apart from those of its standby', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
-    builder.record({ type: 'credentials-delivered', cluster: REPLICA_KEY, file: 'replica.zip' });
+    builder.record({ type: 'credentials-delivered', cluster: REPLICA, file: 'replica.zip' });
     builder.record({ type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.zip' });
-    builder.record(buildMoveOutIntent(REPLICA_KEY, { clusterId: 31, status: 'STOPPED' })).completeTask();
+    builder.record(buildMoveOutIntent(REPLICA, { clusterId: 31, status: 'STOPPED' })).completeTask();
     builder.record(buildMoveOutIntent(PAYMENTS, { clusterId: 32, status: 'RUNNING' })).completeTask();
     builder.send('takeover', { cluster: PAYMENTS, status: 'RUNNING' });
     builder.record({ type: 'operation-accepted', taskId: 9, clusterId: 77 });
 
     const { ids, removedIds, statuses, credentialFiles } = builder.migration.history;
 
-    expect(ids).toEqual({ [REPLICA_KEY]: { source: 31 }, [PAYMENTS]: { source: 32, target: 77 } });
-    expect(removedIds).toEqual({ [REPLICA_KEY]: 31, [PAYMENTS]: 32 });
-    expect(statuses).toEqual({ [REPLICA_KEY]: 'STOPPED', [PAYMENTS]: 'RUNNING' });
-    expect(credentialFiles).toEqual({ [REPLICA_KEY]: 'replica.zip', [PAYMENTS]: 'payments.zip' });
+    expect(ids).toEqual({ [REPLICA]: { source: 31 }, [PAYMENTS]: { source: 32, target: 77 } });
+    expect(removedIds).toEqual({ [REPLICA]: 31, [PAYMENTS]: 32 });
+    expect(statuses).toEqual({ [REPLICA]: 'STOPPED', [PAYMENTS]: 'RUNNING' });
+    expect(credentialFiles).toEqual({ [REPLICA]: 'replica.zip', [PAYMENTS]: 'payments.zip' });
   });
 });
 
@@ -124,11 +124,11 @@ describe('a cluster', () => {
 
   it('that has left and returned counts as departed in addition to its standby, which moved out earlier', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+    builder.startTask('move-out', { cluster: REPLICA }).completeTask();
 
     builder.record({ type: 'cluster-returned', cluster: PAYMENTS });
 
-    expect(builder.migration.history.departed).toEqual([REPLICA_KEY, PAYMENTS]);
+    expect(builder.migration.history.departed).toEqual([REPLICA, PAYMENTS]);
   });
 });
 
@@ -303,7 +303,7 @@ describe('the history of backup strategies', () => {
     const state = { kind: 'rejected', reason: 'No such storage' } as const;
     const entry = { ocp: 'sh', id: 5 };
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
-    builder.record({ type: 'strategies-read', cluster: REPLICA_KEY, strategies: [pay] });
+    builder.record({ type: 'strategies-read', cluster: REPLICA, strategies: [pay] });
     builder.record({ type: 'strategies-read', cluster: PAYMENTS, strategies: [pay, crm] });
 
     builder
@@ -312,7 +312,7 @@ describe('the history of backup strategies', () => {
 
     expect(builder.migration.history).toEqual({
       ...EMPTY_HISTORY,
-      strategies: { [REPLICA_KEY]: [pay], [PAYMENTS]: [pay, crm] },
+      strategies: { [REPLICA]: [pay], [PAYMENTS]: [pay, crm] },
       backupSetups: {
         [PAYMENTS]: { entry, records: { pay: { state, at: isoAtMinute(5), rejectionCount: 1 } } },
       },

@@ -45,7 +45,7 @@ function migrateToSh(): RequestBuilder {
   return approveRequest().moveOut().takeOver().end('migrated');
 }
 
-interface CheckResult {
+interface InterpretedCheck {
   /** The OCPs that manage the cluster; `undefined` if that is unknown. */
   ocps: readonly string[] | undefined;
   /** Only the backups of a cluster that has left the source, and is in exactly one OCP, are read. */
@@ -58,7 +58,7 @@ interface CheckResult {
 }
 
 /** Completes an expected result with the usual values. */
-function buildResult(result: CheckResult): CheckResult {
+function buildResult(result: InterpretedCheck): InterpretedCheck {
   return { backups: {}, hasLeft: true, needsSecondRead: false, isListEmpty: false, ...result };
 }
 
@@ -66,7 +66,7 @@ function buildResult(result: CheckResult): CheckResult {
 function checkPayments(
   { request, migration }: RequestBuilder,
   states: { hz?: OcpState; sh?: OcpState; bj?: OcpState },
-): CheckResult | undefined {
+): InterpretedCheck | undefined {
   const snapshot = buildOcpSnapshot({
     hz: LISTS_ONLY_OTHERS,
     sh: LISTS_ONLY_OTHERS,

@@ -31,7 +31,7 @@ import { buildOcpSnapshot } from './ocp-snapshot.ts';
 const EXPECTED_HERE: Expectation = { location: 'here', mayBeHidden: true };
 const EXPECTED_ELSEWHERE: Expectation = { location: 'elsewhere' };
 /** The cluster has moved out of this OCP. */
-const AFTER_MOVE_OUT: Expectation = { location: 'released' };
+const HAS_MOVED_OUT: Expectation = { location: 'released' };
 /** Moveout has asked this OCP for a takeover, which has returned entry 1. */
 const DURING_OWN_TAKEOVER: Expectation = { location: 'elsewhere', isOperating: true, id: 1 };
 
@@ -68,7 +68,7 @@ describe("recognizing the cluster in an OCP's list", () => {
   });
 
   it("can neither confirm nor rule out an entry that has the cluster's name but no OceanBase ID", () => {
-    const presence = classifyPayments(managing({ obClusterId: UNREPORTED_CLUSTER_ID }), AFTER_MOVE_OUT);
+    const presence = classifyPayments(managing({ obClusterId: UNREPORTED_CLUSTER_ID }), HAS_MOVED_OUT);
 
     expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed', entry: { id: 1 } });
   });
@@ -93,7 +93,7 @@ describe("recognizing the cluster in an OCP's list", () => {
   it('ignores an entry without an OceanBase ID that has another name', () => {
     const hz = managing({ name: 'other', obClusterId: UNREPORTED_CLUSTER_ID });
 
-    expect(classifyPayments(hz, AFTER_MOVE_OUT)).toEqual({ kind: 'absent', isListEmpty: false });
+    expect(classifyPayments(hz, HAS_MOVED_OUT)).toEqual({ kind: 'absent', isListEmpty: false });
   });
 });
 
@@ -116,19 +116,19 @@ describe('the status of a listed cluster', () => {
     'ABANDONED',
     'DISCONNECTING',
   ])('means managed if it is %s, which OCP documents for a cluster that it manages', (status) => {
-    expect(classifyPayments({ ...managing({ status }), tasks }, AFTER_MOVE_OUT)).toMatchObject({
+    expect(classifyPayments({ ...managing({ status }), tasks }, HAS_MOVED_OUT)).toMatchObject({
       kind: 'managed',
     });
   });
 
   it('means absent if it is MOVED_OUT, because that entry is only a record', () => {
-    const presence = classifyPayments({ ...managing({ status: 'MOVED_OUT' }), tasks }, AFTER_MOVE_OUT);
+    const presence = classifyPayments({ ...managing({ status: 'MOVED_OUT' }), tasks }, HAS_MOVED_OUT);
 
     expect(presence).toEqual({ kind: 'absent', isListEmpty: false });
   });
 
   it('confirms nothing if it is undocumented, even while a task is running', () => {
-    const presence = classifyPayments({ ...managing({ status: 'DREAMING' }), tasks }, AFTER_MOVE_OUT);
+    const presence = classifyPayments({ ...managing({ status: 'DREAMING' }), tasks }, HAS_MOVED_OUT);
 
     expect(presence).toMatchObject({ kind: 'unknown', reason: 'unconfirmed' });
   });
@@ -205,7 +205,7 @@ describe('a listed cluster, which needs an online host unless Moveout expects it
 
   it.each<[string, Expectation]>([
     ['where it is not expected', EXPECTED_ELSEWHERE],
-    ['in an OCP that it has moved out of', AFTER_MOVE_OUT],
+    ['in an OCP that it has moved out of', HAS_MOVED_OUT],
   ])('is unknown %s if all of its hosts are offline', (_, expectation) => {
     const presence = classifyPayments(managing({ hosts: [OFFLINE_HOST] }), expectation);
 
@@ -279,7 +279,7 @@ describe('an OCP that lists no clusters at all', () => {
   });
 
   it('does not have a cluster that has moved out, because the hosts may go on naming it', () => {
-    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [IDLE_HOST, PAYMENTS_HOST] }, AFTER_MOVE_OUT);
+    const presence = classifyPayments({ ...EMPTY_OCP, hosts: [IDLE_HOST, PAYMENTS_HOST] }, HAS_MOVED_OUT);
 
     expect(presence).toEqual({ kind: 'absent', isListEmpty: true });
   });

@@ -5,6 +5,7 @@
  * `unreachableOcps` are those that might also manage the cluster, which the operator must agree to continue without.
  * `isUnconfirmed` means that the cluster may be moving right now.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { CurrentLocations } from '../../../../src/domain/actions/actions.ts';
 import type { ActionKind } from '../../../../src/domain/events/events.ts';
@@ -15,9 +16,9 @@ import {
 } from '../../../../src/domain/observation/snapshot.ts';
 import { observeForAction } from '../../../../src/domain/planner/action-observation.ts';
 import { answerQuery, managing, takingOver, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { buildPlannerContext, type PlannerSituation } from './harness.ts';
-import { APPROVED_PAIR, DURING_TAKEOVER, STANDBY_CLUSTER_KEY, withEvents } from './situations.ts';
+import { APPROVED_PAIR, DURING_TAKEOVER, withEvents } from './situations.ts';
 
 /** Observes a situation for a click, and checks that the user waits at most 20 seconds for each read. */
 function observeForClick(action: ActionKind, situation: PlannerSituation): CurrentLocations {
@@ -105,17 +106,17 @@ describe('the order of a pair before a click, which has the standby first,', () 
     {
       title: 'stays as approved if no OCP lists the clusters',
       given: withEvents({ ...APPROVED_PAIR, hz: {} }, { type: 'stalled', reason: 'rejected' }),
-      order: [STANDBY_CLUSTER_KEY, PAYMENTS],
+      order: [REPLICA, PAYMENTS],
     },
     {
       title: 'changes if the source now lists the approved primary as a standby',
       given: { ...APPROVED_PAIR, hz: managing({ type: 'STANDBY' }) },
-      order: [PAYMENTS, STANDBY_CLUSTER_KEY],
+      order: [PAYMENTS, REPLICA],
     },
     {
       title: 'follows the target if the two OCPs report different roles for `payments`',
       given: { ...APPROVED_PAIR, hz: managing({ type: 'PRIMARY' }), sh: managing({ type: 'STANDBY' }) },
-      order: [PAYMENTS, STANDBY_CLUSTER_KEY],
+      order: [PAYMENTS, REPLICA],
     },
     {
       title: 'changes if OCP has rejected the approved primary because it needs the actual primary first',
@@ -123,7 +124,7 @@ describe('the order of a pair before a click, which has the standby first,', () 
         { ...APPROVED_PAIR, hz: {} },
         { type: 'stalled', reason: 'rejected', failure: { kind: 'primary-first' } },
       ),
-      order: [PAYMENTS, STANDBY_CLUSTER_KEY],
+      order: [PAYMENTS, REPLICA],
     },
   ])('$title', ({ given, order }) => {
     expect(observeForClick('roll-back', given).clusters).toEqual(order);

@@ -9,6 +9,7 @@
  * Moveout waits for the backups for five minutes, from second 0 to second 300. It sends a strategy at most every 30
  * seconds, and gives it up after three rejections.
  */
+
 import { describe } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
@@ -26,13 +27,12 @@ import {
 } from '../../../support/domain/clusters.ts';
 import { buildRecoveryEvent } from '../../../support/domain/migration-states.ts';
 import { managing, type OcpState } from '../../../support/domain/ocp-states.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { isoAtSecond, type PlannerSituation, testPlans } from './harness.ts';
 import {
   AFTER_TAKEOVER,
   approving,
   NEXT_PASS,
-  STANDBY_CLUSTER_KEY,
   WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
@@ -234,7 +234,7 @@ describe('the strategies of a primary and its standby', () => {
     const backups = { ...REPLICA_SPEC.backups, strategies: [saved.primary, saved.standby] };
     return {
       spec: { migrations: [[buildClusterSpec({ backups }), { ...REPLICA_SPEC, backups }]] },
-      savedStrategies: { [PAYMENTS]: [saved.primary], [STANDBY_CLUSTER_KEY]: [saved.standby] },
+      savedStrategies: { [PAYMENTS]: [saved.primary], [REPLICA]: [saved.standby] },
       sh: { clusters: [PAYMENTS_CLUSTER, REPLICA_CLUSTER] },
     };
   }

@@ -9,6 +9,7 @@
  * Moveout repeats a deletion after a minute, and stalls if the host may still be there after ten minutes. An OCP that
  * is restarting returns empty lists, so Moveout believes one only if it has a reason to expect it.
  */
+
 import { describe, expect, it } from 'vitest';
 import {
   buildExampleHost,
@@ -20,14 +21,13 @@ import {
 } from '../../../support/domain/clusters.ts';
 import { EMPTY_OCP, EXAMPLE_FAILURE, managing, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { MOVE_OUT_EVENTS } from '../../../support/domain/requests.ts';
+import { MOVE_OUT_EVENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { type PlannerSituation, runPlanner, testPlans } from './harness.ts';
 import {
   AFTER_MOVE_OUT,
   approving,
   NEXT_PASS,
   READY_TO_TAKE_OVER,
-  STANDBY_CLUSTER_KEY,
   STANDBY_MOVED_OUT,
   WRITE_NOT_SENT,
   withEvents,
@@ -101,7 +101,7 @@ describe('after a move-out, the planner', () => {
     {
       title: "waits again only for the standby if it is the standby's host that is back",
       given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), hosts: REPLICA_CLUSTER.hosts } },
-      plans: [{ type: 'hosts-reappeared', clusters: [STANDBY_CLUSTER_KEY] }],
+      plans: [{ type: 'hosts-reappeared', clusters: [REPLICA] }],
     },
   ]);
 
@@ -225,7 +225,7 @@ describe("the source's host list", () => {
         "is not believed if it is empty after both clusters have moved out, but only the standby's host was deleted",
       given: withEvents({ ...STANDBY_MOVED_OUT, hz: EMPTY_OCP }, ...MOVE_OUT_EVENTS, {
         type: 'host-deletion-requested',
-        hosts: [{ cluster: STANDBY_CLUSTER_KEY, name: 'orders-12' }],
+        hosts: [{ cluster: REPLICA, name: 'orders-12' }],
         hasOnlyTheseHosts: true,
       }),
       plans: [LOOKS_AGAIN],

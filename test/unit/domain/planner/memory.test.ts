@@ -5,12 +5,13 @@
  * observation that the status then gets. The card warns of a `delay` once it `isLasting`. The watchdog covers a migration
  * from `watchedSince`, and `underControlAt` is when it last saw nothing to worry about.
  */
+
 import { describe, expect, it } from 'vitest';
 import { toMigrationObservation } from '../../../../src/domain/planner/memory.ts';
 import type { MigrationObservation } from '../../../../src/domain/status/observations.ts';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { EMPTY_OCP, managing, movingOut, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS } from '../../../support/domain/requests.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { isoAtSecond, type PlannerPasses, runPlanner } from './harness.ts';
 import {
   AFTER_SENDING_TAKEOVER,
@@ -19,7 +20,6 @@ import {
   JUST_APPROVED,
   NEXT_PASS,
   READY_TO_MOVE_OUT,
-  STANDBY_CLUSTER_KEY,
   withEvents,
 } from './situations.ts';
 import type { SomeFields } from './steps.ts';
@@ -142,7 +142,7 @@ describe('the observation for the status', () => {
         { type: 'operation-accepted', taskId: 8 },
         { type: 'operation-succeeded' },
       ),
-      shows: { locations: { [STANDBY_CLUSTER_KEY]: 'source', [PAYMENTS]: 'unknown' } },
+      shows: { locations: { [REPLICA]: 'source', [PAYMENTS]: 'unknown' } },
     },
   ])('$title', ({ shows, ...passes }) => {
     const { context } = runPlanner(passes);

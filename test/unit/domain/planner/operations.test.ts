@@ -9,6 +9,7 @@
  *
  * A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
  */
+
 import { describe, expect, it } from 'vitest';
 import {
   buildTask,
@@ -28,7 +29,12 @@ import {
   takingOver,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
+import {
+  MOVE_OUT_OPERATION,
+  PAYMENTS,
+  REPLICA,
+  TAKEOVER_OPERATION,
+} from '../../../support/domain/requests.ts';
 import { type PlannerSituation, runPlanner, testPlans } from './harness.ts';
 import {
   AFTER_MOVE_OUT,
@@ -40,7 +46,6 @@ import {
   NEXT_PASS,
   READY_TO_MOVE_OUT,
   READY_TO_TAKE_OVER,
-  STANDBY_CLUSTER_KEY,
   STANDBY_MOVED_OUT,
   WRITE_NOT_SENT,
   WRITE_UNANSWERED,
@@ -141,9 +146,9 @@ describe('in a pair, the move-out', () => {
       given: APPROVED_PAIR,
       later: [{ isRefreshed: true }],
       plans: [
-        { kind: 'save-backups', cluster: STANDBY_CLUSTER_KEY },
+        { kind: 'save-backups', cluster: REPLICA },
         { kind: 'save-backups', cluster: PAYMENTS },
-        { type: 'operation-intended', intent: { cluster: STANDBY_CLUSTER_KEY } },
+        { type: 'operation-intended', intent: { cluster: REPLICA } },
         { kind: 'move-out', clusterId: REPLICA_CLUSTER.id },
       ],
     },

@@ -6,6 +6,7 @@
  * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
  * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
@@ -22,7 +23,7 @@ import {
   objecting,
   UNREACHABLE_OCP,
 } from '../../../support/domain/ocp-states.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
 import { isoAtSecond, runPlanner, testPlans } from './harness.ts';
 import {
   APPROVED_PAIR,
@@ -32,7 +33,6 @@ import {
   NEXT_PASS,
   READY_TO_MOVE_OUT,
   READY_TO_TAKE_OVER,
-  STANDBY_CLUSTER_KEY,
   WRITE_UNANSWERED,
   withEvents,
   writeAccepted,
@@ -94,7 +94,7 @@ describe('the checks of a primary and its standby', () => {
           ],
         },
       },
-      plans: [{ type: 'started', clusters: [PAYMENTS, STANDBY_CLUSTER_KEY] }],
+      plans: [{ type: 'started', clusters: [PAYMENTS, REPLICA] }],
     },
     // `objecting` fails only the precheck of `payments`, which is checked second.
     {
@@ -107,7 +107,7 @@ describe('the checks of a primary and its standby', () => {
       title: 'keep a standby in the migration that someone has already moved to the target',
       given: { ...APPROVED_PAIR, hz: managing(), sh: { clusters: [REPLICA_CLUSTER] } },
       later: [{ atSecond: 60 }, { events: [{ type: 'stall-cleared' }] }],
-      plans: [{ type: 'started', clusters: [STANDBY_CLUSTER_KEY, PAYMENTS] }],
+      plans: [{ type: 'started', clusters: [REPLICA, PAYMENTS] }],
     },
   ]);
 

@@ -13,6 +13,7 @@ import {
   buildClusterSpec,
   MOVE_OUT_OPERATION,
   PAYMENTS,
+  REPLICA,
   TAKEOVER_OPERATION,
 } from '../../../support/domain/requests.ts';
 import type { PastEvent, PlannerSituation } from './harness.ts';
@@ -91,9 +92,6 @@ export const AFTER_TAKEOVER = withEvents(
 
 // A primary and its standby.
 
-/** The key of the standby `replica`, which has ID 2 in the source, and runs on host 12. */
-export const STANDBY_CLUSTER_KEY = 'replica:1001';
-
 /** Nothing has happened since the approval. The credentials were exported in the console, so none are delivered. */
 export const APPROVED_PAIR: PlannerSituation = {
   spec: { migrations: [[REPLICA_SPEC, buildClusterSpec()]], exportedInConsole: true },
@@ -103,16 +101,16 @@ export const APPROVED_PAIR: PlannerSituation = {
 /** The standby is unmanaged and its host was seen gone, so the next pass moves the primary out. */
 export const STANDBY_MOVED_OUT = withEvents(
   { ...APPROVED_PAIR, hz: managing() },
-  { type: 'started', clusters: [STANDBY_CLUSTER_KEY, PAYMENTS] },
+  { type: 'started', clusters: [REPLICA, PAYMENTS] },
   {
     type: 'operation-intended',
-    intent: { ...MOVE_OUT_OPERATION, cluster: STANDBY_CLUSTER_KEY },
+    intent: { ...MOVE_OUT_OPERATION, cluster: REPLICA },
     lastTaskId: 0,
   },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
-  { type: 'hosts-deleted', clusters: [STANDBY_CLUSTER_KEY], remainingHosts: [] },
+  { type: 'hosts-deleted', clusters: [REPLICA], remainingHosts: [] },
 );
 
 // Changes between two passes.

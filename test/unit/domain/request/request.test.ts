@@ -4,6 +4,7 @@
  * Ada has asked at minute 0 to migrate `payments` from OCP hz to OCP sh, and Grace makes the decisions. A batch also
  * has `loyalty` and `cards`. Migrations are named by their index, and the clock moves only where a test sets it.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import {
@@ -21,10 +22,10 @@ import {
   GRACE,
   isoAtMinute,
   PAYMENTS,
+  REPLICA,
   REQUEST_ID,
 } from '../../../support/domain/requests.ts';
 
-const REPLICA_KEY = 'replica:1001';
 const PAYMENTS_WITH_REPLICA = {
   migrations: [[buildClusterSpec({ id: 2, name: 'replica', type: 'STANDBY' }), buildClusterSpec()]],
 };
@@ -262,7 +263,7 @@ describe('a primary and its standby that have switched roles', () => {
   it('have their specs in the order in which the migration starts, not in the approved one', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve();
 
-    builder.record({ type: 'started', clusters: [PAYMENTS, REPLICA_KEY] });
+    builder.record({ type: 'started', clusters: [PAYMENTS, REPLICA] });
 
     expect(builder.migration.clusterSpecs).toMatchObject([{ name: 'payments' }, { name: 'replica' }]);
   });
@@ -271,11 +272,11 @@ describe('a primary and its standby that have switched roles', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut().stall({ reason: 'unreachable' });
 
     builder.chooseRecovery('retry', {
-      clusters: [PAYMENTS, REPLICA_KEY],
-      locations: { [PAYMENTS]: 'source', [REPLICA_KEY]: 'target' },
+      clusters: [PAYMENTS, REPLICA],
+      locations: { [PAYMENTS]: 'source', [REPLICA]: 'target' },
     });
 
-    expect(builder.migration.knownLocations).toEqual({ [PAYMENTS]: 'source', [REPLICA_KEY]: 'target' });
+    expect(builder.migration.knownLocations).toEqual({ [PAYMENTS]: 'source', [REPLICA]: 'target' });
   });
 });
 
@@ -283,9 +284,9 @@ describe('a recovery choice', () => {
   it("changes only the primary's location if that of its unmanaged standby is unknown", () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut().stall({ reason: 'unreachable' });
 
-    builder.chooseRecovery('retry', { locations: { [REPLICA_KEY]: 'unknown', [PAYMENTS]: 'target' } });
+    builder.chooseRecovery('retry', { locations: { [REPLICA]: 'unknown', [PAYMENTS]: 'target' } });
 
-    expect(builder.migration.knownLocations).toEqual({ [REPLICA_KEY]: 'none', [PAYMENTS]: 'target' });
+    expect(builder.migration.knownLocations).toEqual({ [REPLICA]: 'none', [PAYMENTS]: 'target' });
   });
 });
 

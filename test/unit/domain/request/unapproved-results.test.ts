@@ -5,12 +5,12 @@
  * The request migrates `payments` and then `loyalty`. Each has tenants named `pay` and `crm`, so a strategy's scope
  * alone does not say which cluster it belongs to.
  */
+
 import { describe, expect, it } from 'vitest';
 import { isBackupWaived, listUnapprovedResults } from '../../../../src/domain/request/unapproved-results.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { LOYALTY, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const LOYALTY_KEY = 'loyalty:1001';
 const NOT_SET_UP = { kind: 'rejected', reason: 'No such storage' } as const;
 
 /** Takes the current migration's cluster over, and stalls because the strategy of its tenant `pay` is missing. */
@@ -38,17 +38,17 @@ describe('Continue Without Backups for one migration', () => {
   it('does not waive the strategy of a tenant with the same name in a later cluster', () => {
     const builder = continueWithoutPayInPayments().end('migrated').nextMigration();
 
-    expect(isWaived(builder, LOYALTY_KEY, 'pay')).toBe(false);
+    expect(isWaived(builder, LOYALTY, 'pay')).toBe(false);
   });
 
   it('leaves only the later cluster as an unapproved result if both end without that strategy', () => {
     const builder = continueWithoutPayInPayments().end('migrated');
     builder.check({ backups: { pay: NOT_SET_UP } }, [PAYMENTS]);
     builder.nextMigration().migrate();
-    builder.check({ backups: { pay: NOT_SET_UP } }, [LOYALTY_KEY]);
+    builder.check({ backups: { pay: NOT_SET_UP } }, [LOYALTY]);
 
     expect(listUnapprovedResults(builder.request)).toEqual([
-      { kind: 'backups-off', cluster: LOYALTY_KEY, scope: 'pay', ocps: ['sh'] },
+      { kind: 'backups-off', cluster: LOYALTY, scope: 'pay', ocps: ['sh'] },
     ]);
   });
 });
@@ -59,8 +59,8 @@ describe('Continue Without Backups for the rest of the request', () => {
 
     builder.chooseRecovery('skip-backups', { coversRest: true }).end('migrated').nextMigration();
 
-    expect(isWaived(builder, LOYALTY_KEY, 'pay')).toBe(true);
-    expect(isWaived(builder, LOYALTY_KEY, 'crm')).toBe(true);
+    expect(isWaived(builder, LOYALTY, 'pay')).toBe(true);
+    expect(isWaived(builder, LOYALTY, 'crm')).toBe(true);
   });
 
   it('waives nothing in a migration that had already ended', () => {

@@ -4,6 +4,7 @@
  * The recovery buttons act on one migration, the active one. Among equally urgent stalls, that is the first that Moveout
  * has started.
  */
+
 import { describe, expect, it } from 'vitest';
 import {
   describeProblemClusters,
@@ -11,15 +12,8 @@ import {
   mayNeedHandOff,
 } from '../../../../src/domain/status/advice.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
-import {
-  BATCH_OF_THREE,
-  buildTaskDueAtMinute1,
-  CARDS_KEY,
-  LOYALTY_KEY,
-  PAYMENTS_WITH_STANDBY,
-  REPLICA_KEY,
-} from './status-examples.ts';
+import { CARDS, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 describe('the actions that answer a problem', () => {
   function listActionsByProblem({ status }: RequestBuilder) {
@@ -32,7 +26,7 @@ describe('the actions that answer a problem', () => {
   it('are the recovery actions for the active stall, none for another stall, and Retry for a blocked migration', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
     builder.nextMigration().moveOut().rejectOperation();
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 
     // The request also offers Pause and Cancel, which answer no problem.
     expect(listActionsByProblem(builder)).toEqual([
@@ -49,7 +43,7 @@ describe('the actions that answer a problem', () => {
       .nextMigration()
       .moveOut()
       .rejectOperation();
-    builder.observe({ locations: { [CARDS_KEY]: 'both' } });
+    builder.observe({ locations: { [CARDS]: 'both' } });
 
     // Only a user in the consoles can settle which OCP keeps the cluster.
     expect(listActionsByProblem(builder)).toEqual([{ code: 'rejected', actions: ['hand-off'] }]);
@@ -86,7 +80,7 @@ describe('the clusters of a problem', () => {
 
     expect(listShownClusters(builder)).toEqual([
       { key: PAYMENTS, management: 'unknown' },
-      { key: LOYALTY_KEY, management: 'unmanaged' },
+      { key: LOYALTY, management: 'unmanaged' },
     ]);
   });
 
@@ -103,12 +97,12 @@ describe('the clusters of a problem', () => {
 
   it('show an unknown manager for a standby that someone else moved out, but not for its untouched primary', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve();
-    builder.stall({ reason: 'moved-externally', locations: { [REPLICA_KEY]: 'none' } });
+    builder.stall({ reason: 'moved-externally', locations: { [REPLICA]: 'none' } });
 
     // Whoever moved it out may have taken it over in an OCP that Moveout cannot see.
     expect(listShownClusters(builder)).toEqual([
       { key: PAYMENTS, management: 'managed' },
-      { key: REPLICA_KEY, management: 'unknown' },
+      { key: REPLICA, management: 'unknown' },
     ]);
   });
 });

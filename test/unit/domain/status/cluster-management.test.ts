@@ -10,11 +10,12 @@
  * or `blocked` before the start, and `stalled` during a later stall. Otherwise, it is `moving-out` until the source's list
  * confirms the move-out, and `taking-over` until the target's list confirms the takeover.
  */
+
 import { describe, expect, it } from 'vitest';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_OF_THREE, CARDS_KEY, PAYMENTS_WITH_STANDBY, REPLICA_KEY } from './status-examples.ts';
+import { CARDS, isoAtMinute, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const UNKNOWN_MANAGER = { kind: 'unknown' };
 const MANAGED_BY_HZ = { kind: 'managed', ocps: ['hz'] };
@@ -39,7 +40,7 @@ describe('a cluster whose migration Moveout has not started', () => {
     builder
       .nextMigration()
       .nextMigration()
-      .observe({ missingClusters: [CARDS_KEY] });
+      .observe({ missingClusters: [CARDS] });
 
     expect(listClusterStates(builder)).toEqual([
       { phase: 'queued', management: MANAGED_BY_HZ },
@@ -104,7 +105,7 @@ describe('a cluster whose migration has stalled on two managing OCPs', () => {
 
   it('is managed by the source alone if only its standby is in both', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve();
-    builder.stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'source', [REPLICA_KEY]: 'both' } });
+    builder.stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'source', [REPLICA]: 'both' } });
 
     expect(listClusterStates(builder)).toEqual([
       { phase: 'stalled', management: MANAGED_BY_HZ },
@@ -230,8 +231,8 @@ describe('a cluster that is seen in no OCP after a sighting in a third one', () 
     const builder = buildRequest(PAYMENTS_WITH_STANDBY)
       .approve()
       .start()
-      .startTask('move-out', { cluster: REPLICA_KEY });
-    builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: REPLICA_KEY }] });
+      .startTask('move-out', { cluster: REPLICA });
+    builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: REPLICA }] });
     builder.observe({ locations: { [PAYMENTS]: 'none' }, inconclusiveOcps: ['bj'] });
 
     // The standby's move-out is still running, so the source has it.
@@ -284,7 +285,7 @@ describe('a cluster that has moved out', () => {
 
   it('stays unmanaged whatever is observed about its primary, which has yet to move out', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.atMinute(1).startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+    builder.atMinute(1).startTask('move-out', { cluster: REPLICA }).completeTask();
     builder.observe({ missingClusters: [PAYMENTS], thirdOcps: { [PAYMENTS]: 'bj' } });
 
     // The primary, which the source no longer lists, comes first.
@@ -434,7 +435,7 @@ describe('a cluster whose migration has ended', () => {
 
   it('counts as not migrated if a move-out was aborted before it left, while its returned standby is rolled back', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
+    builder.startTask('move-out', { cluster: REPLICA }).completeTask();
     builder.end('rolled-back', { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: PAYMENTS } });
     builder.check({ ocps: ['hz'], hasLeft: false });
 

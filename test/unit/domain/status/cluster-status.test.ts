@@ -2,18 +2,13 @@
  * What the status says about each cluster, in a request that migrates `payments` from OCP hz to OCP sh. Its database was
  * RUNNING when the request was made. Phases and managers are the subject of `cluster-management.test.ts`.
  */
+
 import { describe, expect, it } from 'vitest';
 import { getClusterLabel } from '../../../../src/domain/status/cluster-status.ts';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import {
-  BATCH_OF_THREE,
-  CARDS_KEY,
-  LOYALTY_KEY,
-  PAYMENTS_WITH_STANDBY,
-  REPLICA_KEY,
-} from './status-examples.ts';
+import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 describe("the state of a cluster's database", () => {
   it('is that of the request until Moveout learns another', () => {
@@ -24,11 +19,11 @@ describe("the state of a cluster's database", () => {
 
   it('is the one that OCP reported when an operation was sent, but only for the cluster of that operation', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.send('move-out', { cluster: REPLICA_KEY, status: 'STOPPED' });
+    builder.send('move-out', { cluster: REPLICA, status: 'STOPPED' });
 
     expect(builder.status.clusters).toMatchObject([
       { key: PAYMENTS, databaseState: 'RUNNING' },
-      { key: REPLICA_KEY, databaseState: 'STOPPED' },
+      { key: REPLICA, databaseState: 'STOPPED' },
     ]);
   });
 
@@ -41,12 +36,12 @@ describe("the state of a cluster's database", () => {
 
   it("is not affected by an observation of its primary's database", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY, status: 'STOPPED' }).completeTask();
+    builder.startTask('move-out', { cluster: REPLICA, status: 'STOPPED' }).completeTask();
     builder.observe({ databaseStates: { [PAYMENTS]: 'UNAVAILABLE' } });
 
     expect(builder.status.clusters).toMatchObject([
       { key: PAYMENTS, databaseState: 'UNAVAILABLE' },
-      { key: REPLICA_KEY, databaseState: 'STOPPED' },
+      { key: REPLICA, databaseState: 'STOPPED' },
     ]);
   });
 
@@ -148,7 +143,7 @@ describe('the status of a migrated cluster', () => {
 
     expect(status.clusters).toMatchObject([
       { key: PAYMENTS, credentialFile: 'payments-1001.zip' },
-      { key: REPLICA_KEY, credentialFile: 'replica-1001.zip' },
+      { key: REPLICA, credentialFile: 'replica-1001.zip' },
     ]);
   });
 
@@ -173,7 +168,7 @@ describe('the status of a migrated cluster', () => {
 
     expect(builder.status.clusters).toMatchObject([
       { key: PAYMENTS, checkedAt: isoAtMinute(9) },
-      { key: REPLICA_KEY, checkedAt: isoAtMinute(1) },
+      { key: REPLICA, checkedAt: isoAtMinute(1) },
     ]);
   });
 });
@@ -204,8 +199,8 @@ describe('the clusters that can be requested again', () => {
     builder.cancel();
 
     expect(builder.status.requestableClusters).toEqual([
-      { key: LOYALTY_KEY, label: 'loyalty' },
-      { key: CARDS_KEY, label: 'cards' },
+      { key: LOYALTY, label: 'loyalty' },
+      { key: CARDS, label: 'cards' },
       { key: 'busy:1', label: 'busy' },
     ]);
   });

@@ -4,17 +4,12 @@
  * A problem is `critical` if it has or may have left a cluster unmanaged, or if two OCPs manage one. It is an `error` if
  * someone must act but no cluster is at risk, and a `warning` while it may still end by itself.
  */
+
 import { describe, expect, it } from 'vitest';
 import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import {
-  BATCH_OF_THREE,
-  buildTaskDueAtMinute1,
-  LOYALTY_KEY,
-  PAYMENTS_WITH_STANDBY,
-  REPLICA_KEY,
-} from './status-examples.ts';
+import { isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** A step that keeps failing, but has not stalled its migration yet. */
 const LASTING_DELAY = { since: isoAtMinute(0), isLasting: true };
@@ -59,14 +54,14 @@ describe('the severity of a blocked or stalled migration', () => {
 
   it('is critical if only the standby is unmanaged', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask().stall({ reason: 'rejected' });
+    builder.startTask('move-out', { cluster: REPLICA }).completeTask().stall({ reason: 'rejected' });
 
     expect(rateProblems(builder)).toEqual([{ code: 'rejected', severity: 'critical' }]);
   });
 
   it("is critical if only the primary is missing from the source's list, because it may be unmanaged", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).stall({ reason: 'rejected' });
+    builder.startTask('move-out', { cluster: REPLICA }).stall({ reason: 'rejected' });
     builder.observe({ missingClusters: [PAYMENTS] });
 
     expect(rateProblems(builder)).toEqual([{ code: 'rejected', severity: 'critical' }]);
@@ -85,7 +80,7 @@ describe('the severity of an overdue subtask', () => {
 
   it("stays a warning if the primary is missing from the source's list, because that counts only in a stall", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY, taskId: task.id });
+    builder.startTask('move-out', { cluster: REPLICA, taskId: task.id });
     builder.atMinute(2).observe({ task, missingClusters: [PAYMENTS] });
 
     expect(rateProblems(builder)).toEqual([{ code: 'slow-subtask', severity: 'warning' }]);
@@ -181,7 +176,7 @@ describe('the problems of two migrations are rated separately, and the critical 
       .start()
       .startTask('move-out')
       .stall({ reason: 'task-failed' });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
 
     expect(rateProblems(builder)).toEqual([
       { code: 'moved-externally', severity: 'critical' },
@@ -192,7 +187,7 @@ describe('the problems of two migrations are rated separately, and the critical 
   it('when an unmanaged cluster only waits for a slow task, and another has stalled in a third OCP', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().moveOut();
     builder.atMinute(2).observe({ consoleTask: { ...buildTaskDueAtMinute1(8), ocp: 'sh' } });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'other' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'other' } });
 
     expect(rateProblems(builder)).toEqual([
       { code: 'slow-subtask', severity: 'critical' },
@@ -202,7 +197,7 @@ describe('the problems of two migrations are rated separately, and the critical 
 
   it('when one cluster is unmanaged, and the migration of another cannot start', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
 
     expect(rateProblems(builder)).toEqual([
       { code: 'moved-externally', severity: 'critical' },

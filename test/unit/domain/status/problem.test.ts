@@ -4,18 +4,12 @@
  * A problem's `state` is `blocked` if its migration cannot start, `stalled` if that has started and cannot continue, and
  * `delayed` if Moveout is still waiting. Its `ocp` is where it went wrong, and its `task` is the one to link to.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { FailedSubtask } from '../../../../src/domain/failure/failure.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import {
-  BATCH_OF_THREE,
-  buildTaskDueAtMinute1,
-  CARDS_KEY,
-  LOYALTY_KEY,
-  PAYMENTS_WITH_STANDBY,
-  REPLICA_KEY,
-} from './status-examples.ts';
+import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const TAKEOVER_IN_TARGET = { operation: 'takeover', ocp: 'sh', isReturning: false };
 const OUTAGE_OF_BJ = { failure: { ocp: 'bj' }, since: isoAtMinute(0), isLasting: true };
@@ -159,11 +153,11 @@ describe('a stall after the move-out', () => {
 
   it("blames the standby's rejected takeover, although its primary has yet to move out", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder.startTask('move-out', { cluster: REPLICA_KEY }).completeTask();
-    builder.send('takeover', { cluster: REPLICA_KEY }).rejectOperation();
+    builder.startTask('move-out', { cluster: REPLICA }).completeTask();
+    builder.send('takeover', { cluster: REPLICA }).rejectOperation();
 
     expect(listCauses(builder)).toEqual([
-      { code: 'rejected', state: 'stalled', cluster: REPLICA_KEY, ...TAKEOVER_IN_TARGET },
+      { code: 'rejected', state: 'stalled', cluster: REPLICA, ...TAKEOVER_IN_TARGET },
     ]);
   });
 
@@ -193,7 +187,7 @@ describe('an unmanaged cluster without progress', () => {
 
   it("waits for the source if only its standby's hosts are deleted", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().moveOut({ deletesHosts: false });
-    builder.record({ type: 'hosts-deleted', clusters: [REPLICA_KEY], remainingHosts: [] });
+    builder.record({ type: 'hosts-deleted', clusters: [REPLICA], remainingHosts: [] });
     builder.observe({ watchedSince: builder.now }).waitMinutes(3);
 
     expect(listCauses(builder)).toEqual([{ code: 'no-progress', state: 'delayed', ocp: 'hz' }]);
@@ -282,8 +276,8 @@ describe('a task that fails again', () => {
 describe('the problems of several migrations', () => {
   it('begin with an unmanaged cluster, continue with other stalls, and end with blocked migrations', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().stall({ reason: 'blocked' });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'other' } });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'other' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 
     expect(listCauses(builder)).toEqual([
       { code: 'moved-externally', state: 'stalled' },

@@ -6,11 +6,12 @@
  * so is a finished host deletion in which no host was seen deleted. The backups appear only between the takeover and the
  * end of the migration.
  */
+
 import { describe, expect, it } from 'vitest';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY, REPLICA_KEY } from './status-examples.ts';
+import { PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** The event after the preflight checks, without the credential files that `start()` also delivers. */
 const PREFLIGHT_PASSED = { type: 'started' as const, clusters: [PAYMENTS] };
@@ -64,8 +65,8 @@ describe('the steps before the move-out', () => {
 
   it("stay at the credentials while only the standby's file is delivered", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve();
-    builder.record({ type: 'started', clusters: [REPLICA_KEY, PAYMENTS] });
-    builder.record({ type: 'credentials-delivered', cluster: REPLICA_KEY, file: 'replica.zip' });
+    builder.record({ type: 'started', clusters: [REPLICA, PAYMENTS] });
+    builder.record({ type: 'credentials-delivered', cluster: REPLICA, file: 'replica.zip' });
 
     expect(listSteps(builder)).toEqual(AT_CREDENTIALS);
   });
@@ -160,10 +161,7 @@ describe('the host deletion step', () => {
 
   it("is current during a stall on the standby's hosts, although the primary's move-out is still pending", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
-    builder
-      .startTask('move-out', { cluster: REPLICA_KEY })
-      .completeTask()
-      .stall({ reason: 'hosts-not-deleted' });
+    builder.startTask('move-out', { cluster: REPLICA }).completeTask().stall({ reason: 'hosts-not-deleted' });
 
     expect(listSteps(builder)).toEqual([
       ...PREPARATION_DONE,
@@ -175,7 +173,7 @@ describe('the host deletion step', () => {
 
   it("stays current while only the standby's hosts are deleted", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().moveOut({ deletesHosts: false });
-    builder.record({ type: 'hosts-deleted', clusters: [REPLICA_KEY], remainingHosts: [] });
+    builder.record({ type: 'hosts-deleted', clusters: [REPLICA], remainingHosts: [] });
 
     expect(listSteps(builder)).toEqual(AT_HOST_DELETION);
   });

@@ -4,12 +4,13 @@
  * An override skips a safeguard. Sending a cluster to one OCP is an override if another OCP may have it and gives no
  * clear answer, because both could end up managing it. `inconclusiveOcps` are those that gave none when last asked.
  */
+
 import { describe, expect, it } from 'vitest';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
+import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 import { listExamples } from '../../../support/views/example-requests.ts';
-import { BATCH_OF_THREE, LOYALTY_KEY } from './status-examples.ts';
+import { BATCH_OF_THREE } from './status-examples.ts';
 
 describe('rolling back', () => {
   it('is no override if the silent OCP is the source, to which the cluster returns anyway', () => {
@@ -97,7 +98,7 @@ describe('rolling back', () => {
 
   it("is an override if a third OCP falls silent after it was seen with the second migration's cluster", () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().moveOut();
-    builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: LOYALTY_KEY }] });
+    builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: LOYALTY }] });
     builder.rejectOperation().observe({ inconclusiveOcps: ['bj'] });
 
     expect(isOverride('roll-back', builder.status)).toBe(true);

@@ -5,11 +5,12 @@
  * someone should be paged. A problem is `critical` if a cluster is at risk, an `error` if someone must act, and a
  * `warning` while it may end by itself.
  */
+
 import { describe, expect, it } from 'vitest';
 import { countUnmanagedClusters, createStatusReport } from '../../../../src/domain/status/report.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS, REQUEST_ID } from '../../../support/domain/requests.ts';
-import { BATCH_OF_THREE, buildTaskDueAtMinute1, CARDS_KEY, LOYALTY_KEY } from './status-examples.ts';
+import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REQUEST_ID } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, buildTaskDueAtMinute1 } from './status-examples.ts';
 
 const createReport = ({ status }: RequestBuilder) => createStatusReport([status], false);
 
@@ -97,15 +98,15 @@ describe('the report of an open request', () => {
     builder
       .nextMigration()
       .atMinute(3)
-      .stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'other' } });
+      .stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'other' } });
     builder.nextMigration().atMinute(5).moveOut();
 
     expect(listReportedRequests(builder)).toEqual([
       {
         clusters: [
           { cluster: PAYMENTS, phase: 'migrated', location: 'target', endedAt: isoAtMinute(1) },
-          { cluster: LOYALTY_KEY, phase: 'stalled', location: 'other' },
-          { cluster: CARDS_KEY, phase: 'taking-over', location: 'none', unmanagedSince: isoAtMinute(5) },
+          { cluster: LOYALTY, phase: 'stalled', location: 'other' },
+          { cluster: CARDS, phase: 'taking-over', location: 'none', unmanagedSince: isoAtMinute(5) },
         ],
         problems: [
           {
@@ -113,7 +114,7 @@ describe('the report of an open request', () => {
             state: 'stalled',
             severity: 'error',
             since: isoAtMinute(3),
-            clusters: [LOYALTY_KEY],
+            clusters: [LOYALTY],
           },
         ],
         isAlerting: true,
@@ -128,8 +129,8 @@ describe('the report of an open request', () => {
       {
         clusters: [
           { cluster: PAYMENTS, phase: 'blocked', location: 'source' },
-          { cluster: LOYALTY_KEY, phase: 'queued', location: 'source' },
-          { cluster: CARDS_KEY, phase: 'queued', location: 'source' },
+          { cluster: LOYALTY, phase: 'queued', location: 'source' },
+          { cluster: CARDS, phase: 'queued', location: 'source' },
         ],
         problems: [
           {
@@ -207,9 +208,9 @@ describe('the report of an open follow-up', () => {
     builder.nextMigration().migrate().check({ ocps: [] });
 
     expect(createReport(builder).followUps).toMatchObject([
-      { kind: 'unmanaged', cluster: LOYALTY_KEY, isAlerting: true },
+      { kind: 'unmanaged', cluster: LOYALTY, isAlerting: true },
       { kind: 'credential-import', cluster: PAYMENTS, isAlerting: false },
-      { kind: 'credential-import', cluster: LOYALTY_KEY, isAlerting: false },
+      { kind: 'credential-import', cluster: LOYALTY, isAlerting: false },
     ]);
   });
 });
@@ -228,8 +229,8 @@ describe('the count of unmanaged clusters', () => {
 
   it('tells two whose migrations have stalled from one that Moveout is still migrating', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().moveOut();
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
-    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS_KEY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
+    builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 
     expect(countUnmanagedClusters(createReport(builder))).toEqual({
       'awaiting-takeover': 0,

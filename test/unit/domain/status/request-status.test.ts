@@ -10,11 +10,12 @@
  *   for that wait.
  * - `recommendedAction` is the green button, if one click is both safe and needed.
  */
+
 import { describe, expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { GRACE, isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_OF_THREE, LOYALTY_KEY, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { GRACE, isoAtMinute, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** The request pauses after its first successful migration. */
 const BATCH_WITH_CANARY = { ...BATCH_OF_THREE, pauseAfterFirst: true } as const;
@@ -125,7 +126,7 @@ describe('a request with a stalled migration', () => {
     builder
       .nextMigration()
       .atMinute(4)
-      .stall({ reason: 'moved-externally', locations: { [LOYALTY_KEY]: 'none' } });
+      .stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
 
     expect(getLeadingFields(builder)).toEqual({
       phase: 'needs-attention',

@@ -5,10 +5,6 @@ import type { RequestSpec } from '../../../../src/domain/events/events.ts';
 import { buildExampleHost, buildTask } from '../../../support/domain/clusters.ts';
 import { buildClusterSpec, isoAtMinute } from '../../../support/domain/requests.ts';
 
-export const LOYALTY_KEY = 'loyalty:1001';
-export const CARDS_KEY = 'cards:1001';
-export const REPLICA_KEY = 'replica:1001';
-
 /** Builds a cluster with one host to delete, such as `loyalty-a1`. */
 function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): ClusterSpec {
   return buildClusterSpec({

@@ -2,11 +2,12 @@
  * Two questions about the clusters whose migration from OCP hz to OCP sh has ended: which ones someone must still bring
  * into their new OCP (the misplaced ones), and which ones have a tenant whose backups are off.
  */
+
 import { describe, expect, it } from 'vitest';
 import { hasBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_OF_THREE, LOYALTY_KEY } from './status-examples.ts';
+import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
+import { BATCH_OF_THREE } from './status-examples.ts';
 
 /** Returns the keys of the clusters that answer each question. */
 function findUnfinishedClusters({ status }: RequestBuilder) {
@@ -69,6 +70,6 @@ describe('the clusters whose backups are off', () => {
     const builder = buildRequest(BATCH_OF_THREE).approve().migrate();
     builder.nextMigration().migrate().check({ backups });
 
-    expect(findUnfinishedClusters(builder)).toEqual({ misplaced: [], withBackupsOff: [LOYALTY_KEY] });
+    expect(findUnfinishedClusters(builder)).toEqual({ misplaced: [], withBackupsOff: [LOYALTY] });
   });
 });

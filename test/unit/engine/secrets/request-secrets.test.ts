@@ -2,6 +2,7 @@
  * How long the secrets of a request are kept. By default, it migrates `payments` and then `loyalty` from OCP hz to OCP
  * sh. `key` encrypts the credential files, and `hosts` has the settings with which an OCP adds hosts in a takeover.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
 import {
@@ -14,9 +15,8 @@ import {
 } from '../../../../src/engine/secrets/request-secrets.ts';
 import { createIdleEngine, DISK_FULL_ERROR, failWith } from '../../../support/app/idle-engine.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildRequestedEvent, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { buildRequestedEvent, LOYALTY, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const LOYALTY = 'loyalty:1001';
 const ALL_SECRETS = {
   key: 'Correct-Horse-7-Battery',
   'root@sys': { [PAYMENTS]: 'payments-root', [LOYALTY]: 'loyalty-root' },

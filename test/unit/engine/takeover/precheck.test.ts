@@ -2,6 +2,7 @@
  * The precheck of OCP sh right before it takes over `payments`, which is proxied and has three hosts, 10.0.0.1 to
  * 10.0.0.3. An objection is definite, or only probable: a host that is down may look like a wrong password.
  */
+
 import { describe, expect, it, vi } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import type { PrecheckResult } from '../../../../src/domain/observation/precheck.ts';
@@ -14,7 +15,7 @@ import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { createIdleEngine, failWith, OCP_TIMEOUT_ERROR } from '../../../support/app/idle-engine.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 
 const CLUSTER_SPEC = buildClusterSpec({ hostsToDelete: [...ORDERS_CLUSTER.hosts] });
 const BEFORE_TAKEOVER = { kind: 'before-takeover' } as const;
@@ -229,7 +230,6 @@ describe('the password command', () => {
 });
 
 describe('a request in which only another cluster is proxied', () => {
-  const LOYALTY = 'loyalty:1001';
   const buildLoyaltyProxyro = (password: string) => ({ 'proxyro@sys': { [LOYALTY]: password } });
 
   it("neither needs a proxyro password nor sends the other cluster's", async () => {

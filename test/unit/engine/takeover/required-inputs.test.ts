@@ -2,6 +2,7 @@
  * What the form and the recovery actions ask for, so that OCP sh can take clusters over. Every takeover needs the
  * root@sys password. A proxied cluster, which applications reach through an OBProxy, also needs that of proxyro@sys.
  */
+
 import { describe, expect, it, vi } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
 import type { ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
@@ -17,10 +18,9 @@ import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';
 import { buildExampleHost, ORDERS_CLUSTER, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 
 const ORDERS = 'orders:1002';
-const LOYALTY = 'loyalty:1001';
 
 /** Creates an engine whose OCP sh responds, and has neither hosts nor clusters. */
 async function createEngineWithTarget(history?: RequestBuilder) {

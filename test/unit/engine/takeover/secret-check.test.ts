@@ -2,6 +2,7 @@
  * Checking entered passwords with the precheck of OCP sh. It accepts the root password `payments-root` for `payments`,
  * and `loyalty-root` for `loyalty`. A guess is a wrong password that the user has entered; their number is limited.
  */
+
 import { describe, expect, it } from 'vitest';
 import type { ClusterWarning } from '../../../../src/domain/cluster/warning.ts';
 import type { RequestSecrets } from '../../../../src/domain/request/secrets.ts';
@@ -13,9 +14,8 @@ import { PreconditionError } from '../../../../src/ports/errors.ts';
 import type { PasswordProvider } from '../../../../src/ports/runtime.ts';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';
 import { buildExampleHost } from '../../../support/domain/clusters.ts';
-import { buildClusterSpec, EXAMPLE_SPEC, PAYMENTS } from '../../../support/domain/requests.ts';
+import { buildClusterSpec, EXAMPLE_SPEC, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 
-const LOYALTY = 'loyalty:1001';
 const CORRECT_PASSWORDS = { [PAYMENTS]: 'payments-root', [LOYALTY]: 'loyalty-root' };
 
 /** Builds a cluster whose name is also the address of its host, so that the precheck can tell which one is meant. */
