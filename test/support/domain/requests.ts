@@ -78,12 +78,6 @@ export const MOVE_OUT_EVENTS: readonly MigrationEvent[] = [
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
 ];
-export const TAKEOVER_EVENTS: readonly MigrationEvent[] = [
-  { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
-  { type: 'operation-accepted', taskId: 9 },
-  { type: 'operation-succeeded' },
-  { type: 'operation-confirmed' },
-];
 
 /** Completes an event as the engine does. A user's event names the action that caused it. */
 export function buildEvent(body: EventBody, actor: string, at: string): RequestEvent {

@@ -10,7 +10,7 @@ import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
 import { listExamples } from '../../../support/views/example-requests.ts';
-import { BATCH_OF_THREE } from './status-examples.ts';
+import { BATCH_WITH_OWN_HOSTS } from './status-examples.ts';
 
 describe('rolling back', () => {
   it('is no override if the silent OCP is the source, to which the cluster returns anyway', () => {
@@ -97,7 +97,7 @@ describe('rolling back', () => {
   });
 
   it("is an override if a third OCP falls silent after it was seen with the second migration's cluster", () => {
-    const builder = buildRequest(BATCH_OF_THREE).approve().nextMigration().moveOut();
+    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().nextMigration().moveOut();
     builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: LOYALTY }] });
     builder.rejectOperation().observe({ inconclusiveOcps: ['bj'] });
 

@@ -16,7 +16,7 @@ function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): Cl
 }
 
 /** Three migrations, in the order `payments`, `loyalty` and `cards`. */
-export const BATCH_OF_THREE: Partial<RequestSpec> = {
+export const BATCH_WITH_OWN_HOSTS: Partial<RequestSpec> = {
   migrations: [
     [buildClusterSpec()],
     [buildClusterWithOwnHost(2, 'loyalty')],
