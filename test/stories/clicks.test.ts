@@ -3,10 +3,10 @@
  *
  * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
  * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
- * modal was accepted. `complete` does both.
+ * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
+ * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). A message's `ts` grows with time, and the card has the `ts` 0.
- * `trial.attempt` takes an action without any Slack message, and `trial.click` clicks the card as the approver.
+ * `trial.attempt` takes an action without any Slack message, and `trial.clickCard` clicks the card as the approver.
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';
@@ -171,27 +171,27 @@ describe('a confirmation', () => {
       { ocp: { 'sh .*takeOver': rejectCall, 'hz .*credentials': replaceRows(() => []) } },
       async (trial) => {
         await trial.migrate();
-        const modal = await trial.click('roll-back');
+        const modal = await trial.clickCard('roll-back');
         assert(modal);
 
         // The source lists no SSH credential, so the user must type an ID, which is a number.
         await modal.type(FIELDS.credential, 'seven');
-        expect(await trial.submit(modal)).toBeDefined();
+        expect(await trial.submitModal(modal)).toBeDefined();
 
         // OCP rejects a password that is not the cluster's.
         await modal.type(FIELDS.credential, '7');
         await modal.type(FIELDS.rootPassword, 'changed');
-        expect(await trial.submit(modal)).toContain('root@sys');
+        expect(await trial.submitModal(modal)).toContain('root@sys');
 
         // A bug in the check keeps the modal open.
         const checkSecrets = vi
           .spyOn(trial.getEngine(), 'checkSecrets')
           .mockRejectedValueOnce(new TypeError());
-        expect(await trial.submit(modal)).toContain(INTERNAL_ERROR_MESSAGE);
+        expect(await trial.submitModal(modal)).toContain(INTERNAL_ERROR_MESSAGE);
 
         // An outage of OCP does not, because the password is checked again before the takeover.
         checkSecrets.mockRejectedValue(new OcpError({}, { outcome: 'unknown' }));
-        await trial.submit(modal);
+        await trial.submitModal(modal);
         expect(await trial.loadSecrets()).toMatchObject({
           'root@sys': { 'payments:1001': 'changed' },
           hosts: { hz: { credentialId: 7 } },
@@ -232,13 +232,13 @@ describe('a confirmation', () => {
       async (trial) => {
         await trial.request();
         await trial.waitMinutes(4);
-        const modal = await trial.click('roll-back');
+        const modal = await trial.clickCard('roll-back');
         assert(modal);
         await trial.fill(modal);
         await modal.type('root@sys orders:1003', 'a guess');
 
         for (let guess = 1; guess <= 6; guess += 1) {
-          expect(await trial.submit(modal)).toBeDefined();
+          expect(await trial.submitModal(modal)).toBeDefined();
         }
 
         expect(trial.listLogged('denied')).toMatchObject([{ user: APPROVER }]);
@@ -248,11 +248,11 @@ describe('a confirmation', () => {
   it('closes only the checked follow-ups of the selected clusters, and needs a reason only for an override', () =>
     runTrial({ requests: [{ migrations: ['billing', 'loyalty'] }] }, async (trial) => {
       async function closeImportOfLoyalty() {
-        const modal = await trial.click('close-follow-ups');
+        const modal = await trial.clickCard('close-follow-ups');
         assert(modal);
         await modal.check('kinds', 'credential-import');
         await modal.uncheck('clusters', 'billing:1010');
-        const error = await trial.submit(modal);
+        const error = await trial.submitModal(modal);
         await modal.close();
         return error;
       }
@@ -271,12 +271,12 @@ describe('a confirmation', () => {
       await trial.settle(form);
       await form.check('kinds', 'backups-off');
       await form.type('reason', ' ');
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(form.errors).toHaveProperty('reason');
 
       // With a reason, `loyalty` has no follow-up left, and can be requested again.
       await form.type('reason', 'Test data');
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(trial.getStatus().followUps).toMatchObject([
         { kind: 'backups-off', cluster: 'billing:1010' },
         { kind: 'credential-import', cluster: 'billing:1010' },
@@ -286,7 +286,7 @@ describe('a confirmation', () => {
 
       // Opening the modal checks the clusters again, so it no longer offers what has just been fixed.
       await trial.sh.setUpBackups();
-      expect((await trial.click('close-follow-ups'))?.listOptionValues('kinds')).toEqual([
+      expect((await trial.clickCard('close-follow-ups'))?.listOptionValues('kinds')).toEqual([
         'credential-import',
         'backup-check',
       ]);

@@ -3,8 +3,8 @@
  *
  * A trial drives the real Slack listeners in virtual time. OCP hz has the 21 clusters `shop10` to `shop30`, each with the
  * ID 1 and passwords such as `root-of-shop10`. A form has inputs for each of at most 20 clusters.
- * `fill` enters a password that is wrong for all of them. `submit` returns the reason for a rejection, or `undefined`.
- * Slack accepts errors at fields only within three seconds of a submission.
+ * `fill` enters a password that is wrong for all of them. `submitModal` returns the reason for a rejection, or
+ * `undefined`. Slack accepts errors at fields only within three seconds of a submission.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -39,7 +39,7 @@ describe('a form with inputs for each cluster', () => {
       const names = ['shop10', 'shop11'];
       const form = await openSplitForm(trial, names);
       await typeCorrectPasswords(form, names);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
 
       const { clusters } = await trial.decide('approve');
 
@@ -53,18 +53,18 @@ describe('a form with inputs for each cluster', () => {
     runTrial({ inventory }, async (trial) => {
       const form = await openSplitForm(trial, TWENTY);
       await typeCorrectPasswords(form, TWENTY.slice(0, 1));
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(Object.keys(form.errors)).toEqual(TWENTY.slice(1).map((name) => `root@sys ${name}:1`));
 
       // That submission has counted as one guess, of the five that lock a user out.
       await typeCorrectPasswords(form, TWENTY);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
       expect(trial.getRequest().spec).toMatchObject({ migrations: { length: 20 }, excluded: [] });
     }));
 
   it('names every cluster with a wrong password in a notice, if the check is too slow for field errors', () =>
     runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(2) } }, async (trial) => {
-      const notice = await trial.submit(await openSplitForm(trial, TWENTY));
+      const notice = await trial.submitModal(await openSplitForm(trial, TWENTY));
 
       expect(TWENTY.filter((name) => notice?.includes(name))).toEqual(TWENTY);
     }));
@@ -77,13 +77,13 @@ describe('a form with one password for all clusters', () => {
       const form = await trial.openForm(names.join());
       await trial.fill(form);
       await form.type(FIELDS.rootPassword, 'root-of-shop10');
-      await trial.submit(form);
+      await trial.submitModal(form);
       const error = form.getError(FIELDS.rootPassword);
       expect(names.filter((name) => error?.includes(name))).toEqual(names.slice(1));
 
       await form.check(FIELDS.ownPasswords);
       await typeCorrectPasswords(await trial.settle(form), names);
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(trial.getRequest().spec.migrations).toHaveLength(10);
     }));
 
@@ -95,7 +95,7 @@ describe('a form with one password for all clusters', () => {
       await form.submit();
       await form.check(FIELDS.ownPasswords);
 
-      await trial.submit(await trial.settle(form));
+      await trial.submitModal(await trial.settle(form));
 
       // Only the first submission has checked a password.
       expect(checkSecrets).toHaveBeenCalledOnce();

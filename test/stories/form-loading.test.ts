@@ -3,8 +3,8 @@
  *
  * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
  * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
- * modal was accepted. `complete` does both.
+ * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
+ * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). The metadata clusters are `ocp_meta` in hz and `metadb` in sh.
  * The third OCP, bj, has `search`. A modal expires an hour after its last update.
  */
@@ -237,7 +237,7 @@ describe('the form skips', () => {
     }));
 
   it('every cluster that the target cannot take, says why on submission, and shows the fields once it can', () =>
-    runTrial({ requests }, async ({ openForm, submit, request, vary, repair, waitMinutes }) => {
+    runTrial({ requests }, async ({ openForm, submitModal, request, vary, repair, waitMinutes }) => {
       // `payments` is taken. With a target, `billing` is blocked: the OBProxy on its hosts would have to move out
       // first, but serves the metadata cluster. The waits let Moveout's cached lists expire.
       await request({ migrations: ['payments'], startsInMinutes: 60 });
@@ -256,7 +256,7 @@ describe('the form skips', () => {
       await repair();
       await waitMinutes(1);
 
-      expect(await submit(form)).toContain('odp');
+      expect(await submitModal(form)).toContain('odp');
       expect(form.hasField(FIELDS.rootPassword)).toBe(true);
     }));
 });
@@ -298,7 +298,7 @@ describe('a change in the open form', () => {
   ])(
     'to $title during a load submits nothing until the form shows the input that it needs',
     ({ field, choice, newInput }) =>
-      runTrial(SLOW_TARGETS, async ({ openForm, settle, fill, submit }) => {
+      runTrial(SLOW_TARGETS, async ({ openForm, settle, fill, submitModal }) => {
         const form = await openForm();
         await form.select(FIELDS.target, 'bj');
         await fill(await settle(form));
@@ -306,11 +306,11 @@ describe('a change in the open form', () => {
         // The change and a first submission come while sh is still loading.
         await form.select(FIELDS.target, 'sh');
         await form.select(field, choice);
-        expect(await submit(form)).toBeDefined();
+        expect(await submitModal(form)).toBeDefined();
 
         // The form has arrived for the earlier choice, so the second submission only brings it up to date.
         await fill(form);
-        expect(await submit(form)).toBeDefined();
+        expect(await submitModal(form)).toBeDefined();
         expect(form.listMissingFields()).toMatchObject([{ blockId: newInput }]);
       }),
   );
@@ -357,7 +357,7 @@ describe('a change in the open form', () => {
 
 describe('as time passes', () => {
   it('the form rejects a start time that has passed, and expires an hour after its last update', () =>
-    runTrial({}, async ({ openForm, settle, complete, submit, waitMinutes }) => {
+    runTrial({}, async ({ openForm, settle, complete, submitModal, waitMinutes }) => {
       // The form opens at 23:59, and is updated at 00:29.
       const form = await openForm();
       await waitMinutes(30);
@@ -371,7 +371,7 @@ describe('as time passes', () => {
 
       // Both a submission and a change report the expiry.
       await waitMinutes(61);
-      await submit(form);
+      await submitModal(form);
       expect(form.errors).toEqual({ phrase: SESSION_EXPIRED_MESSAGE });
       await form.select(FIELDS.start, 'on-approval');
       expect((await settle(form)).text()).toContain(SESSION_EXPIRED_MESSAGE);

@@ -3,8 +3,8 @@
  *
  * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
  * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
- * modal was accepted. `complete` does both.
+ * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
+ * the modal was accepted. `complete` does both.
  * In `inventory`, the OBProxy `odp` serves `c0`, `c2` and `c3`, but not `c1`. It runs on `c0-a1`, one of the three hosts
  * of `c0`. It must move out before its clusters (`proxy-first`) if the source is older than V4.3.5, or if a request with a
  * target includes `c0`. Otherwise, it moves last (`clusters-first`), and the source retains the clusters' addresses.
@@ -138,7 +138,7 @@ describe("the button for the OBProxy's other clusters", () => {
       await form.click(BUTTONS.addClusters);
       expect((await trial.settle(form)).hasButton(BUTTONS.addClusters)).toBe(false);
 
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
       expect(listRequestedNames(trial)).toEqual(['c0', 'c2', 'c3']);
     }));
 

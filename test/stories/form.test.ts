@@ -3,8 +3,8 @@
  *
  * A trial drives the real Slack listeners in virtual time. OCP hz has `payments`, or else the clusters in `requests` or
  * `inventory`, and OCP sh is the target. `settle` waits until Moveout has updated a modal.
- * `fill` enters valid values in the required fields. `submit` returns the reason for a rejection, or `undefined` if the
- * modal was accepted. `complete` does both.
+ * `fill` enters valid values in the required fields. `submitModal` returns the reason for a rejection, or `undefined` if
+ * the modal was accepted. `complete` does both.
  * Five submissions with a wrong password within 15 minutes lock a user out.
  * `orders` is a primary (1002) with a standby (1003).
  */
@@ -50,11 +50,11 @@ describe.each([
     runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
       await form.type(FIELDS.key, 'too short');
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(Object.keys(form.errors)).toEqual([FIELDS.key]);
 
       await form.type(FIELDS.key, ENCRYPTION_KEY);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }));
 
   it.each([
@@ -65,11 +65,11 @@ describe.each([
       const form = await openFilledForm(trial);
       await form.type(field, 'wrong');
       const { values } = form;
-      expect(await trial.submit(form)).toContain(account);
+      expect(await trial.submitModal(form)).toContain(account);
       expect(form.values).toEqual(values);
 
       await form.type(field, EXAMPLE_PASSWORD);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }),
   );
 
@@ -80,24 +80,24 @@ describe.each([
         .spyOn(trial.getContext().users, 'checkRole')
         .mockResolvedValueOnce('not-in-channel');
 
-      await trial.submit(form);
+      await trial.submitModal(form);
       expect(checkRole).toHaveBeenCalledExactlyOnceWith(REQUESTER, 'requester');
       expect(trial.listLogged('denied')).toEqual([
         { user: REQUESTER, action: 'submit form', reason: 'not-in-channel' },
       ]);
 
       // The user is back in the channel.
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }));
 
   it.each(['full', 'down'] as const)('can be submitted again after the storage was %s', (mode) =>
     runToOneRequest({}, async (trial) => {
       const form = await openFilledForm(trial);
       await trial.cause({ do: 'storage', mode, seconds: 600 });
-      expect(await trial.submit(form)).toBeDefined();
+      expect(await trial.submitModal(form)).toBeDefined();
 
       await trial.repair();
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }),
   );
 
@@ -110,9 +110,9 @@ describe.each([
       { requests: [{ migrations: ['payments', 'orders'] }], ocp: { takeOverPreCheck: rejectStandby } },
       async (trial) => {
         const form = await openFilledForm(trial, 'payments orders:1002');
-        expect(await trial.submit(form)).toContain('orders');
+        expect(await trial.submitModal(form)).toContain('orders');
 
-        await trial.submit(form);
+        await trial.submitModal(form);
         expect(trial.getRequest().spec).toMatchObject({
           migrations: [[{ name: 'payments' }]],
           excluded: [{ name: 'orders' }, { name: 'orders' }],
@@ -127,10 +127,10 @@ describe.each([
   ])("reports %s from the target's precheck, and can be submitted again", (_, takeOverPreCheck) =>
     runToOneRequest({ ocp: { takeOverPreCheck } }, async (trial) => {
       const form = await openFilledForm(trial);
-      expect(await trial.submit(form)).toContain('OCP sh');
+      expect(await trial.submitModal(form)).toContain('OCP sh');
 
       trial.variation.end();
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }),
   );
 
@@ -140,25 +140,25 @@ describe.each([
       for (let attempt = 1; attempt <= 6; attempt += 1) {
         const form = await trial.openForm();
         await trial.fill(form);
-        expect(await trial.submit(form)).toContain('proxyro@sys');
+        expect(await trial.submitModal(form)).toContain('proxyro@sys');
       }
 
-      expect(await trial.submit(await openFilledForm(trial))).toBeUndefined();
+      expect(await trial.submitModal(await openFilledForm(trial))).toBeUndefined();
     }));
 
   it('keeps what was entered in the confirmation of a rollback, and checks no password that is left empty', () =>
     runToOneRequest({ ocp: { 'sh .*takeOver': rejectCall } }, async (trial) => {
       await trial.migrate();
-      const modal = await trial.click('roll-back');
+      const modal = await trial.clickCard('roll-back');
       assert(modal);
       await trial.fill(modal);
       await modal.type(FIELDS.proxyroPassword, 'wrong');
-      expect(await trial.submit(modal)).toContain('proxyro@sys');
+      expect(await trial.submitModal(modal)).toContain('proxyro@sys');
 
       // An empty field stands for the stored password, so no cluster has a new one to check.
       await modal.type(FIELDS.proxyroPassword, '');
       const checkSecrets = vi.spyOn(trial.getEngine(), 'checkSecrets');
-      expect(await trial.submit(modal)).toBeUndefined();
+      expect(await trial.submitModal(modal)).toBeUndefined();
       expect(checkSecrets.mock.lastCall).toMatchObject([{ migrations: [[]] }]);
       expect(trial.getStatus().clusters).toMatchObject([{ phase: 'rolling-back' }]);
     }));
@@ -184,7 +184,7 @@ describe('while a slow precheck checks a submission, the form', () => {
       await form.submit();
 
       await form.select(FIELDS.target, NO_TARGET);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
 
       expect(load).not.toHaveBeenCalled();
       expect(trial.world.journal.list('write')).toMatchObject([{ call: 'takeOverPreCheck' }]);
@@ -210,18 +210,18 @@ describe('the passwords of a form', () => {
       const form = await openFilledForm(trial);
       await form.type(FIELDS.proxyroPassword, 'wrong');
       for (let guess = 1; guess <= 5; guess += 1) {
-        await trial.submit(form);
+        await trial.submitModal(form);
       }
 
       // During the lockout, even the right password is denied.
       await form.type(FIELDS.proxyroPassword, EXAMPLE_PASSWORD);
       await trial.waitMinutes(10);
       for (let attempt = 1; attempt <= 5; attempt += 1) {
-        expect(await trial.submit(form)).toBeDefined();
+        expect(await trial.submitModal(form)).toBeDefined();
       }
 
       await trial.waitMinutes(5);
-      expect(await trial.submit(form)).toBeUndefined();
+      expect(await trial.submitModal(form)).toBeUndefined();
     }));
 
   it('are stored with the request, even if the password command has supplied them', () =>

@@ -280,7 +280,7 @@ describe('the form', () => {
 
         await form.select(FIELDS.target, NO_TARGET);
         await trial.slack.settle();
-        await trial.submit(form);
+        await trial.submitModal(form);
         expect((await trial.decide('approve')).clusters).toMatchObject([{ phase: 'moved-out' }]);
       }),
   );

@@ -4,39 +4,16 @@
  * A trial drives the real Slack listeners in virtual time. Here, OCP hz moves clusters out without a target. By default
  * that is `payments`, whose backups go to a directory in `/obbackup/`. `slack.ask` returns the response to a subcommand.
  * The checklist is the thread's message about the follow-ups.
+ * `buildBatchInventory` takes the numbers of clusters and of tenants in each. Every tenant backs up to a directory of
+ * its own, such as `/obbackup/shop1/app1`.
  */
 
 import { describe, expect, it } from 'vitest';
-import { createBackupStrategy, createFileStorage } from '../../src/simulators/ocp/state/example-backups.ts';
-import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { buildInventory } from '../support/ocp/large-inventory.ts';
+import { buildBatchInventory } from '../support/ocp/large-inventory.ts';
 import { UNTIL_REPAIRED } from '../support/stories/story.ts';
 import { runTrial, type Trial } from '../support/stories/trial.ts';
 import { fillForm } from '../support/world/actors/slack-user.ts';
 import { APPROVER, readTopic } from '../support/world/slack.ts';
-
-/** Builds an inventory in which each tenant backs up to a directory of its own, such as `/obbackup/shop0/app0`. */
-function buildTenantInventory(clusterCount: number, tenantCount: number): Inventory {
-  const names = Array.from({ length: clusterCount }, (_, index) => `shop${index}`);
-  const inventory = buildInventory(names);
-  const clusters = inventory.clusters.map((cluster, clusterIndex) => ({
-    ...cluster,
-    tenants: Array.from({ length: tenantCount }, (_, index) => ({
-      id: 100 + clusterIndex * tenantCount + index,
-      name: `app${index}`,
-      status: 'NORMAL',
-    })),
-  }));
-  const backups = clusters.flatMap(({ name: clusterName, obClusterId, tenants }) =>
-    tenants.map(({ name: tenantName }) =>
-      createBackupStrategy(
-        { clusterName, obClusterId, tenantName },
-        createFileStorage(`/obbackup/${clusterName}/${tenantName}`),
-      ),
-    ),
-  );
-  return { ...inventory, clusters, backups };
-}
 
 /** Requests the move-out of all clusters, and waits for the pause after the first. Returns the request's ID. */
 async function moveFirstClusterOut(trial: Trial): Promise<string> {
@@ -91,12 +68,12 @@ describe('the settings of the old strategies', () => {
 
       // The summary is short enough to need no file.
       expect(await trial.slack.ask(`history ${id}`)).toContain('/obbackup/');
-      expect((await trial.click('summary'))?.text()).toContain('/obbackup/');
+      expect((await trial.clickCard('summary'))?.text()).toContain('/obbackup/');
       expect(trial.world.journal.list('file')).toEqual([]);
     }));
 
   it('are sent as a file if 50 clusters have 20 each, for the command and for the button', () =>
-    runTrial({ inventory: buildTenantInventory(50, 20) }, async (trial) => {
+    runTrial({ inventory: buildBatchInventory(50, 20) }, async (trial) => {
       const id = await moveFirstClusterOut(trial);
       const uploads = recordUploads(trial);
       const file = { user: APPROVER, name: `${id}-summary.txt` };
@@ -105,14 +82,14 @@ describe('the settings of the old strategies', () => {
 
       // Only the card of an ended request has the button.
       await trial.attempt('cancel');
-      expect((await trial.click('summary'))?.text()).toContain(file.name);
+      expect((await trial.clickCard('summary'))?.text()).toContain(file.name);
 
       expect(trial.world.journal.list('file')).toMatchObject([file, file]);
       expect(uploads.map(countStorages)).toEqual([50 * 20, 50 * 20]);
     }));
 
   it('are left to the summary by a long checklist, and shown in part if Slack rejects the file', () =>
-    runTrial({ inventory: buildTenantInventory(2, 70) }, async (trial) => {
+    runTrial({ inventory: buildBatchInventory(2, 70) }, async (trial) => {
       const id = await moveFirstClusterOut(trial);
 
       // The 70 strategies do not fit, but each follow-up keeps its checkbox.

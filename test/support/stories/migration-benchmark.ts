@@ -6,6 +6,9 @@ import type { Entry } from '../world/journal.ts';
 import { OCP_BY_ROLE, OCP_SCOPES } from '../world/scenario.ts';
 import { createWorld, type World } from '../world/world.ts';
 
+/** The budget of OCP calls for one migration, without task polls. */
+export const MAX_MIGRATION_CALLS = 46;
+
 /** Each run delays the end of the move-out by one of these, so that it falls on another phase of the tick. */
 const DELAYS_MS = Array.from({ length: 20 }, (_, index) => index * 50);
 const TASK_POLL = /^GET .*tasks\/instances\/\d+$/;
@@ -25,7 +28,9 @@ export async function reportMigrationCosts(): Promise<void> {
   const gapMs = Math.max(...runs.map((run) => run.gapMs));
 
   console.log(`One simulated migration, as the worst of ${runs.length} runs:`);
-  console.log(`OCP calls from the approval to the result, without task polls: ${countCalls(/./)} (limit 60)`);
+  console.log(
+    `OCP calls from the approval to the result, without task polls: ${countCalls(/./)} (limit ${MAX_MIGRATION_CALLS})`,
+  );
   console.log(`  Cluster and host lists: ${countCalls(OCP_SCOPES.lists)} (limit 20)`);
   console.log(`  Prechecks: ${countCalls(OCP_SCOPES.precheck)} (limit 2)`);
   console.log(`Time from the end of the move-out to the takeover call: ${gapMs} ms (limit 1200 ms)`);

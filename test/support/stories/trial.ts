@@ -1,4 +1,7 @@
-/** A first migration with default settings, from the slash command on, in the simulated world. */
+/**
+ * A trial is a story that goes through Slack's real modals: a first migration with default settings, from the slash
+ * command on. It also has all methods of a story, such as `request` and `click`, which bypass Slack.
+ */
 
 import { assert } from 'vitest';
 import type { ActionKind } from '../../../src/domain/events/events.ts';
@@ -80,7 +83,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   }
 
   /** Submits a modal, and waits for the result. Returns the reason that the user sees if it asks for more. */
-  async function submit(modal: ModalDriver): Promise<string | undefined> {
+  async function submitModal(modal: ModalDriver): Promise<string | undefined> {
     await modal.submit();
     await slack.settle();
     if (!(await modal.refresh()) || modal.view.submit === undefined) return undefined;
@@ -93,12 +96,12 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   /** Fills in and submits a modal, and adds the proxyro password if OCP turns out to need it. */
   async function complete(modal: ModalDriver): Promise<string | undefined> {
     await fill(modal);
-    const reason = await submit(modal);
+    const reason = await submitModal(modal);
     if (!reason?.includes('proxyro@sys')) return reason;
 
     const inputs = modal.listFieldIds().filter((id) => FIELDS.proxyroPassword.test(id));
     for (const id of inputs) await modal.type(id, EXAMPLE_PASSWORD);
-    return submit(modal);
+    return submitModal(modal);
   }
 
   async function openForm(clusters = 'payments'): Promise<ModalDriver> {
@@ -108,7 +111,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   }
 
   /** Clicks a button on the card, and returns its confirmation if it has one. */
-  async function click(kind: CardAction): Promise<ModalDriver | undefined> {
+  async function clickCard(kind: CardAction): Promise<ModalDriver | undefined> {
     await sleep(10 * SECOND);
     const blocks = getCardBlocks();
     return slack.click(
@@ -132,7 +135,7 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
   }
 
   async function decide(kind: ActionKind) {
-    const confirmation = await click(kind);
+    const confirmation = await clickCard(kind);
     if (confirmation) assert.isUndefined(await complete(confirmation));
     return waitForRest();
   }
@@ -150,9 +153,9 @@ async function startTrial({ ocp = {}, slackLatencyMs, isTargetEmpty, ...setup }:
       return modal;
     },
     fill,
-    submit,
+    submitModal,
     complete,
-    click,
+    clickCard,
     /** Clicks and confirms a button, and returns the status in which the request comes to rest. */
     decide,
     /** Requests and approves the migration of `payments`. */
