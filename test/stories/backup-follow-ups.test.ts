@@ -5,6 +5,13 @@
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * `payments` has a backup strategy with an active schedule, and `logistics` has none. The target is V4.4.1.
  * Every cluster that leaves the source also gets a `credential-import` follow-up.
+ * Stories begin at 23:59, and open follow-ups are reported at 09:00.
+ *
+ * `runAfterMigration` starts once `payments` has migrated. `runWithoutBackups` starts once `loyalty` has migrated, with
+ * the follow-ups `backups-off` and `credential-import`. `giveStrategies` replaces all of the source's strategies with
+ * one for each given scope of `payments`. `setUpBackups` creates the missing strategies in an OCP's console.
+ * `isHealthy` is false while something pages. `restart` keeps Moveout down (a minute by default), and then lets it run
+ * for a minute. `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -85,6 +92,7 @@ describe('a V4.3.5 target, whose scheduled backups can fail until someone starts
       await closeWithoutReason(story, 'credential-import');
       expect(story.getStatus()).toMatchObject({
         severity: 'warning',
+        // In V4.3.5, this replaces `backup-check`. It is not routine, and so is a warning.
         followUps: [{ kind: 'first-backup', cluster: 'payments:1001' }],
         unapprovedResults: [],
       });
@@ -120,6 +128,7 @@ describe('a move-out without a target', () => {
       await story.waitHours(2);
       expect(story.getStatus()).toMatchObject({
         severity: 'warning',
+        // Only `payments` had backups to lose. This follow-up is not routine, and so is a warning.
         followUps: [{ kind: 'backup-setup', cluster: 'payments:1001' }],
         unapprovedResults: [],
       });

@@ -4,6 +4,9 @@
  * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * In the cluster `orders`, only the tenant `orders` has a backup strategy.
+ * BAK29023 means that the target has a storage with that name or path. Moveout can reuse one only by its ID, which it
+ * looks for in the target's strategies.
+ * `setUpBackups` creates the missing strategies in an OCP's console.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -50,6 +53,7 @@ describe('a backup storage whose name the target already has', () => {
 describe('a record that has `retainMode` but no ID', () => {
   it('means that there is no strategy, and so opens no backup follow-up', () =>
     runStory({}, async (story) => {
+      // V4.4.1 responds like this where there is none. Here, the source does so even for `payments`.
       story.vary({ 'GET .*backupStrategy': respondWith({ physical: false, retainMode: 'DAYS' }) });
 
       await story.request();

@@ -6,6 +6,16 @@
  * A migrated `payments` has two routine follow-ups, `credential-import` and `backup-check`, and is checked while any is
  * open. A change for the worse counts only after a second read a minute later, or five if the OCP lists nothing.
  * `useConsole` acts on the first cluster that allows it. `isPermissive` lets two OCPs manage the same cluster.
+ * Checks run hourly, and open follow-ups are reported at 09:00. An earlier cluster that turns out to be unmanaged is an
+ * `unapproved-result`, which pauses its batch. `bj` is a third OCP.
+ *
+ * `runAfterMigration` starts once `payments` has migrated. `runWithoutBackups` starts once `loyalty` has migrated, with
+ * the follow-ups `backups-off` and `credential-import`. `stallOnRejectedTakeover` requests a migration whose takeover
+ * sh rejects. Afterward, sh works again, but the cluster stays unmanaged until someone acts. `skipBackups` waits for a
+ * stall on backups, and continues without them. `confirmImportAndBackups` closes `credential-import`, `backup-check`
+ * and `first-backup`. `setUpBackups` creates the missing strategies in an OCP's console. `fail-task` makes an OCP's
+ * next task fail, until `story.repair()`. `restart` keeps Moveout down (a minute by default), and then lets it run for
+ * a minute. `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -46,7 +56,7 @@ describe('the cost of checks', () => {
       expect(story.listMentions('daily-reminder')).toHaveLength(days);
     }));
 
-  it("is one read of each of the two OCPs' lists for 50 clusters of two requests", () => {
+  it("is at most one read of each of the two OCPs' lists for 50 clusters of two requests", () => {
     // The last cluster stays, so that the source's lists are not empty.
     const inventory = buildInventory(Array.from({ length: 51 }, (_, index) => `shop${index}`));
     const migrations = inventory.clusters.map((cluster) => [getClusterKey(cluster)]);
@@ -163,6 +173,7 @@ describe('a cluster is checked', () => {
     runStory({}, async (story) => {
       await story.request({ startsInMinutes: 10 });
 
+      // The migration ends once the target lists its cluster, although Moveout has sent nothing.
       await story.useConsole('hz', 'move-out');
       await story.useConsole('sh', 'takeover');
       await story.waitMinutes(15);
@@ -186,7 +197,7 @@ describe('a cluster is checked', () => {
       await story.click('cancel');
       expect(story.listFollowUps()).toEqual(['location-unknown']);
 
-      // `billing` has stayed in the source, and gets no follow-up.
+      // `payments` is now known to be in no OCP, and has lost its backups. `billing` has stayed, and gets no follow-up.
       await story.restart();
       await waitAndExpect(story, ['not-migrated', 'not-migrated']);
       expect(story.getStatus().followUps).toMatchObject([

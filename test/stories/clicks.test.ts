@@ -7,6 +7,10 @@
  * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). A message's `ts` grows with time, and the card has the `ts` 0.
  * `trial.attempt` takes an action without any Slack message, and `trial.clickCard` clicks the card as the approver.
+ * `skipBackups` waits for a stall on backups, and continues without them. `setUpBackups` creates the missing strategies
+ * in an OCP's console.
+ * `trial.migrate` requests and approves `payments`, and waits until it has ended or stalled. A target that rejects the
+ * takeover makes it stall, and the card then offers a rollback. OUTSIDER is not in the channel, and so is denied.
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';
@@ -150,6 +154,7 @@ describe('a click', () => {
         requester: APPROVER,
         reason,
         approvers,
+        // A standby moves out before its primary.
         migrations: [[{ obClusterId: 1003 }, { obClusterId: 1002 }]],
         excluded: [],
       });
@@ -159,6 +164,7 @@ describe('a click', () => {
     runTrial({}, async (trial) => {
       const modal = await trial.openForm('paymnets');
 
+      // The notice suggests `payments` with its first button. Only the form has the confirmation phrase.
       await modal.click('form.open.0');
 
       expect((await trial.settle(modal)).hasField(FIELDS.phrase)).toBe(true);
@@ -237,11 +243,14 @@ describe('a confirmation', () => {
         await trial.fill(modal);
         await modal.type('root@sys orders:1003', 'a guess');
 
-        for (let guess = 1; guess <= 6; guess += 1) {
-          expect(await trial.submitModal(modal)).toBeDefined();
+        for (let guess = 1; guess <= 5; guess += 1) {
+          expect(await trial.submitModal(modal)).toContain('root@sys');
         }
+        expect(await trial.submitModal(modal)).toContain('Try again in 15 minutes');
 
-        expect(trial.listLogged('denied')).toMatchObject([{ user: APPROVER }]);
+        expect(trial.listLogged('denied')).toMatchObject([
+          { user: APPROVER, reason: 'too many wrong passwords' },
+        ]);
       },
     ));
 
@@ -257,7 +266,8 @@ describe('a confirmation', () => {
         return error;
       }
 
-      // Both clusters end with `backups-off` and `credential-import`. Some backups of `billing` are on, and need a check.
+      // Moveout cannot recreate one strategy of `billing`, and the target rejects that of `loyalty`, which is skipped.
+      // So both end with `backups-off` and `credential-import`. The other backups of `billing` need a check.
       await trial.request();
       await skipBackups(trial);
 

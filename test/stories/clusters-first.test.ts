@@ -7,6 +7,14 @@
  * The OBProxy's follow-up is `obproxy-left-behind` while it is still in the source, and `obproxy-out` while it is in no
  * OCP. That becomes `obproxy-unmanaged`, which pages, once a request with a target has stalled or ended.
  * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
+ * `obproxy-left-behind` opens once one of its clusters has left. Stories begin at 23:59, and open follow-ups are
+ * reported at 09:00. An ended request without any is archived.
+ *
+ * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
+ * stays unmanaged until someone acts. `confirmImportAndBackups` closes `credential-import`, `backup-check` and
+ * `first-backup`. `takeOverProxy` takes the OBProxy over in a console, and waits two minutes. `isHealthy` is false
+ * while something pages. `restart` keeps Moveout down (a minute by default), and then lets it run for a minute.
+ * `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -57,6 +65,7 @@ describe('an OBProxy that stays in the source', () => {
   it('lets its clusters migrate unattended, and its takeover under another name archives the request', () =>
     runWithProxy(async (story) => {
       await migrateClusters(story);
+      // The source keeps both addresses for the OBProxy, and so cannot be shut down. That pages no one.
       expect(listRetainedClusters(story)).toEqual([COUPONS, LOGISTICS]);
       expect(story.listFollowUps()).toEqual(['obproxy-left-behind']);
       expect(await story.isHealthy()).toBe(true);
@@ -89,6 +98,7 @@ describe('an OBProxy that stays in the source', () => {
       expect(listProxyFollowUps(story, second)).toEqual([]);
     }));
 
+  // A rollback pauses the request, so `logistics` stays in the source too.
   it('has no follow-up once the only cluster that had left is rolled back', () =>
     runWithProxy(async (story) => {
       await stallOnRejectedTakeover(story);
@@ -111,6 +121,7 @@ describe('an OBProxy that stays in the source', () => {
       expect(story.isArchived()).toBe(true);
     }));
 
+  // A shared host would make the OBProxy move first only in a request with a target.
   it('is not waited for without a target, even on a shared host, and never pages', () =>
     runStory(TWO_CLUSTERS, async (story) => {
       await addProxy(story, { onHostOf: COUPONS });

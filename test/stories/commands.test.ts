@@ -6,6 +6,8 @@
  * The source also has its metadata cluster, and `orders` is a primary (1002) with a standby (1003).
  * `request` submits and approves a request, which `startsInMinutes` keeps waiting. `slack.ask` types a subcommand, by
  * default as APPROVER, and returns the response as JSON.
+ * `attempt` takes an action on the newest request. `request` is for all of these clusters unless it names some, and
+ * comes from REQUESTER. Only the form has the field `phrase`.
  */
 
 import { WebAPIPlatformError } from '@slack/web-api';
@@ -221,6 +223,7 @@ describe('App Home', () => {
       await request({ migrations: ['payments'], needsTwoApprovals: true });
       await submitForm(world, { migrations: ['billing'] });
 
+      // APPROVER can still approve only `billing`, so it leads. REQUESTER can approve none, and also sees `loyalty`.
       expect(await listClusters(APPROVER)).toEqual(['billing', 'orders', 'payments']);
       expect(await listClusters(REQUESTER)).toEqual(['orders', 'payments', 'billing', 'loyalty']);
       // This administrator is not in the channel, and so cannot approve.
@@ -244,6 +247,7 @@ describe('App Home', () => {
       await complete(await settle(picker));
       await complete(await openForm('billing'));
 
+      // App Home was updated for the first request only, so it does not show the second.
       expect((await settle(home)).text().match(/payments|billing/g)).toEqual(['payments']);
     }));
 
@@ -273,6 +277,7 @@ describe('App Home', () => {
       await (await slack.findModal(APPROVER))?.submit();
       await slack.settle();
 
+      // Its start is still an hour away.
       expect(getStatus().phase).toBe('scheduled');
     }));
 });

@@ -7,6 +7,13 @@
  * `backup-check`) to the requester, and others also to the approvers and the administrators. `payments` has a backup
  * strategy. `runWithoutBackups` starts once `loyalty` has migrated with `backups-off` and `credential-import`.
  * The verdict says whether hz can be shut down. `one-cluster-left` means yes, except for its own metadata cluster.
+ *
+ * `runAfterMigration` starts once `payments` has migrated. `stallOnRejectedTakeover` requests a migration whose
+ * takeover sh rejects. Afterward, sh works again, but the cluster stays unmanaged until someone acts.
+ * `confirmImportAndBackups` closes `credential-import`, `backup-check` and `first-backup`. `setUpBackups` creates the
+ * missing strategies in an OCP's console. `fail-task` makes an OCP's next task fail, until `story.repair()`. `restart`
+ * keeps Moveout down (a minute by default), and then lets it run for a minute. `listMentions` has the replies that
+ * mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -172,6 +179,7 @@ describe('a second request for a cluster', () => {
       await waitAndExpect(story, ['migrated'], { minutes: 10 });
 
       expect(listStrategies(story.sh.state(), PAYMENTS)).toEqual(strategies);
+      // Each request has sent the requester one credential file, named after that request.
       expect(story.world.journal.list('file')).toMatchObject([
         { name: expect.stringContaining(firstId) },
         { name: expect.stringContaining(secondId) },
@@ -239,6 +247,8 @@ describe('after a migration has ended, Moveout', () => {
       expect(story.isArchived()).toBe(true);
     }));
 
+  // Without follow-ups, the cluster is no longer checked. Only the verdict looks it up again, and asks for a manual
+  // check.
   it('names a cluster of an archived request in the verdict if no OCP lists it', () =>
     runStory({}, async (story) => {
       await rollBack(story);
@@ -258,6 +268,7 @@ describe('after a migration has ended, Moveout', () => {
     runStory({}, async (story) => {
       await story.request({ hasNoTarget: true });
       await waitAndExpect(story, ['moved-out']);
+      // No configured OCP has the cluster, and the move-out has deleted its backup strategy.
       expect(story.listFollowUps()).toEqual(['unmanaged', 'backup-setup', 'credential-import']);
 
       // Once a configured OCP has the cluster, Moveout can see for itself that its backups are off.

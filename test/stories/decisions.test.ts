@@ -5,6 +5,7 @@
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * `story.attempt` submits an action, by default as APPROVER, and returns its denial or `undefined`. Approval closes
  * after an hour. `stallOnRejectedTakeover` leaves the cluster unmanaged, with a target that works again.
+ * `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -30,6 +31,7 @@ describe('a submission', () => {
       expect(first).toMatchObject({ opened: { request } });
       expect(repeated).toMatchObject({ opened: { request } });
       expect(other).toMatchObject({ busy: request });
+      // Neither the repetition nor the other form has left secrets behind.
       expect(await story.getContext().secretStore.listIds()).toEqual([request.id]);
     }));
 });
@@ -96,6 +98,7 @@ describe('a decision', () => {
       ]);
 
       expect(retryDenial).toBeUndefined();
+      // The retry has changed the request, so the rollback was clicked on an outdated card.
       expect(rollbackDenial).toBe('stale-card');
       await waitAndExpect(story, ['migrated']);
       expect(story.listLogged('decision')).toMatchObject([
@@ -110,6 +113,7 @@ describe('a decision', () => {
       await stallOnRejectedTakeover(story);
       await story.cause(breakOcp('bj', 'refused'));
 
+      // bj might have taken the cluster over. A confirmation that did not say so counts as outdated.
       expect(await story.attempt('retry', { unreachableOcps: [] })).toBe('stale-card');
 
       // A real click opens the confirmation first, which names bj.

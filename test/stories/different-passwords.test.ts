@@ -62,6 +62,7 @@ describe('a form with inputs for each cluster', () => {
       expect(trial.getRequest().spec).toMatchObject({ migrations: { length: 20 }, excluded: [] });
     }));
 
+  // With 20 clusters, prechecks of two seconds each outlast those three seconds.
   it('names every cluster with a wrong password in a notice, if the check is too slow for field errors', () =>
     runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(2) } }, async (trial) => {
       const notice = await trial.submitModal(await openSplitForm(trial, TWENTY));
@@ -87,6 +88,7 @@ describe('a form with one password for all clusters', () => {
       expect(trial.getRequest().spec.migrations).toHaveLength(10);
     }));
 
+  // The check fails, because `fill` has entered a wrong password.
   it('shows the inputs for each cluster, and tries no further login, if the box was checked during a slow check', () =>
     runTrial({ inventory, ocp: { takeOverPreCheck: delayBySeconds(8) } }, async (trial) => {
       const form = await trial.openForm('shop10 shop11');

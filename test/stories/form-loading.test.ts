@@ -7,6 +7,8 @@
  * the modal was accepted. `complete` does both.
  * `orders` is a primary (1002) with a standby (1003). The metadata clusters are `ocp_meta` in hz and `metadb` in sh.
  * The third OCP, bj, has `search`. A modal expires an hour after its last update.
+ * With one other OCP, that is the preselected target. With `hasThirdOcp`, the user must choose one. The target does not
+ * know the three hosts of a cluster, so the form asks for an SSH credential and a host type.
  */
 
 import { describe, expect, it, vi } from 'vitest';

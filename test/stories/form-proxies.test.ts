@@ -77,6 +77,7 @@ describe('the form', () => {
     runTrial({ inventory, sourceVersion: '4.3.3' }, async (trial) => {
       await trial.complete(await trial.openForm('c3 c1 c2'));
 
+      // `c2` moves up to `c3`. No address is retained, because the OBProxy will have left by then.
       expect(listRequestedNames(trial)).toEqual(['c3', 'c2', 'c1']);
       expect(trial.getRequest().spec.proxies).toMatchObject([{ order: 'proxy-first' }]);
       expect(trial.getRequest().spec.keepClusterInfo).toBeUndefined();
@@ -184,6 +185,7 @@ describe("the button for the OBProxy's other clusters", () => {
       await form.click(BUTTONS.addClusters);
 
       const missing = (await trial.settle(form)).listMissingFields().map(({ blockId }) => blockId);
+      // An OBProxy makes this password required. It is missing for an added cluster, but was typed for `c1`.
       expect(missing).toContain('proxyro@sys c2:1');
       expect(missing).not.toContain('proxyro@sys c1:1');
       expect(form.hasButton(BUTTONS.addClusters)).toBe(false);
@@ -195,6 +197,7 @@ describe("the button for the OBProxy's other clusters", () => {
 
   it('is not shown for a cluster in another request, or for one whose unreadable tenants might be metadata', () =>
     runTrial({ inventory, ocp: { [TENANTS_OF_C3]: rejectCall } }, async ({ openForm, complete }) => {
+      // Of the OBProxy's other clusters, `c2` is now requested, and the tenants of `c3` are unreadable.
       await complete(await openForm('c2'));
       const form = await openForm('c0');
 

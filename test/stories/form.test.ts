@@ -7,6 +7,8 @@
  * the modal was accepted. `complete` does both.
  * Five submissions with a wrong password within 15 minutes lock a user out.
  * `orders` is a primary (1002) with a standby (1003).
+ * The target needs the proxyro password, which is optional in the form, so `fill` leaves it empty. `migrate` requests
+ * and approves `payments`, and waits until it has ended or stalled.
  */
 
 import { assert, describe, expect, it, vi } from 'vitest';
@@ -109,6 +111,8 @@ describe.each([
     return runToOneRequest(
       { requests: [{ migrations: ['payments', 'orders'] }], ocp: { takeOverPreCheck: rejectStandby } },
       async (trial) => {
+        // In a list, a primary brings its standby. It cannot move without it, so the second submission leaves both
+        // out.
         const form = await openFilledForm(trial, 'payments orders:1002');
         expect(await trial.submitModal(form)).toContain('orders');
 
@@ -186,6 +190,7 @@ describe('while a slow precheck checks a submission, the form', () => {
       await form.select(FIELDS.target, NO_TARGET);
       expect(await trial.submitModal(form)).toBeUndefined();
 
+      // Nothing was loaded for the change. The one precheck is the first submission's, whose target the request has.
       expect(load).not.toHaveBeenCalled();
       expect(trial.world.journal.list('write')).toMatchObject([{ call: 'takeOverPreCheck' }]);
       expect(trial.world.storage.listRequests()).toMatchObject([{ spec: { target: 'sh' } }]);
@@ -217,7 +222,7 @@ describe('the passwords of a form', () => {
       await form.type(FIELDS.proxyroPassword, EXAMPLE_PASSWORD);
       await trial.waitMinutes(10);
       for (let attempt = 1; attempt <= 5; attempt += 1) {
-        expect(await trial.submitModal(form)).toBeDefined();
+        expect(await trial.submitModal(form)).toContain('Try again in 15 minutes');
       }
 
       await trial.waitMinutes(5);

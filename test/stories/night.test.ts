@@ -6,6 +6,11 @@
  * They begin at 23:59 on November 2. The alert that a request waits for is repeated after 15 minutes, and then hourly.
  * `orders` is a primary with a standby, and `coupons` shares a host with `loyalty`. The target rejects the backup storage
  * of `loyalty` until `story.repair()`. `useConsole` acts on the first cluster that allows it.
+ *
+ * `fail-task` makes an OCP's next task fail, until `story.repair()`. `isPermissive` lets two OCPs manage the same
+ * cluster. `ONE_OF_EACH` is a move-out and a takeover. `isHealthy` is false while something pages. `restart` keeps
+ * Moveout down (a minute by default), and then lets it run for a minute. `listMentions` has the replies that mention
+ * the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -87,6 +92,8 @@ describe('a batch', () => {
       },
     ));
 
+  // `logistics` is in its takeover when the batch is canceled. `payments` has not started, so a new request can have
+  // it.
   it('finishes its running migration after a cancellation, and frees the other clusters at once', () =>
     runStory(
       { clusters: ['logistics', 'payments'], durations: { takeoverMs: 10 * MINUTE } },
@@ -143,6 +150,7 @@ describe('two requests that run side by side', () => {
 });
 
 describe('a migration that cannot move out', () => {
+  // Each new cause gets an alert of its own. These 13 minutes are too few for the reminder of the first.
   it.each<[string, Action]>([
     ['a second OCP takes its cluster over', { do: 'console', ocp: 'sh', action: 'second-takeover' }],
     ['the source goes down', breakOcp('hz', 'refused')],
@@ -161,6 +169,8 @@ describe('a migration that cannot move out', () => {
   );
 
   it.each<{ title: string; variation: Variation; state: StoryState }>([
+    // A failed check is `blocked`, and a refused move-out `rejected`. Nothing has moved, so the batch goes on to its
+    // next migration.
     { title: 'a rejected precheck', variation: { takeOverPreCheck: rejectCall }, state: 'blocked' },
     {
       title: 'a move-out that is rejected in ever new words',

@@ -3,7 +3,9 @@
  *
  * A trial drives the real Slack listeners in virtual time. `migrate` requests and approves the migration of `payments`
  * from OCP hz to OCP sh, and `decide` clicks a button. Both return the status once the request has ended or needs someone.
- * `payments` has two backup strategies, one for the cluster and one for a tenant.
+ * `payments` has two backup strategies, one for the cluster and one for a tenant. The source is V4.3.5, and the target
+ * V4.4.1. The target does not know the cluster's hosts, and needs a proxyro password. `variation.end` makes both OCPs
+ * behave normally again. `complete` fills in and submits a form, and returns the reason for its rejection.
  *
  * The keys of `ocp` are patterns for the end of `<OCP> <method> <path>`. A trial fails if one of them has no effect.
  */
@@ -56,7 +58,7 @@ const respondIfNoStrategy =
   async (call) =>
     (await call.forward()).data ? undefined : respond(call);
 
-/** Keeps listing the rows of `payments` that are gone, for this long after the move-out began. */
+/** Keeps listing the rows of `payments` that are gone, with these changes, for this long after the move-out began. */
 function keepListing(seconds: number, changes: ApiData = {}): Responder {
   let lastSeen: ApiData[] = [];
   const addLastSeen = replaceRows((rows) => {
@@ -79,15 +81,43 @@ function expectMigrated({ getStatus, hz, sh, world }: Trial, strategyCount = 2):
 }
 
 describe('a migration', () => {
-  it.each<[string, Conditions]>([
-    ['an OBProxy is linked', { requests: PROXIED }],
-    ['both OCPs are V4.4.1', { ocp: { info: () => ({ buildVersion: '4.4.1-20260209120000' }) } }],
-    ['it is the last cluster, and the target is empty', { isTargetEmpty: true, isSourceBare: true }],
-    ['it is the last cluster of V4.3.3', { isSourceBare: true, sourceVersion: '4.3.3' }],
-    ['the lists are slow', { ocp: { 'clusters|hosts': delayBySeconds(4) } }],
-    [
-      'calls are rate-limited',
-      {
+  interface ConditionsCase {
+    readonly situation: string;
+    readonly conditions: Conditions;
+  }
+
+  it.each<ConditionsCase>([
+    {
+      // The OBProxy has a host of its own, so it can move later. The source retains the cluster's address for it.
+      situation: 'an OBProxy is linked',
+      conditions: { requests: PROXIED },
+    },
+    {
+      // Moveout ignores the build number, and treats every source from V4.3.5 on alike.
+      situation: 'the source is V4.4.1 too, and both versions have a build number',
+      conditions: { ocp: { info: () => ({ buildVersion: '4.4.1-20260209120000' }) } },
+    },
+    {
+      // Empty lists can mean that an OCP is restarting. Here, the migration itself explains the source's, and the
+      // target is not expected to have anything.
+      situation: "it is the source's last cluster, and the target is empty",
+      conditions: { isTargetEmpty: true, isSourceBare: true },
+    },
+    {
+      // V4.3.3 deletes hosts in a separate call. Moveout believes the empty host list, because it has asked for the
+      // deletion of the last hosts.
+      situation: 'it is the last cluster of a V4.3.3 source',
+      conditions: { isSourceBare: true, sourceVersion: '4.3.3' },
+    },
+    {
+      // That is below the five seconds that a command waits for a list, and the 20 that a migration waits.
+      situation: 'the cluster and host lists take four seconds',
+      conditions: { ocp: { 'clusters|hosts': delayBySeconds(4) } },
+    },
+    {
+      // Moveout calls again ten seconds after HTTP 429.
+      situation: 'the polls of the move-out are rate-limited for five seconds',
+      conditions: {
         ocp: {
           [TASK]: respondIf(
             ({ secondsSince }) => secondsSince('moveOut') < 5,
@@ -95,13 +125,23 @@ describe('a migration', () => {
           ),
         },
       },
-    ],
+    },
 
-    ['the precheck is slow', { ocp: { PreCheck: delayBySeconds(8) } }],
-    ['no proxyro password is needed', { ocp: { 'PreCheck|takeOver': supplyProxyro } }],
-    [
-      'the precheck objects to the source until the move-out',
-      {
+    {
+      // The form shows its result late, and a migration waits four and a half minutes for a precheck.
+      situation: 'the precheck takes eight seconds',
+      conditions: { ocp: { PreCheck: delayBySeconds(8) } },
+    },
+    {
+      // That password is optional for a cluster without an OBProxy, so the requester leaves it empty.
+      situation: 'the target needs no proxyro password',
+      conditions: { ocp: { 'PreCheck|takeOver': supplyProxyro } },
+    },
+    {
+      // Moveout ignores this objection before the move-out, which resolves it. The form then never asks for the
+      // proxyro password, so the target must do without it.
+      situation: 'the precheck objects, until the move-out, that the source manages the cluster',
+      conditions: {
         ocp: {
           PreCheck: (call) =>
             call.secondsSince('moveOut') < 0
@@ -110,21 +150,35 @@ describe('a migration', () => {
           takeOver: supplyProxyro,
         },
       },
-    ],
-    [
-      'the precheck only warns',
-      { ocp: { PreCheck: patchData(() => ({ result: { valid: true, messages: ['Take care.'] } })) } },
-    ],
-    ['SSH credentials are not listed', { ocp: { credentials: () => '<html>' } }],
+    },
+    {
+      // `valid` is OCP's verdict, whatever messages come with it.
+      situation: 'the precheck only warns',
+      conditions: {
+        ocp: { PreCheck: patchData(() => ({ result: { valid: true, messages: ['Take care.'] } })) },
+      },
+    },
+    {
+      // The form then asks the requester to type a credential's ID, which the trial does.
+      situation: 'the list of SSH credentials is unreadable',
+      conditions: { ocp: { credentials: () => '<html>' } },
+    },
 
-    ['the move-out returns no task', { ocp: { moveOut: ({ forward }) => forward().then(respondWith()) } }],
-    [
-      'the move-out leaves its hosts',
-      { ocp: { moveOut: ({ body, forward }) => forward({ ...body, deleteHostIds: [] }) } },
-    ],
-    [
-      'the hosts are not idle yet',
-      {
+    {
+      // Moveout does not resend a move-out whose outcome is unknown. It looks for the task, and finds it in OCP's
+      // task list.
+      situation: 'the move-out returns no task',
+      conditions: { ocp: { moveOut: ({ forward }) => forward().then(respondWith()) } },
+    },
+    {
+      // Moveout then asks for their deletion in a separate call.
+      situation: 'the move-out deletes no hosts',
+      conditions: { ocp: { moveOut: ({ body, forward }) => forward({ ...body, deleteHostIds: [] }) } },
+    },
+    {
+      // Moveout repeats that separate call of V4.3.3 up to three times, a minute apart.
+      situation: 'the source rejects the deletion of the hosts for a minute, because they are not idle yet',
+      conditions: {
         sourceVersion: '4.3.3',
         ocp: {
           batchDelete: respondIf(
@@ -133,74 +187,117 @@ describe('a migration', () => {
           ),
         },
       },
-    ],
-    [
-      'hosts are deleted slowly',
-      { ocp: { 'hz .*hosts': keepListing(200, { status: 'DELETING', services: null }) } },
-    ],
-    [
-      'hosts list no agent',
-      {
+    },
+    {
+      // Moveout waits ten minutes for a host deletion, and a DELETING host counts as progress meanwhile. The missing
+      // list only makes the services unknown.
+      situation: 'the hosts stay listed as DELETING for 200 seconds, without a list of services',
+      conditions: { ocp: { 'hz .*hosts': keepListing(200, { status: 'DELETING', services: null }) } },
+    },
+    {
+      // Only a service other than the cluster and the agent keeps a host from being deleted.
+      situation: "the hosts do not list OCP's agent among their services",
+      conditions: {
         ocp: {
           hosts: patchRows(({ services }) => ({
             services: services.filter(({ type }: ApiData) => type !== 'OCP_AGENT'),
           })),
         },
       },
-    ],
-    [
-      'an unrelated host has no name',
-      { ocp: { 'sh .*hosts': patchRows(({ id }) => id === 1 && { name: '' }) } },
-    ],
+    },
+    {
+      // One odd record does not make a list unreadable. Moveout calls such a host by its address.
+      situation: 'an unrelated host of the target has no name',
+      conditions: { ocp: { 'sh .*hosts': patchRows(({ id }) => id === 1 && { name: '' }) } },
+    },
 
-    [
-      'the source always keeps a record',
-      {
+    {
+      // A record with that status does not mean that the source manages the cluster.
+      situation: 'the source keeps a MOVED_OUT record, without a cluster ID or servers',
+      conditions: {
         ocp: {
           'hz .*ob/clusters': keepListing(Infinity, { status: 'MOVED_OUT', obClusterId: null, zones: null }),
         },
       },
-    ],
-    ['the cluster list lags', { ocp: { 'hz .*ob/clusters': keepListing(80) } }],
-    ['the cluster list has no servers', { ocp: { 'ob/clusters': patchRows(() => ({ zones: [] })) } }],
-    [
-      'the cluster is busy after its takeover',
-      {
+    },
+    {
+      // Moveout waits at least two minutes for a list to show the result of a task.
+      situation: 'the source still lists the cluster for 80 seconds after the move-out began',
+      conditions: { ocp: { 'hz .*ob/clusters': keepListing(80) } },
+    },
+    {
+      // Moveout then recognizes the cluster by other addresses that OCP reports, such as those of its hosts.
+      situation: 'the cluster lists name no servers',
+      conditions: { ocp: { 'ob/clusters': patchRows(() => ({ zones: [] })) } },
+    },
+    {
+      // Moveout waits at least two minutes for a stable status, such as RUNNING.
+      situation: 'the cluster is OPERATING for up to 100 seconds after its takeover began',
+      conditions: {
         ocp: {
           'sh .*ob/clusters': respondRightAfterTakeover(
             patchRows(({ status }) => status === 'RUNNING' && { status: 'OPERATING' }),
           ),
         },
       },
-    ],
+    },
 
-    ['subtasks have other names', { ocp: { [TASK]: patchSubtasks({ name: '任务' }) } }],
-    ['a subtask has an odd field', { ocp: { [TASK]: patchSubtasks({ parallelIdx: 0.5 }) } }],
-    ['tasks are unreadable', { ocp: { [TASK]: respondWith({ id: 'odd' }) } }],
-    [
-      'the task loses its cluster',
-      { ocp: { [`hz .*${TASK}`]: respondAfterMoveOut(patchData(() => ({ clusterId: null }))) } },
-    ],
-    [
-      'the tasks disappear',
-      { ocp: { 'hz .*instances.*': respondAfterMoveOut(rejectWith(404, 'OBE11001', 'No such cluster.')) } },
-    ],
-    ['the task becomes forbidden', { ocp: { [`hz .*${TASK}`]: respondAfterMoveOut(forbid) } }],
+    {
+      // A task's status decides how it has ended, and the names of its subtasks do not.
+      situation: 'the subtasks have Chinese names',
+      conditions: { ocp: { [TASK]: patchSubtasks({ name: '任务' }) } },
+    },
+    {
+      // An odd field gets a default, instead of making the task unreadable.
+      situation: "a subtask's position is not an integer",
+      conditions: { ocp: { [TASK]: patchSubtasks({ parallelIdx: 0.5 }) } },
+    },
+    {
+      // The cluster lists then decide whether the move-out and the takeover are done.
+      situation: 'no single task can be parsed',
+      conditions: { ocp: { [TASK]: respondWith({ id: 'odd' }) } },
+    },
+    {
+      // Moveout knows the task by its ID, and would disown it only if it named another cluster.
+      situation: "the move-out's task stops naming its cluster",
+      conditions: { ocp: { [`hz .*${TASK}`]: respondAfterMoveOut(patchData(() => ({ clusterId: null }))) } },
+    },
+    {
+      // The cluster list then decides whether the move-out is done.
+      situation: 'the source no longer finds the tasks of the cluster that has left',
+      conditions: {
+        ocp: { 'hz .*instances.*': respondAfterMoveOut(rejectWith(404, 'OBE11001', 'No such cluster.')) },
+      },
+    },
+    {
+      // The cluster list then decides whether the move-out is done.
+      situation: "the source starts to deny access to the move-out's task",
+      conditions: { ocp: { [`hz .*${TASK}`]: respondAfterMoveOut(forbid) } },
+    },
 
-    [
-      'a missing strategy is an empty record',
-      { ocp: { [STRATEGY]: respondIfNoStrategy(respondWith({ physical: false })) } },
-    ],
-    [
-      'a missing strategy is not found',
-      { ocp: { [STRATEGY]: respondIfNoStrategy(rejectWith(404, 'COM10002', 'No record.')) } },
-    ],
-    ['a missing strategy is an error', { ocp: { [STRATEGY]: respondIfNoStrategy(failWithException) } }],
-    [
-      'the tenants appear late',
-      { ocp: { 'sh .*tenants': respondRightAfterTakeover(replaceRows(() => [])) } },
-    ],
-  ])('succeeds without help if %s', (_, conditions) =>
+    {
+      // A record whose fields are all `false` means that there is no strategy.
+      situation: 'OCP reports a missing strategy as a blank record',
+      conditions: { ocp: { [STRATEGY]: respondIfNoStrategy(respondWith({ physical: false })) } },
+    },
+    {
+      // That makes it unknown. Moveout sends the two saved strategies all the same, because OCP would reject a
+      // duplicate. One that is unknown in the source is only a warning.
+      situation: 'OCP reports a missing strategy as not found',
+      conditions: { ocp: { [STRATEGY]: respondIfNoStrategy(rejectWith(404, 'COM10002', 'No record.')) } },
+    },
+    {
+      // As with "not found", it is unknown. That is only a warning in the source, and does not keep Moveout from
+      // sending the two saved strategies to the target.
+      situation: 'OCP reports a missing strategy as an exception',
+      conditions: { ocp: { [STRATEGY]: respondIfNoStrategy(failWithException) } },
+    },
+    {
+      // A strategy whose tenant is not ready is tried again for five minutes.
+      situation: 'the target lists no tenants for 100 seconds after the takeover began',
+      conditions: { ocp: { 'sh .*tenants': respondRightAfterTakeover(replaceRows(() => [])) } },
+    },
+  ])('succeeds without help if $situation', ({ conditions }) =>
     runTrial(conditions, async (trial) => {
       await trial.migrate();
 
@@ -208,6 +305,7 @@ describe('a migration', () => {
     }),
   );
 
+  // A step alerts only after 30 minutes, and Moveout follows a running task by its ID.
   it("succeeds without help if each task takes 15 minutes, during which the cluster's record lacks most fields", () => {
     const sparse = patchRows(
       ({ status }) => /ING(OUT|OVER)/.test(status) && { zones: null, type: null, obClusterId: null },
@@ -222,23 +320,29 @@ describe('a migration', () => {
     });
   });
 
-  it.each<[string, Conditions]>([
-    [
-      'it has no thresholds',
-      { ocp: { [CLUSTER_STRATEGY_CALL]: patchData(() => ({ obBackupThresholdConfig: null })) } },
-    ],
-    ["the source is V4.2.2, which has no API for a tenant's", { sourceVersion: '4.2.2' }],
-    [
-      'it is only a summary',
-      {
+  it.each<ConditionsCase>([
+    {
+      // Moveout needs them to create a strategy, so only the tenant's is recreated.
+      situation: "the cluster's has no thresholds",
+      conditions: { ocp: { [CLUSTER_STRATEGY_CALL]: patchData(() => ({ obBackupThresholdConfig: null })) } },
+    },
+    {
+      // That API came with V4.3.2, so only the cluster's strategy is recreated.
+      situation: "the source is V4.2.2, which has no API for a tenant's",
+      conditions: { sourceVersion: '4.2.2' },
+    },
+    {
+      // It says that backups are on, but has no settings. Only the tenant's strategy is recreated.
+      situation: "the source gives only a summary of the cluster's",
+      conditions: {
         ocp: {
           [`hz ${CLUSTER_STRATEGY_CALL}`]: respondWith({ backupEnabled: true, tenantBackupStrategyList: [] }),
         },
       },
-    ],
+    },
   ])(
-    'recreates one strategy, and leaves a follow-up for the other, which cannot be read because %s',
-    (_, conditions) =>
+    'recreates one strategy, and leaves a follow-up for the other, which cannot be read because $situation',
+    ({ conditions }) =>
       runTrial(conditions, async (trial) => {
         const { followUps } = await trial.migrate();
 
@@ -250,6 +354,7 @@ describe('a migration', () => {
 
 describe('the form', () => {
   it.each<[string, Variation]>([
+    // A failed precheck blocks the request, and the form quotes OCP's words, as in the next three cases too.
     ['IDC', { PreCheck: failPrecheck('The IDC of zone1 differs.') }],
     [
       'allowlist',
@@ -257,6 +362,7 @@ describe('the form', () => {
     ],
     ['permission', { PreCheck: forbid }],
     ['exception', { PreCheck: failWithException }],
+    // The target must add the cluster's hosts, which it cannot do without a host type.
     ['host type', { hostTypes: replaceRows(() => []) }],
   ])(
     'names the %s as the reason why the target cannot take the cluster, which migrates once that is fixed',
@@ -289,24 +395,29 @@ describe('the form', () => {
 describe('a migration that needs an operator', () => {
   it.each<{ title: string; ocp: Variation; code: ProblemCode; button: ActionKind }>([
     {
+      // Nothing has moved, so the rejection only blocks the migration, which has a Retry button of its own.
       title: 'is blocked by a forbidden move-out',
       ocp: { moveOut: forbid },
       code: 'rejected',
       button: 'retry-blocked',
     },
     {
+      // CMP07026 is one of the codes that a wrong SSH credential can cause.
       title: 'blames the SSH credential if the takeover cannot add a host',
       ocp: { takeOver: rejectWith(400, 'CMP07026', 'Cannot add the host.') },
       code: 'credentials-rejected',
       button: 'retry',
     },
     {
+      // Moveout has no special meaning for this code or its text.
       title: 'reports a plain rejection if the takeover finds an old agent',
       ocp: { takeOver: rejectWith(400, 'CMP07012', 'Uninstall the agent.') },
       code: 'rejected',
       button: 'retry',
     },
     {
+      // OBE11406 is OCP's code for a wrong proxyro password. The precheck passes without one, so the requester enters
+      // none.
       title: 'blames the proxyro password if only the takeover, and not the precheck, demands it',
       ocp: { PreCheck: supplyProxyro, takeOver: rejectProxyro },
       code: 'credentials-rejected',
@@ -323,6 +434,8 @@ describe('a migration that needs an operator', () => {
     }),
   );
 
+  // Moveout waits ten minutes for a host deletion. The hosts are really gone, and only the varied list still has
+  // them.
   it('stalls on hosts that stay DELETING forever, and succeeds with Take Over Anyway', () =>
     runTrial(
       { ocp: { 'hz .*hosts': keepListing(Infinity, { status: 'DELETING', services: [] }) } },
@@ -336,14 +449,17 @@ describe('a migration that needs an operator', () => {
     ));
 
   it.each<{ title: string; ocp: Variation; code: ProblemCode }>([
+    // The failed subtask shows that it was the clock check.
     { title: 'blames the clocks for a failed clock check', ocp: {}, code: 'clock-skew' },
     {
+      // OCP's task list still shows that the task has failed, but not why.
       title: 'reports only a failed task for a failed clock check whose task is unreadable',
       ocp: { [`sh .*${TASK}`]: respondWith({ id: 'odd' }) },
       code: 'task-failed',
     },
   ])('$title, and succeeds with Retry once the check passes', ({ ocp, code }) =>
     runTrial({ ocp }, async (trial) => {
+      // This makes the takeover's task fail at its check of the hosts' clocks.
       await trial.sh.setBehavior({ checksClocks: true });
       expect((await trial.migrate()).problems).toMatchObject([{ code }]);
 
@@ -362,12 +478,14 @@ describe('a migration that needs an operator', () => {
         expect(trial.readCard()).toContain('OCP_HZ_PASSWORD');
 
         trial.variation.end();
+        // Moveout waits five minutes between login attempts, so that OCP does not lock its account.
         await sleep(8 * MINUTE);
         expectMigrated(trial);
       },
     ));
 
   it('can be rolled back although the target lists the cluster with an unknown status', () => {
+    // A status that Moveout does not know says neither that the target manages the cluster, nor that it does not.
     const record = { id: 5, name: 'payments', obClusterId: 1001, type: 'PRIMARY', status: 'ODD' };
     const addRecord = respondIf(
       ({ secondsSince }) => secondsSince('moveOut') > 0,

@@ -4,6 +4,8 @@
  * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * `story.on` causes something as soon as the request has stored a milestone. `bj` is a third OCP.
+ * An OCP that keeps failing stalls a migration after five minutes, or two while its cluster is unmanaged.
+ * `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -85,12 +87,14 @@ describe('a lasting failure', () => {
       problem: { code: 'storage-failed' },
     },
     {
+      // The watchdog reports `no-progress` once a cluster has been unmanaged for two minutes with nothing happening.
       title: "of the disk while the cluster is unmanaged is the watchdog's more urgent problem",
       from: 'hosts-deleted',
       fault: { do: 'storage', mode: 'full', ...UNTIL_REPAIRED },
       problem: { code: 'no-progress' },
     },
     {
+      // This bug makes each read of a task throw.
       title: "in Moveout's own code is an internal error",
       from: 'approved',
       fault: { do: 'bug', mode: 'engine', ...UNTIL_REPAIRED },

@@ -3,6 +3,8 @@
  *
  * Stories run in virtual time from 23:59, and migrate `coupons` and `logistics`, which have no backups, from hz to sh.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
+ * A migrated cluster that turns out to be unmanaged is an unapproved result, which pages. A canary pauses its request.
+ * `isHealthy` is false while something pages. `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -9,6 +9,12 @@
  * migration is tried again every ten minutes, and also ends after two hours. The OBProxy's follow-up is
  * `obproxy-requested` until it leaves, and then `obproxy-out`. That becomes `obproxy-unmanaged`, which pages, once a
  * request with a target has stalled or ended.
+ * `runWithProxy` puts the OBProxy on a host of `coupons`, and the source is V4.3.5 by default. Without a target, only a
+ * V4.3.3 source needs this order.
+ *
+ * `takeOverProxy` takes the OBProxy over in a console, and waits two minutes. `ONE_OF_EACH` is a move-out and a
+ * takeover. `isHealthy` is false while something pages. `restart` keeps Moveout down (a minute by default), and then
+ * lets it run for a minute.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -95,8 +101,9 @@ describe('a group', () => {
       const addresses = story.hz.state().hosts.map(({ innerIpAddress }) => innerIpAddress);
       expect(addresses).not.toContain(getEndpoint(COUPONS).address);
       expect(listRetainedClusters(story)).toEqual([]);
-      expect(isProxyPaging(story)).toBe(true);
 
+      // The request has ended, and the OBProxy is in no OCP. Its takeover is recognized by address, whatever its name.
+      expect(isProxyPaging(story)).toBe(true);
       await takeOverProxy(story, 'sh', 'renamed');
       expect(listProxyFollowUps(story)).toEqual([]);
       expect(await story.isHealthy()).toBe(true);
@@ -149,6 +156,7 @@ describe('the request for the move-out', () => {
   it('comes without a click once the blocker has gone', () =>
     runWithProxy({}, async (story) => {
       await story.submit();
+      // The source reports its clusters as busy, which blocks their move-out.
       await story.cause(breakOcp('hz', 'busy'));
       await story.click('approve');
       await waitAndExpect(story, ['blocked', 'blocked']);
@@ -282,6 +290,7 @@ describe('the wait for the move-out', () => {
       // The off-peak hours are 22:00 to 00:30, and no migration starts in their last 30 minutes.
       await story.request();
       await story.waitMinutes(0.5);
+      // So the wait ends at midnight, one minute after it began.
       expect(story.getStatus().proxyWait?.until).toBe('2026-11-03T00:00:00.000Z');
 
       await story.waitMinutes(2);
@@ -333,6 +342,8 @@ describe('while the OBProxy is out', () => {
       await stallWhileOut(story);
       await story.click('roll-back');
       await waitAndExpect(story, ['rolled-back', 'open']);
+
+      // The rollback has paused the request, which is neither a stall nor an end.
       expect(listProxyFollowUps(story)).toEqual(['obproxy-out']);
 
       await takeOverProxy(story, 'hz');
@@ -348,6 +359,7 @@ describe('while the OBProxy is out', () => {
       await requestAndWait(story, { hasCanary: true });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open']);
+      // The pause after the canary is neither a stall nor an end.
       expect(isProxyPaging(story)).toBe(false);
 
       await story.click('cancel');

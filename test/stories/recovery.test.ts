@@ -5,6 +5,9 @@
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * `listOperations` has the writes that have reached an OCP, which excludes those that a variation has rejected. So after
  * `stallOnRejectedTakeover`, it has only the move-outs. `orders` is a primary with a standby, and `bj` a third OCP.
+ * Moveout acts on a change in a console once it has lasted a minute.
+ * `fail-task` makes an OCP's next task fail, until `story.repair()`. `listMentions` has the replies that mention the
+ * requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -128,6 +131,7 @@ describe('a rollback', () => {
       await story.click('roll-back');
       await waitAndExpect(story, ['rejected']);
 
+      // This is Continue to OCP sh. Only hz rejects takeovers now.
       await story.click('roll-forward');
 
       await waitAndExpect(story, ['migrated']);
@@ -149,6 +153,7 @@ describe('in a console', () => {
 
       await story.useConsole(ocp, 'takeover');
 
+      // `attempt` returns the denial. Retry would take over a cluster that an OCP already manages.
       expect(await story.attempt('retry')).toBeDefined();
       await waitAndExpect(story, [state]);
       expect(story.listOperations()).toEqual(['hz moveOut']);
@@ -174,6 +179,7 @@ describe('in a console', () => {
 describe('a change between the form and the start', () => {
   it.each<{ title: string; variation: Variation; operations: string[] }>([
     {
+      // An OCP's cluster is the requested one only if it has the same name, the same ID and one of its servers.
       title: 'prevents the move-out if the source now lists a namesake on other hosts',
       variation: {
         'hz .*ob/clusters': patchRows(() => ({ zones: [{ name: 'zone1', servers: [{ ip: '10.99.0.1' }] }] })),
@@ -187,6 +193,7 @@ describe('a change between the form and the start', () => {
       operations: ['hz moveOut'],
     },
     {
+      // Moveout ignores the objection to the source only if it is the only one.
       title: 'prevents the move-out if the precheck objects to the source and to something else',
       variation: { PreCheck: failPrecheck('The cluster is managed by another OCP. A disk is full.') },
       operations: [],
@@ -230,7 +237,8 @@ describe('a V4.3.3 source, whose hosts are deleted in a separate call', () => {
     ['it throttles that call', breakOcp('hz', 'throttled', 'delete-hosts')],
   ])('delays the takeover while %s', (_, fault) =>
     runStory({ sourceVersion: '4.3.3' }, async (story) => {
-      // The stall is critical, because the cluster is unmanaged meanwhile.
+      // The hosts must be seen gone before the takeover, and Moveout stalls within ten minutes without that. The stall
+      // is critical, because the cluster is unmanaged meanwhile.
       story.on('move-out-accepted', fault);
       await story.request();
       await story.waitMinutes(20);

@@ -5,6 +5,10 @@
  * Stories run in virtual time, and migrate `payments` from OCP hz to OCP sh unless they name other clusters.
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * A request's secrets are the SSH settings (`hosts`), the passwords of two accounts and the saved backup `strategies`.
+ *
+ * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
+ * stays unmanaged until someone acts. `fail-task` makes an OCP's next task fail, until `story.repair()`. `restart`
+ * keeps Moveout down (a minute by default), and then lets it run for a minute.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -16,11 +20,13 @@ describe('the stored secrets', () => {
   it.each([
     {
       title: 'all stay after a takeover that cannot connect, which may be the fault of the network',
+      // Moveout goes by the code, not by the text. OBE11101 means "cannot connect".
       rejection: rejectWith(500, 'OBE11101', 'Check the password.'),
       remaining: ['hosts', 'proxyro@sys', 'root@sys', 'strategies'],
     },
     {
       title: 'lose a proxyro password that the takeover clearly rejects',
+      // OBE11406 means a wrong proxyro password, and nothing else.
       rejection: rejectWith(400, 'OBE11406', 'Check the password.'),
       remaining: ['hosts', 'root@sys', 'strategies'],
     },
@@ -45,7 +51,7 @@ describe('the stored secrets', () => {
       story.on('approved', { do: 'change', change: 'password' });
       await story.request();
 
-      // Each of the three hosts may be tried once. More logins could lock the account.
+      // A precheck, which counts as a write, may try each of the three hosts once. More logins could lock the account.
       await waitAndExpect(story, ['blocked'], { minutes: 60 });
       expect(story.world.journal.list('write').length).toBeLessThanOrEqual(3);
 
@@ -78,6 +84,7 @@ describe("the log of a takeover's failed step", () => {
         log: respondWith({ log: `No space left on /home (${PASSWORDS.initial}, of-proxyro)` }),
         'PreCheck|takeOver': ({ body, forward }) => forward({ ...body, proxyroPassword: PASSWORDS.initial }),
       });
+      // The clock check is part of the host check, which is the takeover's step that fails.
       await story.cause({ do: 'fail-clock-check', ocp: 'sh' });
       await story.submit();
       await story.attempt('approve', { secrets: { 'proxyro@sys': { 'logistics:1005': 'of-proxyro' } } });

@@ -56,6 +56,7 @@ describe('the settings of the old strategies', () => {
       // This confirms that an OCP unknown to Moveout has the cluster, but not that it has backups there.
       await trial.closeFollowUps('unmanaged');
       await trial.waitMinutes(1);
+      // `backup-setup` asks for the lost backups, and is not routine.
       expect(trial.listFollowUps()).toEqual(['backup-setup', 'credential-import']);
       expect(trial.getStatus().severity).toBe('warning');
       expect(readChecklist(trial)).toContain('/obbackup/');

@@ -5,6 +5,10 @@
  * `waitAndExpect` waits (four minutes by default), and compares each migration's state. `open` is waiting or running.
  * A migration stalls after five minutes of failed calls, or two while its cluster is unmanaged. A precheck that hangs
  * first runs into its own limit of four and a half minutes.
+ *
+ * `stallOnRejectedTakeover` requests a migration whose takeover sh rejects. Afterward, sh works again, but the cluster
+ * stays unmanaged until someone acts. `restart` keeps Moveout down (a minute by default), and then lets it run for a
+ * minute. `listMentions` has the replies that mention the requester.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -12,6 +16,7 @@ import { breakOcp, runStory, stallOnRejectedTakeover, waitAndExpect } from '../s
 import { MINUTE } from '../support/system/virtual-time.ts';
 
 describe('a precheck that hangs', () => {
+  // The first call gives up after four and a half minutes, which is beyond the two for an unmanaged cluster.
   it('after the move-out offers the rollback within five minutes, which then starts at once', () =>
     runStory({}, async (story) => {
       story.on('moved-out', breakOcp('sh', 'timeout', 'precheck'));
@@ -38,6 +43,7 @@ describe('a slow task', () => {
   it('from the console is reported instead of a recommended button, and completes the migration', () =>
     runStory({}, async (story) => {
       await stallOnRejectedTakeover(story);
+      // The takeover in the console takes 25 minutes, so it runs at the first look, and has ended by the second.
       story.world.ocps.delayNextSubtask(25 * MINUTE);
 
       await story.useConsole('sh', 'takeover');
