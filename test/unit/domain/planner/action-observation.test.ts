@@ -4,6 +4,9 @@
  *
  * `unreachableOcps` are those that might also manage the cluster, which the operator must agree to continue without.
  * `isUnconfirmed` means that the cluster may be moving right now.
+ *
+ * In `DURING_TAKEOVER`, the takeover is running in the target. In `APPROVED_PAIR`, nothing has moved yet. An OCP that
+ * is `managing()` lists only `payments` of the two, and one that is `takingOver()` also shows such a task.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -42,13 +45,14 @@ describe('the observation before a click', () => {
     { type: 'stalled', reason: 'task-failed' },
   );
 
-  it('does not offer to roll back without the source, which must take the cluster, but without a third OCP', () => {
+  it('offers to roll back without a third OCP, but not without the source, which must take the cluster', () => {
     const current = observeForClick('roll-back', {
       ...TAKEOVER_FAILED,
       hz: UNREACHABLE_OCP,
       bj: UNREACHABLE_OCP,
     });
 
+    // The failed task is in the target, which responds.
     expect(current).toMatchObject({
       unreachableOcps: ['bj'],
       isOperationOcpUnreachable: false,
@@ -56,7 +60,7 @@ describe('the observation before a click', () => {
     });
   });
 
-  it('does not offer to continue without the target, which must take the cluster, but without the source', () => {
+  it('offers to continue without the source, but not without the target, which must take the cluster', () => {
     const current = observeForClick('roll-forward', {
       ...TAKEOVER_FAILED,
       hz: UNREACHABLE_OCP,

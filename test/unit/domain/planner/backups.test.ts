@@ -2,12 +2,18 @@
  * How the planner recreates the backup strategies of `payments` in the target `sh`, where the cluster has ID 5.
  * `TENANT_STRATEGY` is that of the tenant `pay`, and `OTHER_STRATEGY` that of `crm`. The target starts with none.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
  *
  * Moveout waits for the backups for five minutes, from second 0 to second 300. It sends a strategy at most every 30
  * seconds, and gives it up after three rejections.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds, `STAYS_STALLED` waits 15 seconds, and `'wait'` is a wait of any length.
+ * - Situations: in `AFTER_TAKEOVER`, the target manages the cluster. `WRITE_UNANSWERED` loses the response. All
+ *   strategies were active in the source, and `CLUSTER_STRATEGY` is that of the whole cluster.
+ * - A strategy is `not-ready` after a call without a response. `backups-recreated` ends the step.
  */
 
 import { describe } from 'vitest';
@@ -74,6 +80,7 @@ describe('sending backup strategies', () => {
       plans: [{ kind: 'create-strategy', strategy: CLUSTER_STRATEGY }],
     },
     // The events record a daily strategy for `pay`. A saved copy that differs may be old, and name another storage.
+    // The cluster's strategy has no copy at all. Without settings to send, Moveout neither waits nor stalls.
     {
       title:
         'finishes without sending saved settings whose summary or scope differs from the recorded strategy',
@@ -209,6 +216,8 @@ describe("the cluster's own strategy", () => {
       later: [TENANT_SETUP_RUNS, { atSecond: 300 }],
       plans: [{ type: 'stalled', missingBackups: [{ scope: 'pay' }, { scope: CLUSTER_SCOPE }] }],
     },
+    // `pay` is missing although it is listed, because its failed task may have left it half finished. The pass before
+    // the last stores that failure.
     {
       title:
         "is not reported missing after a tenant's failed setup if every tenant has a strategy of its own",
@@ -273,6 +282,7 @@ const THREE_REJECTIONS = [
 ];
 
 describe('a rejected strategy', () => {
+  /** The approvers saw the tenant's strategy, but not among those that would be `recreated`. */
   const WARNED_ABOUT_TENANT = approving({ backups: { strategies: [TENANT_STRATEGY], recreated: [] } });
 
   testPlans([

@@ -35,7 +35,7 @@ export interface PlannerSituation extends ReadableState {
   readonly lane?: Lane;
   /** Whether the reads have already been repeated after the prechecks and the delivery of the credentials. */
   readonly isRefreshed?: boolean;
-  /** Whether Moveout has just started, some 20 minutes after the last event. */
+  /** Whether Moveout has just started, and so remembers nothing. Second 0 is some 20 minutes after the `given` events. */
   readonly isRestarted?: true;
   /** When the reads begin. Defaults to second 0. */
   readonly atSecond?: number;
@@ -52,8 +52,8 @@ export interface PlannerPasses {
   /** The situation of the first pass. */
   readonly given: PlannerSituation;
   /**
-   * What changes before each further pass. Everything else stays as it was, except for `response`. The events that a
-   * pass plans are stored, and the planner keeps its memory.
+   * What changes before each further pass. Everything else stays as it was, except for `response` and
+   * `isRestarted`. The events that a pass plans are stored, and the planner keeps its memory unless it is restarted.
    */
   readonly later?: readonly PlannerSituation[];
 }
@@ -70,6 +70,9 @@ export function testPlans(rows: readonly PlanRow[]): void {
     it(title, () => {
       const steps = listPlannedSteps(runPlanner(passes).plan);
 
+      // The plan must have exactly these steps, in this order. A string is compared with the step's name only. An
+      // object matches partially, at any depth, but an array in it must have the same length. A field that is expected
+      // to be `undefined` must exist with that value, so a step that omits the field does not match.
       const actual = steps.map((step, index) =>
         typeof plans[index] === 'string' ? getStepName(step) : step,
       );
@@ -91,7 +94,7 @@ interface PassResult {
 export function runPlanner({ given, later = [] }: PlannerPasses): PassResult {
   let result = runPass(given, {});
   for (const change of later) {
-    const { response: _, ...before } = result.situation;
+    const { response: _response, isRestarted: _isRestarted, ...before } = result.situation;
     const events = [...(before.events ?? []), ...listStoredEvents(result), ...(change.events ?? [])];
     result = runPass({ ...before, ...change, events }, result.plan);
   }
@@ -151,7 +154,7 @@ export function buildPlannerContext(
     request,
     index: situation.isSecondMigration ? 1 : 0,
     migration,
-    memory: previous.memory ?? (situation.isRestarted ? {} : { migration }),
+    memory: situation.isRestarted ? {} : (previous.memory ?? { migration }),
     snapshot: { scope: {}, startedAt: wallClock.getTime(), reads },
     result: sent && response && { ...sent, ...response },
     isRefreshed: situation.isRefreshed,

@@ -2,12 +2,19 @@
  * How the planner gets host 11 (`payments-a1`) out of the source `hz` after `payments` has moved out, and before the
  * target `sh` takes it over. `bj` is a third OCP. An OCP lists an unrelated cluster and its hosts unless it is `EMPTY_OCP`.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` is a wait.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
  *
  * Moveout repeats a deletion after a minute, and stalls if the host may still be there after ten minutes. An OCP that
  * is restarting returns empty lists, so Moveout believes one only if it has a reason to expect it.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds.
+ * - Situations: in `AFTER_MOVE_OUT`, the source no longer lists host 11, which Moveout has not seen yet. In
+ *   `READY_TO_TAKE_OVER`, it has. In `STANDBY_MOVED_OUT`, the standby `replica` is unmanaged, its host 12 (`orders-12`)
+ *   was seen gone, and the primary is next. `MOVE_OUT_EVENTS` move the primary out too.
+ * - Host 11 runs nothing as `IDLE_HOST`, `payments` as `PAYMENTS_HOST`, and another cluster as `SHARED_HOST`.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -133,6 +140,12 @@ describe('after a restart some 20 minutes after the move-out, the planner', () =
       plans: [{ type: 'stalled', reason: 'hosts-not-deleted' }],
     },
     {
+      title: 'waits for a minute of its own again if it is restarted once more at second 30',
+      given: { ...AFTER_MOVE_OUT, hz: UNREACHABLE_OCP, isRestarted: true },
+      later: [{ atSecond: 30, isRestarted: true }, { atSecond: 30 + 59 }],
+      plans: [LOOKS_AGAIN],
+    },
+    {
       title: 'stalls on an unreachable target after one minute, instead of the usual two',
       given: { ...AFTER_MOVE_OUT, sh: UNREACHABLE_OCP, isRestarted: true },
       later: [{ atSecond: 60 }],
@@ -249,6 +262,7 @@ describe('a request to delete a host', () => {
       later: [{ atSecond: 10 }, { atSecond: 10 + 59, readSeconds: 5 }],
       plans: [LOOKS_AGAIN],
     },
+    // The first pass sends the request, and the next starts the minute.
     {
       title: 'is repeated after a minute without effect, for the online host only',
       given: ONLINE_AND_OFFLINE_LEFT,

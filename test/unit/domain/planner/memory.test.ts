@@ -4,6 +4,12 @@
  * In a row, the planner runs on `given` at second 0, and again after each change in `later`. `shows` has fields of the
  * observation that the status then gets. The card warns of a `delay` once it `isLasting`. The watchdog covers a migration
  * from `watchedSince`, and `underControlAt` is when it last saw nothing to worry about.
+ *
+ * - Situations, in order: `JUST_APPROVED` (the source lists the cluster as RUNNING), `READY_TO_MOVE_OUT` (the pass
+ *   sends the move-out), `DURING_MOVE_OUT` (task 8 is running), and `AFTER_SENDING_TAKEOVER` (it has no response). In
+ *   `APPROVED_PAIR`, the source lists `payments` and its standby `replica`. `NEXT_PASS` changes nothing.
+ * - An OCP that is `managing()` lists `payments`. One that is omitted, or given as `{}`, lists only an unrelated
+ *   cluster. The location `none` means unmanaged.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -29,6 +35,7 @@ interface ObservationCase extends PlannerPasses {
   readonly shows: SomeFields<MigrationObservation>;
 }
 
+/** A move-out that runs normally, with a subtask that belongs to no host. */
 const WITH_RUNNING_SUBTASK = {
   ...DURING_MOVE_OUT,
   hz: movingOut('running', { subtasks: [{ id: 1, name: '', status: 'RUNNING' }] }),
@@ -53,6 +60,8 @@ describe('the observation for the status', () => {
       given: READY_TO_MOVE_OUT,
       shows: { locations: undefined },
     },
+    // An outage would be warned of after these 30 seconds. The delay names the first OCP whose list is unexpected,
+    // which is the source.
     {
       title: 'notes a move to a third OCP as unconfirmed, and does not warn of it, within its first minute',
       given: { ...JUST_APPROVED, hz: {}, bj: managing() },
@@ -79,6 +88,7 @@ describe('the observation for the status', () => {
       later: [{ atSecond: 29 }],
       shows: { delay: { isLasting: false }, underControlAt: isoAtSecond(0), missingClusters: [] },
     },
+    // No pass has seen the task running, so the migration was never seen under control.
     {
       title:
         'warns of an outage during a move-out after 30 seconds, and has the watchdog count from its start',
@@ -94,11 +104,11 @@ describe('the observation for the status', () => {
     {
       title: 'forgets an outage once the task is seen running again',
       given: { ...DURING_MOVE_OUT, hz: UNREACHABLE_OCP },
-      later: [{ hz: movingOut('running', { id: 8 }) }],
+      later: [{ hz: movingOut('running', { id: 8 }), atSecond: 10 }],
       shows: {
         delay: undefined,
         inconclusiveOcps: undefined,
-        underControlAt: isoAtSecond(0),
+        underControlAt: isoAtSecond(10),
         task: { id: 8 },
       },
     },
@@ -121,7 +131,8 @@ describe('the observation for the status', () => {
       shows: { inconclusiveOcps: ['hz', 'sh'] },
     },
     {
-      title: 'shows the cluster as unmanaged as soon as its move-out has succeeded, before that is stored',
+      title:
+        'shows the cluster as unmanaged, and in no third OCP, as soon as its move-out has succeeded, before that is stored',
       given: { ...DURING_MOVE_OUT, hz: { ...EMPTY_OCP, tasks: [buildTask(8, 'succeeded')] } },
       shows: {
         locations: { [PAYMENTS]: 'none' },

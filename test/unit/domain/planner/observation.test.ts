@@ -2,13 +2,22 @@
  * What the planner concludes from the OCPs' lists and tasks while `payments` moves from `hz` (ID 1, task 8) to `sh`
  * (ID 5, task 9). `bj` is a third OCP. An OCP given as `{}` lists only an unrelated cluster, and `EMPTY_OCP` nothing.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN`, `STAYS_STALLED` and `POLLS_TASK` are
- * waits.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
  *
  * Lists can be stale, so anything unexpected counts only once it has lasted for a minute, or for five minutes if the
- * list is empty. A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
+ * list is empty. A task, and the expected result of an operation, are believed at once. A migration that cannot continue
+ * stalls after five minutes, or after two from the confirmation of its move-out until that of its takeover.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds, `STAYS_STALLED` waits 15 seconds, `POLLS_TASK` waits for the scheduler's
+ *   next tick, and `TAKES_OVER` stores an intent and sends the takeover.
+ * - Situations, in order: `JUST_APPROVED`, `AFTER_SENDING_MOVE_OUT` (no response; the newest task before it was 7),
+ *   `DURING_MOVE_OUT` (its task is running), `READY_TO_TAKE_OVER` (unmanaged), `AFTER_SENDING_TAKEOVER` (no response),
+ *   and `DURING_TAKEOVER`. `APPROVED_PAIR` adds the standby `replica`, which is unmanaged in `STANDBY_MOVED_OUT`.
+ * - An OCP that is `managing()` lists `payments`. With `movingOut()` or `takingOver()`, it also shows that task in the
+ *   given state. `PAYMENTS_HOST` is a host that names the cluster. A failed read gives `EXAMPLE_FAILURE`.
  */
 import { describe } from 'vitest';
 import {
@@ -217,6 +226,7 @@ describe('a successful move-out', () => {
       later: [{ atSecond: 300 }],
       plans: [{ type: 'stalled', reason: 'listing-mismatch' }],
     },
+    // The first pass records the cluster's return.
     {
       title: 'is confirmed if the source lists the cluster under a new ID, and so has taken it over again',
       given: { ...MOVE_OUT_DONE, hz: managing({ id: 4 }) },
@@ -305,6 +315,7 @@ describe('an unmanaged cluster', () => {
       ),
       plans: [STAYS_STALLED],
     },
+    // The first pass records the host as a sighting in the target.
     {
       title:
         'is not taken back to the source while a host in the target names it, because the target may manage it',
@@ -325,7 +336,8 @@ describe('an unmanaged cluster', () => {
   ]);
 });
 
-// An OCP that was seen with the cluster must be seen without it before another one takes it over.
+// An OCP that was seen with the cluster must be seen without it before another one takes it over. The first pass
+// stores that sighting at once.
 describe('a cluster that shows up in a third OCP after its move-out', () => {
   const SEEN_IN_BJ = { ...READY_TO_TAKE_OVER, bj: managing() };
 
@@ -386,13 +398,15 @@ describe('a cluster that shows up in a third OCP after its move-out', () => {
       later: [{ bj: UNREACHABLE_OCP, events: [buildRecoveryEvent('retry')] }],
       plans: [LOOKS_AGAIN],
     },
-    // In these two rows, the pass at second 60 records that `bj` manages the cluster, and stalls.
+    // The pass at second 60 records that `bj` manages the cluster, and stalls.
     {
       title: 'still counts as managed there after that OCP has been unreachable for five minutes',
       given: SEEN_IN_BJ,
       later: [{ atSecond: 60 }, { bj: UNREACHABLE_OCP }, { atSecond: 60 + 300 }],
       plans: [STAYS_STALLED],
     },
+    // The pass at second 60 stalls with the cluster in `bj`. Had the pass after 299 seconds already stored the new
+    // location, the last one would store nothing.
     {
       title: 'counts as unmanaged again only after that OCP has listed nothing for five minutes',
       given: SEEN_IN_BJ,
@@ -404,7 +418,7 @@ describe('a cluster that shows up in a third OCP after its move-out', () => {
 
 describe('a move in a console before the start', () => {
   testPlans([
-    // The minute starts at second 5, when the first reads end.
+    // The minute starts at second 5, when the first reads end. It is the beginning of the last reads that counts.
     {
       title: 'does not count within a minute',
       given: { ...JUST_APPROVED, hz: {}, readSeconds: 5 },
@@ -437,7 +451,7 @@ describe('a move in a console before the start', () => {
     },
     {
       title:
-        'is recorded as a return if the source lists the cluster under ID 4 instead of the approved ID 1',
+        'is recorded at once as a return if the source lists the cluster under ID 4 instead of the approved ID 1',
       given: { ...JUST_APPROVED, hz: managing({ id: 4 }) },
       plans: ['cluster-returned'],
     },

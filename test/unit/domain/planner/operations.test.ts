@@ -2,12 +2,25 @@
  * How the planner sends the move-out of `payments` (ID 1, on host 11) to the source `hz` and its takeover to the target
  * `sh`, and what it makes of the responses. `bj` is a third OCP. In a pair, `replica` (on host 12) is the standby.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits. An OCP
- * given as `{}` lists only an unrelated cluster.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
+ * An OCP that is omitted, or given as `{}`, lists only an unrelated cluster.
  *
  * A migration that cannot continue stalls after five minutes, or after two while a cluster is unmanaged.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds, `STAYS_STALLED` waits 15 seconds, `READS_AGAIN` repeats the reads,
+ *   `STARTS_NEW_ATTEMPT` ends a stall and reads anew, `TAKES_OVER` stores an intent and sends the takeover, and
+ *   `MOVES_OUT` saves the strategies, stores an intent and sends the move-out.
+ * - Situations, in order: `JUST_APPROVED`, `JUST_STARTED` (the checks have passed), `READY_TO_MOVE_OUT` (the
+ *   credentials are delivered), `DURING_MOVE_OUT` (its task is running), `AFTER_MOVE_OUT` (unmanaged), and
+ *   `READY_TO_TAKE_OVER` (the host was seen gone). The approvers saw one backup strategy, for "the cluster", and
+ *   approved the deletion of host 11.
+ * - Pairs: `APPROVED_PAIR` has not started, and needs no credential files. In `STANDBY_MOVED_OUT`, the standby is
+ *   unmanaged and the primary is next.
+ * - OCPs: one that is `managing()` lists `payments`, and one that is `objecting()` fails that precheck. Any other
+ *   precheck returns `TAKEOVER_PARAMS`. `writeRejected()` has a reason that Moveout does not recognize.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -83,7 +96,8 @@ describe('a move-out', () => {
         { kind: 'move-out', ocp: 'hz', clusterId: 1, params: { deleteHostIds: [11], skipHostIds: [] } },
       ],
     },
-    // The first pass only records the new ID. The source never keeps the address of a standby, whatever was requested.
+    // The first pass only records the new ID. The source never keeps the address of a standby (`keepClusterInfo`),
+    // whatever was requested.
     {
       title: 'uses the current ID, status and role of the cluster instead of the approved ones',
       given: {
@@ -118,6 +132,7 @@ describe('a move-out', () => {
       given: { ...READY_TO_MOVE_OUT, hz: { ...managing(), overrides: { 'move-out-options': false } } },
       plans: ['save-backups', { type: 'operation-intended', hostsToDelete: undefined }, 'move-out'],
     },
+    // Host 11 may be deleted only if it comes back online. OCP runs nothing on the hosts in `skipHostIds`.
     {
       title:
         'deletes no retained host, and skips the one that is offline (11), but not the one that is online (12)',
@@ -140,6 +155,7 @@ describe('a move-out', () => {
 
 describe('in a pair, the move-out', () => {
   testPlans([
+    // The first pass stores the start. The second has the fresh reads that a first move-out needs.
     {
       title:
         "of the standby also saves the primary's strategies, since an operator may move the primary manually",
@@ -158,10 +174,11 @@ describe('in a pair, the move-out', () => {
       given: { ...STANDBY_MOVED_OUT, sh: objecting('before-move-out'), bj: UNREACHABLE_OCP },
       plans: ['save-backups', 'operation-intended', { kind: 'move-out', params: { deleteHostIds: [11] } }],
     },
+    // `SHARED_HOST` is host 11 with another cluster on it.
     {
       title: 'of the primary first retains a host on which a third OCP now runs another cluster',
       given: { ...STANDBY_MOVED_OUT, bj: { hosts: [SHARED_HOST] } },
-      plans: ['hosts-retained'],
+      plans: [{ type: 'hosts-retained', hosts: [SHARED_HOST.name] }],
     },
     {
       title: 'of the primary waits while the source has no details for it, and stalls after two minutes',
@@ -244,12 +261,14 @@ describe('the rejection of a move-out', () => {
       later: [{ ...writeRejected({ kind: 'permission-denied' }), hz: UNREACHABLE_OCP }],
       plans: ['operation-rejected'],
     },
+    // A lane is one of the request's queues. This migration is in the active one, so the waiting lane plans nothing.
     {
       title: 'is not confirmed by the waiting lane, whose reads may be older than the call',
       given: READY_TO_MOVE_OUT,
       later: [REJECTED_WHILE_SOURCE_IS_DOWN, { hz: managing(), lane: 'waiting' }],
       plans: [],
     },
+    // The pass at second 300 stalls on the outage.
     {
       title:
         'is not recorded while the migration is stalled on the outage, so the return of the source first ends that stall',
@@ -323,14 +342,16 @@ describe('a takeover', () => {
       given: { ...READY_TO_TAKE_OVER, readSeconds: 3, isRefreshed: true },
       plans: TAKES_OVER,
     },
+    // The credential is part of `newHosts`, which the precheck leaves out if the target has no host to add.
     {
       title: 'is sent without an SSH credential if the target already knows all hosts',
       given: {
         ...READY_TO_TAKE_OVER,
         sh: { overrides: { precheck: { ...TAKEOVER_PARAMS, newHosts: undefined } } },
       },
-      plans: TAKES_OVER,
+      plans: ['operation-intended', { kind: 'takeover', params: { newHosts: undefined } }],
     },
+    // Unlike the rejection of a move-out, this one is believed even if no read can confirm it.
     {
       title: 'that is rejected reports the secrets that it used, so that a wrong one can be discarded',
       given: READY_TO_TAKE_OVER,
@@ -349,6 +370,7 @@ describe('a takeover', () => {
         'operation-rejected',
       ],
     },
+    // Every rejected takeover reports its secrets first, whatever the reason.
     {
       title: "that is rejected because the cluster exists blames the target's old Moved Out record",
       given: READY_TO_TAKE_OVER,
@@ -358,6 +380,7 @@ describe('a takeover', () => {
         { type: 'operation-rejected', failure: { cause: { code: 'stale-record', ocp: 'sh' } } },
       ],
     },
+    // The outage began at second 0, so without a new timer the last pass would stall.
     {
       title: 'that is sent after 119 seconds of an outage gets two minutes of its own before it stalls',
       given: { ...READY_TO_TAKE_OVER, sh: UNREACHABLE_OCP },
@@ -377,6 +400,7 @@ describe('a takeover that a busy OCP has turned away', () => {
   });
 
   testPlans([
+    // The wait includes its last moment, second 10.
     {
       title: 'is not sent again during the wait that OCP asked for',
       given: READY_TO_TAKE_OVER,
@@ -389,6 +413,8 @@ describe('a takeover that a busy OCP has turned away', () => {
       later: [askToWait(10), { atSecond: 11 }],
       plans: TAKES_OVER,
     },
+    // The second attempt is at second 11, and OCP asks for no wait. Moveout still waits at the end of twice the first
+    // one.
     {
       title: 'waits twice as long if the second attempt is not sent either',
       given: READY_TO_TAKE_OVER,
@@ -407,6 +433,7 @@ describe('a takeover that a busy OCP has turned away', () => {
       later: [askToWait(10), { events: [{ type: 'stalled', reason: 'unreachable' }] }],
       plans: [STAYS_STALLED],
     },
+    // The second attempt, at second 120, is withdrawn too. The last pass draws the conclusion.
     {
       title: 'stalls on the target if it still cannot be sent two minutes after the first attempt',
       given: READY_TO_TAKE_OVER,
@@ -421,6 +448,7 @@ describe('a takeover that a busy OCP has turned away', () => {
     expect(memory.backoff?.until).toBe(now + 400_000);
   });
 
+  // OCP asks for no wait after the second attempt, and twice the first one would be 800 seconds.
   it('doubles its wait to at most five minutes', () => {
     const { memory, now } = runPlanner({
       given: READY_TO_TAKE_OVER,

@@ -2,9 +2,19 @@
  * What the planner checks and delivers before the first move-out of `payments` (ID 1, on host 11) from `hz` to `sh`.
  * `bj` is a third OCP. In a pair, `replica` (ID 2) was approved as the standby. A failed check stalls as `blocked`.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` and `STAYS_STALLED` are waits.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
+ * An OCP that is omitted, or given as `{}`, lists only an unrelated cluster.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds, `STAYS_STALLED` waits 15 seconds, `READS_AGAIN` repeats the reads, and
+ *   `STARTS_NEW_ATTEMPT` ends a stall and reads anew.
+ * - Situations, in order: `JUST_APPROVED` (the checks would pass, and store `started`), `JUST_STARTED` (they have),
+ *   `READY_TO_MOVE_OUT` (the credentials are delivered, and the reads `isRefreshed`), and `READY_TO_TAKE_OVER`
+ *   (unmanaged). `APPROVED_PAIR` has not started, and its credentials were `exportedInConsole`.
+ * - `approving()` says what the approvers saw. An OCP that is `managing()` lists `payments`, and one that is
+ *   `objecting()` fails that precheck. A check that lacks a fact waits, and stalls as `unreachable` after five minutes.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -99,8 +109,8 @@ describe('the checks of a primary and its standby', () => {
     // `objecting` fails only the precheck of `payments`, which is checked second.
     {
       title: "block both if only the primary fails the target's precheck",
-      given: { ...APPROVED_PAIR, sh: objecting('before-move-out') },
-      plans: [{ type: 'stalled', reason: 'blocked' }],
+      given: { ...APPROVED_PAIR, sh: objecting('before-move-out', EXAMPLE_FAILURE) },
+      plans: [{ type: 'stalled', reason: 'blocked', failure: EXAMPLE_FAILURE }],
     },
     // The manual move stalls the migration after a minute. The last pass follows the end of that stall.
     {
@@ -126,7 +136,7 @@ describe('the checks of a primary and its standby', () => {
 });
 
 // `proxyClusters` names a cluster's OBProxies, and is undefined if OCP did not report them. `proxied` only says that the
-// request has the cluster's proxyro password.
+// request has the cluster's proxyro password. Without `approving()`, the request names no OBProxy.
 describe("the check of a cluster's OBProxies", () => {
   const USES_ODP = { ...JUST_APPROVED, hz: managing({ proxyClusters: ['odp'] }) };
   const PROXIES_UNREADABLE = { ...JUST_APPROVED, hz: managing({ proxyClusters: undefined }) };
@@ -216,7 +226,8 @@ describe('the delivery of the credentials', () => {
   ]);
 });
 
-// Its checks are repeated every ten minutes. They now pass, unless a row changes what an OCP reports.
+// Its checks are repeated every ten minutes, counted from the first pass, until it gives up after two hours. They now
+// pass, unless a row changes what an OCP reports.
 describe('a blocked migration', () => {
   /** Returns a migration that this failure has blocked at second 0. */
   const blockOn = (failure: Failure) =>
@@ -236,7 +247,7 @@ describe('a blocked migration', () => {
     },
     {
       title: 'continues if its checks pass after ten minutes',
-      given: { ...BLOCKED_BY_PROXY, lane: 'blocked' },
+      given: BLOCKED_BY_PROXY,
       later: [{ atSecond: 600 }],
       plans: STARTS_NEW_ATTEMPT,
     },
@@ -292,13 +303,22 @@ describe('a blocked migration', () => {
       plans: [{ type: 'stalled', failure: FAILED_LOGIN }],
     },
     {
-      title: 'ends after two hours, with its blocker as the reason',
-      given: { ...blockOn(EXAMPLE_FAILURE), atSecond: 2 * 3_600 },
+      title: 'still continues if its checks pass one second before the two hours are over',
+      given: blockOn(EXAMPLE_FAILURE),
+      later: [{ atSecond: 2 * 3_600 - 1 }],
+      plans: STARTS_NEW_ATTEMPT,
+    },
+    // The deadline is looked at first, so the checks are not repeated.
+    {
+      title: 'ends after two hours, with its blocker as the reason, even if checks are due that would pass',
+      given: blockOn(EXAMPLE_FAILURE),
+      later: [{ atSecond: 2 * 3_600 }],
       plans: [{ type: 'ended', outcome: 'not-migrated', reason: EXAMPLE_FAILURE }],
     },
   ]);
 });
 
+// The rejection stalls the migration, and the pass after it starts the ten minutes.
 describe('ten minutes after a rejection, the planner', () => {
   testPlans([
     {

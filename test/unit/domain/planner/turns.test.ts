@@ -2,10 +2,17 @@
  * When the planner starts an approved migration of `payments` from `hz` to `sh`, and how it watches one that waits.
  * Each request has three queues, or lanes: for its `active`, its `blocked` and its `waiting` migrations.
  *
- * In a row, the planner runs on the situation `given` (see situations.ts) at second 0, and again after each change in
- * `later`, such as the response to the write that it has just planned. `plans` is all that the last pass does: the
- * events that it stores (`type`), and its calls and waits (`kind`). `LOOKS_AGAIN` is a wait. An OCP given as `{}` lists
- * only an unrelated cluster.
+ * In a row, the planner runs on the situation `given` at second 0, and again after each change in `later`, such as the
+ * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
+ * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
+ * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
+ * No step at all means that the lane does nothing until the request changes. An OCP that is omitted, or given as `{}`,
+ * lists only an unrelated cluster.
+ *
+ * - Steps: `LOOKS_AGAIN` waits two seconds.
+ * - Situations: `JUST_APPROVED` has one approval, and checks that would pass. `APPROVED_PAIR` is the same with a
+ *   standby. The planner is asked by the lane that has the migration, unless the row names a `lane`.
+ * - A cluster counts as missing from a list after a minute, or after five if the list is empty (`EMPTY_OCP`).
  */
 import { describe, expect, it } from 'vitest';
 import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
@@ -21,7 +28,7 @@ const PAUSED_BEFORE_START: PlannerSituation = { ...JUST_APPROVED, isPaused: true
 describe('a migration that may start on approval', () => {
   testPlans([
     {
-      title: 'starts once it is approved',
+      title: 'starts once it is approved, if the approvers saw no OBProxy and it still has none',
       given: { ...JUST_APPROVED, spec: approving({ proxyClusters: [] }) },
       plans: ['started'],
     },
@@ -58,6 +65,7 @@ describe('a migration that may start on approval', () => {
 });
 
 describe('a migration that is scheduled for second 600', () => {
+  /** The active lane announces and awaits the start time, although the migration is not in it until then. */
   const SCHEDULED: PlannerSituation = {
     ...JUST_APPROVED,
     lane: 'active',
@@ -110,7 +118,8 @@ describe('a migration whose request is paused before its start', () => {
       plans: [{ kind: 'wait', waitMs: 60_000 }],
     },
     {
-      title: 'is observed again after only 15 seconds if its cluster is missing from the source',
+      title:
+        'is observed again after only 15 seconds if its cluster is missing from the source, to confirm that',
       given: { ...PAUSED_BEFORE_START, hz: {} },
       plans: [{ kind: 'wait', waitMs: 15_000 }],
     },
@@ -129,6 +138,7 @@ describe('a migration whose request is paused before its start', () => {
   ]);
 });
 
+// The last argument has the memory of each migration that was observed, by its index.
 describe('the lanes of a paused request with two waiting migrations', () => {
   /** Observes the first migration. Returns the context, whose memory says when that migration is due again. */
   const observeFirst = () => runPlanner({ given: { ...PAUSED_BEFORE_START, spec: TWO_MIGRATIONS } }).context;
