@@ -65,10 +65,10 @@ export const TAKEOVER_SENT: Migration = {
   ...UNMANAGED,
   operation: { kind: 'sent', intent: TAKEOVER_OPERATION },
 };
-/** The takeover is task 8. */
+/** The takeover is task 9. */
 export const TAKING_OVER: Migration = {
   ...UNMANAGED,
-  operation: { kind: 'task', id: 8, intent: TAKEOVER_OPERATION },
+  operation: { kind: 'task', id: 9, intent: TAKEOVER_OPERATION },
 };
 export const TAKEOVER_SUCCEEDED: Migration = {
   ...UNMANAGED,
@@ -125,9 +125,9 @@ export function buildRemainingHost(
   return { ...PAYMENTS_HOST_REF, id: 11, status, disposition };
 }
 
-/** Builds task 8, by default that of the move-out. */
+/** Builds task 8 of a move-out, which is the default, or task 9 of a takeover. */
 export const buildObservedTask = (kind: ObservedTask['kind'], intent = MOVE_OUT_OPERATION): ObservedTask => ({
-  id: 8,
+  id: intent.kind === 'move-out' ? 8 : 9,
   intent,
   kind,
 });

@@ -1,6 +1,10 @@
 /**
  * What a migration remembers of its events. The request migrates `payments` from OCP hz to OCP sh, and deletes its host
  * `payments-a1` from the source. The clock starts at minute 0, and moves only where a test sets it.
+ *
+ * In the builder, `start()` passes the checks, `send()` stores an operation's intent without a cluster ID,
+ * `startTask()` also has OCP accept it, and `completeTask()` has it succeed and be confirmed. A cluster has `departed`
+ * once it has been outside the source.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -140,6 +144,7 @@ describe("a migration's progress", () => {
   });
 
   // An intent that cannot be sent is stored again and again, which would otherwise keep the watchdog quiet.
+  // The confirmation at minute 3 is no progress either.
   it("dates from the last task's success, not from a later intent, while a cluster is unmanaged", () => {
     const builder = buildRequest().approve().atMinute(1).startTask('move-out');
     builder.atMinute(2).record({ type: 'operation-succeeded' });

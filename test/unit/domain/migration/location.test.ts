@@ -1,6 +1,10 @@
 /**
- * Where a cluster is, given what the OCPs report. The states are those of `payments`, which is `WAITING` in the source,
- * then `UNMANAGED`, and then `MANAGED_BY_TARGET`. The location `none` means unmanaged, and `other` a third OCP.
+ * Where a cluster is, given what the OCPs report. The location `none` means unmanaged, and `other` a third OCP.
+ *
+ * In order, the states are `WAITING` (in the source), `MOVE_OUT_SENT` (no response), `MOVING_OUT` (task 8),
+ * `MOVE_OUT_SUCCEEDED` (not confirmed by the list yet), `UNMANAGED`, the same three for the takeover (task 9), and
+ * `MANAGED_BY_TARGET`. `rollingBack()` makes the source the destination. `buildLocations` takes the location of
+ * `payments`, and then that of its standby.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterLocation, OcpRole } from '../../../../src/domain/events/events.ts';
@@ -40,6 +44,8 @@ const SILENT = undefined;
 
 // Moveout needs a response from the OCP that has the cluster, from its destination, and from the OCP of an open
 // operation. Any other may be decommissioned, so its silence counts as not listing the cluster.
+// There are two exceptions: the target's listing counts without the source, and a cluster that has left its recorded
+// OCP counts as unmanaged without the target.
 describe('the location of a cluster', () => {
   it.each<{
     title: string;

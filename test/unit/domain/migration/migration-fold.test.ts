@@ -1,10 +1,13 @@
 /**
  * How each event changes the state of a migration. In a row, the `event` turns the state `before` into the state `after`.
  *
- * The states are those of `payments`, which is `WAITING` in the source, then `UNMANAGED`, and then `MANAGED_BY_TARGET`.
- * Its task has ID 8. A pair is built from the locations of the primary and of the standby, in that order. A pending
- * action is an operator's choice for a failed task that has not been sent to OCP yet. In `RESENDING`, an operator has
- * asked to send a move-out again, which then happens even during a pause.
+ * `payments` moves from the source to the target. In order, the states are `WAITING` (in the source), `MOVE_OUT_SENT`
+ * (no response), `MOVING_OUT` (task 8), `MOVE_OUT_SUCCEEDED` (not confirmed by the list yet), `UNMANAGED`, the same
+ * three for the takeover (task 9), and `MANAGED_BY_TARGET`. `rollingBack()` makes the source the destination. A pair is
+ * built from the locations of the primary and of the standby, in that order. The location `none` means unmanaged.
+ *
+ * A pending action is an operator's choice for a failed task that has not been sent to OCP yet. In `RESENDING`, an
+ * operator has asked to send a move-out again, which then happens even during a pause.
  */
 import { describe, expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../../src/domain/events/events.ts';
@@ -208,7 +211,8 @@ describe('the events of a stall', () => {
   ])('$title', expectFold);
 });
 
-// Every decision also ends the stall.
+// Every decision also ends the stall. `roll-forward` continues to the target, and `isOcpAbandoned` means that the
+// operator goes on without the OCP of the open operation.
 describe("an operator's decision", () => {
   it.each<FoldCase>([
     {
@@ -441,28 +445,32 @@ describe('what was recorded about the hosts earlier', () => {
 });
 
 describe('the fold throws on an impossible event:', () => {
-  it.each<Omit<FoldCase, 'after'>>([
+  it.each<Omit<FoldCase, 'after'> & { error: string }>([
     {
       title: 'the acceptance of an operation that already has a task',
       before: MOVING_OUT,
       event: { type: 'operation-accepted', taskId: 9 },
+      error: 'no operation was sent',
     },
     {
       title: 'a success while no operation is open',
       before: WAITING,
       event: { type: 'operation-succeeded' },
+      error: 'no operation was sent',
     },
     {
       title: 'the confirmation of an operation whose task has not succeeded',
       before: MOVING_OUT,
       event: { type: 'operation-confirmed' },
+      error: 'no task has succeeded',
     },
     {
       title: 'the recovery of a failed task for which no operator has chosen anything',
       before: MOVE_OUT_FAILED,
       event: { type: 'task-recovery-sent' },
+      error: 'no recovery action is pending',
     },
-  ])('$title', ({ before, event }) => {
-    expect(() => foldMigration(before, event)).toThrow();
+  ])('$title', ({ before, event, error }) => {
+    expect(() => foldMigration(before, event)).toThrow(error);
   });
 });

@@ -4,6 +4,9 @@
  *
  * `remaining` are the approved hosts that the source still lists. A deletion `isOverdue` after ten minutes. A cluster's
  * clearance is `confirmed` once its hosts were seen gone, and `provisional` while an offline one is left.
+ *
+ * `UNMANAGED` is the state after the move-out, in which no deletion was requested yet. A pair is built from the
+ * locations of the primary and of the standby, in that order, and `none` means unmanaged.
  */
 import { describe, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
@@ -23,6 +26,7 @@ import {
 import { PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 import { expectNextStep, storeEvents, type TransitionCase } from './transition-case.ts';
 
+/** The first host, which is to be deleted. `PAYMENTS_HOST_REF` names it in a request. */
 const ONLINE = buildRemainingHost('online');
 /** A second host, which may be deleted only if it comes back online. */
 const KEPT_OFFLINE = {

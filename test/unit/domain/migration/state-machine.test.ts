@@ -2,9 +2,13 @@
  * The transition table, apart from its rules about hosts. In a row, a `migration` in a recorded state and what is
  * `observed` in the OCPs lead to the `next` step. By default, the clusters are observed where they were recorded.
  *
- * The states are those of `payments` on its way from the source to the target, and its task has ID 8. A pair is built
- * from the locations of the primary and of the standby, in that order. The location `none` means unmanaged, and `other`
- * a third OCP. `isListed` says whether the OCP of the open operation lists the cluster, and is absent if that is unknown.
+ * `payments` moves from the source to the target. In order, the states are `WAITING` (in the source), `MOVE_OUT_SENT`
+ * (no response), `MOVING_OUT` (task 8), `MOVE_OUT_SUCCEEDED` (not confirmed by the list yet), `UNMANAGED`, the same
+ * three for the takeover (task 9), and `MANAGED_BY_TARGET`. `rollingBack()` makes the source the destination. A pair is
+ * built from the locations of the primary and of the standby, in that order, and has no hosts to wait for.
+ *
+ * The location `none` means unmanaged, and `other` a third OCP. `isListed` says whether the OCP of the open operation
+ * lists the cluster, and is absent if that is unknown. `hasDelayLasted` means that the time until a stall is over.
  */
 import { describe, it } from 'vitest';
 import type { NextStep } from '../../../../src/domain/migration/effects.ts';
@@ -28,10 +32,11 @@ import {
   withPendingAction,
   withStall,
 } from '../../../support/domain/migration-states.ts';
-import { MOVE_OUT_OPERATION, PAYMENTS } from '../../../support/domain/requests.ts';
+import { MOVE_OUT_OPERATION, PAYMENTS, TAKEOVER_OPERATION } from '../../../support/domain/requests.ts';
 import { expectNextStep, storeEvents, type TransitionCase } from './transition-case.ts';
 
 const failure = { message: 'No.' };
+// The task of the move-out.
 const RUNNING_TASK = buildObservedTask('running');
 const FAILED_TASK = buildObservedTask('failed');
 
@@ -67,7 +72,7 @@ describe('a migration between two operations', () => {
       next: { kind: 'send', intent: { kind: 'takeover', cluster: STANDBY, ocp: 'target' } },
     },
     {
-      title: 'rolls back by having the source take the unmanaged cluster over',
+      title: 'rolls back by having the source take the unmanaged cluster over, without waiting for its hosts',
       migration: rollingBack(UNMANAGED),
       next: { kind: 'send', intent: { kind: 'takeover', cluster: PAYMENTS, ocp: 'source' } },
     },
@@ -98,6 +103,7 @@ describe('a migration whose clusters need no further operation', () => {
       migration: MANAGED_BY_TARGET,
       next: { kind: 'recreate-backups' },
     },
+    // Both clusters are then back in the source, which ends the migration as a rollback does.
     {
       title: 'recreates the backups if someone has returned its unmanaged standby to the source',
       migration: buildPairMigration('source', 'none'),
@@ -265,7 +271,11 @@ describe('a migration with a task', () => {
     {
       title: 'waits while the task is running, even if both OCPs list the cluster',
       migration: TAKING_OVER,
-      observed: { task: RUNNING_TASK, locations: buildLocations('both'), isListed: true },
+      observed: {
+        task: buildObservedTask('running', TAKEOVER_OPERATION),
+        locations: buildLocations('both'),
+        isListed: true,
+      },
       next: WAIT,
     },
     {
@@ -363,7 +373,10 @@ describe('a migration whose task has failed', () => {
     {
       title: 'gives the takeover up, instead of retrying it, once the source has the cluster again',
       migration: withPendingAction(TAKING_OVER, 'retry'),
-      observed: { task: FAILED_TASK, locations: buildLocations('source') },
+      observed: {
+        task: buildObservedTask('failed', TAKEOVER_OPERATION),
+        locations: buildLocations('source'),
+      },
       next: storeEvents({ type: 'operation-rolled-back', location: 'source' }),
     },
     {

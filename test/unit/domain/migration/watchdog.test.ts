@@ -106,7 +106,8 @@ interface IdleCase {
   readonly idleSince: string | undefined;
 }
 
-// It alerts after two minutes without progress and a grace period of 15 seconds, so after 135 seconds.
+// It alerts after two minutes without progress and a grace period of 15 seconds, so after 135 seconds. If it has never
+// seen the migration under control, it counts from its first look, or from stored progress that is older than that.
 describe('the watchdog', () => {
   const watchedSince = secondsAgo(600);
 
