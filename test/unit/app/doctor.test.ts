@@ -86,6 +86,7 @@ describe('the checks of the storage', () => {
     const deny = () => Promise.reject(new StorageError('No.'));
     const backend = { ...createMemoryBackend(), location: 'mysql://db', [method]: deny };
 
+    // Only the running Moveout, which holds the lease, tests writes. Doctor in a terminal does not.
     expect(await runDoctorCheck(check, { backend, leader: RUNNING_MOVEOUT })).toMatchObject({
       kind: 'failed',
       message: expect.stringContaining('MOVEOUT_DATABASE_URL'),
@@ -132,6 +133,7 @@ describe('a user outside the channel', () => {
 
     const visibleChecks = checks.filter(({ isMembersOnly }) => !isMembersOnly);
 
+    expect(visibleChecks).toContainEqual(expect.objectContaining({ name: 'Slack channel' }));
     expect(visibleChecks).toEqual(checks.filter(({ name }) => name.startsWith('Slack')));
   });
 });

@@ -1,4 +1,9 @@
-/** Doctor's checks of the OCPs. A healthy OCP has version 4.3.5, an SSH credential, a host type and no clusters. */
+/**
+ * Doctor's checks of the OCPs. A healthy OCP has version 4.3.5, an SSH credential, a host type and no clusters.
+ *
+ * Doctor runs in a terminal, unless `leader: RUNNING_MOVEOUT` makes it `/moveout doctor` in Slack. `runDoctorCheck` returns
+ * the result of the named check, or `undefined` if there is no such check.
+ */
 import { describe, expect, it, vi } from 'vitest';
 import { findReadProblems, logOcpProblems } from '../../../src/app/ocp-checks.ts';
 import { loadConfig } from '../../../src/config/config.ts';
@@ -100,6 +105,7 @@ describe("the check of an OCP's reads", () => {
 
     expect(await checkOcp({ listClusters, fetchCluster })).toMatchObject({
       kind: 'failed',
+      // Either 1 or 2 may stand for version 4.2. Cluster 4 has moved out, so it is not read.
       message: expect.stringMatching(/: Cluster [12] is denied\. Cluster 3 is denied\.$/),
     });
   });
@@ -132,7 +138,7 @@ describe("the problems in an OCP's responses", () => {
   /** A value from OCP, which must not reach Slack. */
   const SECRET = 'secret<!channel>';
 
-  /** A healthy OCP with the cluster 6 and its tenant 9. Neither has a backup strategy. */
+  /** A healthy OCP with the cluster 6 and its tenant 9. Neither has a backup strategy, which is what BAK21006 means. */
   const HEALTHY_HANDLERS = {
     '/api/v2/info': replyWithJson(200, { buildVersion: '4.4.1-20250101120000' }),
     [CLUSTERS_PATH]: replyWithPage([API_CLUSTER]),
@@ -217,7 +223,10 @@ describe('the check that two OCPs are different servers', () => {
   });
 
   it.each([
-    { record: 'a namesake on other servers', cluster: { ...SHOP, addresses: ['10.0.0.2'] } },
+    {
+      record: 'a namesake under the same ID, but on other servers',
+      cluster: { ...SHOP, addresses: ['10.0.0.2'] },
+    },
     {
       record: 'a namesake under another ID, without its servers',
       cluster: { ...SHOP, id: 2, addresses: [] },
@@ -244,7 +253,7 @@ describe('the check of the permission to take over', () => {
     kind: string;
   }>([
     {
-      title: 'passes with an OCP that responds only if the precheck has a password',
+      title: 'passes if OCP objects to the cluster, which this OCP does only if the precheck has a password',
       precheckTakeover: async ({ rootSysPassword }) => (rootSysPassword ? { valid: false } : undefined),
       kind: 'passed',
     },

@@ -1,6 +1,6 @@
 /**
- * Doctor's checks of the Slack setup. By default, the channel is public, its members are Moveout and the user U0ADA, and
- * no setting limits who may request or approve.
+ * Doctor's checks of the Slack setup. By default, the channel's members are Moveout and the user U0ADA, and no setting
+ * limits who may request or approve. Slack reports neither the bot's scopes, nor its app, nor that the channel is private.
  */
 import { describe, expect, it } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';

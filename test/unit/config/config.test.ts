@@ -4,6 +4,9 @@
  * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
  * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
  * word "hidden", and the helpers check that no error shows it.
+ *
+ * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
+ * of them names first.
  */
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -26,7 +29,7 @@ const KEY_FILE = CERTIFICATE_FILE;
 const KEY = readFileSync(KEY_FILE, 'utf8').trim();
 
 describe('the mode', () => {
-  it('is the demo without any settings, in which Slack and the OCPs are simulated', () => {
+  it('is the demo without any settings: Slack and the OCPs are simulated, and all else has its default', () => {
     expect(loadConfig({})).toMatchObject({
       slack: undefined,
       ocps: [],
@@ -36,6 +39,7 @@ describe('the mode', () => {
       data: './data',
       metricsHost: '127.0.0.1',
       logLevel: 'info',
+      // Plain text instead of JSON keeps the Slack simulator's URL in view.
       hasPlainLog: true,
       warnings: [],
     });
@@ -79,7 +83,7 @@ describe('practice mode', () => {
     expect(listBlamedSettings({ MOVEOUT_PRACTICE: 'no' })).toEqual(['MOVEOUT_PRACTICE']);
   });
 
-  it('is required if the Slack simulator is used with a real OCP, even a local one', () => {
+  it('is required for a real OCP, even a local one, if there are no Slack tokens and so Slack is simulated', () => {
     const changes = { ...WITHOUT_SLACK_SETTINGS, OCP_NAMES: 'hz', OCP_HZ_URL: 'http://127.0.0.1' };
 
     expect(listBlamedSettings(changes)).toEqual(['MOVEOUT_PRACTICE']);
@@ -249,6 +253,7 @@ describe('the key', () => {
   });
 
   it('is not shown if it was given instead of the name of its file', () => {
+    // No file has that name, hence ENOENT. The helper fails if the error shows "hidden".
     expect(listConfigIssues({ MOVEOUT_KEY_FILE: 'hidden-key' })).toEqual([
       expect.stringMatching(/^MOVEOUT_KEY_FILE .*ENOENT/),
     ]);
@@ -309,6 +314,7 @@ describe('the secrets to mask', () => {
       MOVEOUT_KEY_FILE: KEY_FILE,
     });
 
+    // These are in the valid settings: both Slack tokens, the secret of hz, and the password of hz-2.
     const tokensAndLogins = ['xoxb-hidden', 'xapp-hidden', 'hidden-half', 'hidden word'];
     expect(secrets).toEqual([...tokensAndLogins, 'p%40ss', 'p@ss', 'a%2Fb+c', 'a/b+c', 'x:y@z', KEY]);
   });

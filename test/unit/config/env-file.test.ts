@@ -61,6 +61,8 @@ describe('parsing a settings file', () => {
     expect(parseVariables(text)).toEqual(expected);
   });
 
+  // `advice` is a part of the message. For a value that programs may read differently, it is to use single quotes, or
+  // double quotes if single ones cannot hold that value.
   it.each<{ mistake: string; line: string; advice: string }>([
     { mistake: 'a colon instead of =', line: 'B: hunter', advice: 'NAME=value' },
     { mistake: 'no name', line: '=hunter', advice: 'NAME=value' },
@@ -180,7 +182,7 @@ describe('loading a settings file', () => {
     },
   );
 
-  it('does not warn about NODE_OPTIONS if the environment has the same value', async () => {
+  it('does not warn about NODE_OPTIONS if Node.js has already read the same value from the environment', async () => {
     vi.stubEnv('NODE_OPTIONS', 'same');
 
     expect(await loadText('NODE_OPTIONS=same')).toEqual([]);

@@ -4,6 +4,9 @@
  * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
  * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
  * word "hidden", and the helpers check that no error shows it.
+ *
+ * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
+ * of them names first.
  */
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -20,9 +23,12 @@ import {
 describe('the connection to an OCP', () => {
   it("has that OCP's settings, and none of another whose name starts the same", () => {
     const { ocps } = loadChangedConfig({
+      OCP_HZ_ACCESS_KEY_ID: 'AKID',
+      OCP_HZ_ACCESS_KEY_SECRET: 'hidden-half',
       OCP_HZ_CA_FILE: CERTIFICATE_FILE,
       OCP_HZ_PROXY: 'http://me:a%2Fb+c@proxy',
       OCP_HZ_CREDENTIAL_EXPORT: '/x/{obClusterId}?n={clusterName}',
+      OCP_HZ_2_USERNAME: 'mover',
     });
 
     expect(ocps).toMatchObject([
@@ -39,6 +45,7 @@ describe('the connection to an OCP', () => {
         login: { username: 'mover' },
         ca: undefined,
         proxy: undefined,
+        // This is the default.
         credentialExport: 'console',
       },
     ]);
@@ -79,6 +86,7 @@ describe('the list of OCPs', () => {
 
   it.each<{ mistake: string; value: string }>([
     { mistake: 'has no name', value: ',' },
+    // Only on its own does "example" select the simulated OCPs. Here it is an ordinary name.
     { mistake: 'has a name in uppercase', value: 'example,SH' },
     { mistake: 'has a name twice', value: 'hz,hz' },
     { mistake: 'has a name with an underscore', value: 'hz_2' },

@@ -5,21 +5,30 @@
  * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
  * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
  * word "hidden", and the helpers check that no error shows it.
+ *
+ * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
+ * of them names first.
  */
 import { describe, expect, it } from 'vitest';
 import { listBlamedSettings, listConfigIssues, loadChangedConfig } from './example-settings.ts';
 
 describe('a list of users', () => {
-  it('may be separated by commas or spaces, and is split into users and groups without duplicates', () => {
+  it('may be separated by commas or spaces, and the approvers are split into users and groups without duplicates', () => {
     const { approvers } = loadChangedConfig({ MOVEOUT_APPROVERS: 'S1 U1,S2,U1,' });
 
     expect(approvers).toEqual({ users: ['U1'], groups: ['S1', 'S2'] });
   });
 
-  it('is read separately for the requesters and the admins', () => {
-    const config = loadChangedConfig({ MOVEOUT_REQUESTERS: 'W2', MOVEOUT_ADMINS: 'U3, S3,' });
+  it('is split in the same way for the requesters', () => {
+    const { requesters } = loadChangedConfig({ MOVEOUT_REQUESTERS: 'W2,S2' });
 
-    expect(config).toMatchObject({ requesters: { users: ['W2'] }, admins: ['U3', 'S3'] });
+    expect(requesters).toEqual({ users: ['W2'], groups: ['S2'] });
+  });
+
+  it('stays one flat list for the admins, because alerts mention users and groups alike', () => {
+    const { admins } = loadChangedConfig({ MOVEOUT_ADMINS: 'U3, S3,' });
+
+    expect(admins).toEqual(['U3', 'S3']);
   });
 
   it("is rejected if it has a name that starts like a group's ID", () => {
@@ -86,7 +95,7 @@ describe('the calendar', () => {
     ]);
   });
 
-  it('rejects an ambiguous time zone', () => {
+  it('rejects the time zone CST, which may mean China or the central United States', () => {
     expect(listBlamedSettings({ MOVEOUT_TIMEZONE: 'CST' })).toEqual(['MOVEOUT_TIMEZONE']);
   });
 

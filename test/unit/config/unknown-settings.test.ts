@@ -4,6 +4,9 @@
  * Each test changes a valid set of settings: both Slack tokens, a channel, and the OCPs `hz` (at https://hz/ocp, with an
  * access key) and `hz-2` (with a user name and a password). An empty value removes a setting. Every secret contains the
  * word "hidden", and the helpers check that no error shows it.
+ *
+ * `listConfigIssues` returns the issues that keep Moveout from starting, and `listBlamedSettings` the setting that each
+ * of them names first.
  */
 import { describe, expect, it } from 'vitest';
 import { listBlamedSettings, listConfigIssues } from './example-settings.ts';
@@ -68,6 +71,7 @@ describe("another program's variable", () => {
   });
 });
 
+// They start with OCP_HZ_ or MOVEOUT_, so they would cause an issue if Moveout did not recognize and drop them.
 describe('the variables that Kubernetes adds for a Service named ocp-hz or moveout-metrics', () => {
   it("are ignored if they give the Service's address", () => {
     const changes = {
@@ -95,6 +99,7 @@ describe('the variables that Kubernetes adds for a Service named ocp-hz or moveo
   });
 
   it('do not include the settings of an OCP whose name and password merely resemble them', () => {
+    // If one of these were dropped, the OCP would lack its URL or its login, which would be an issue.
     const changes = {
       OCP_NAMES: 'service-port1-port-1',
       OCP_SERVICE_PORT1_PORT_1_URL: 'http://a',

@@ -15,6 +15,7 @@ import { atMinute } from '../../support/domain/requests.ts';
 
 const BUG = new TypeError('A bug.');
 
+// A repeated error is logged only when its count, `times`, is a power of two.
 describe('the log', () => {
   /** Reports the same bug at each of these minutes, and returns the count of occurrences in each log line. */
   async function reportBugAt(minutes: readonly number[]) {
@@ -39,6 +40,7 @@ describe('the log', () => {
   });
 
   it.each<{ difference: string; operation: string; error: Error; fields?: { request: string } }>([
+    // This error has the same message as BUG, but its stack starts on this line.
     { difference: 'was thrown in another place', operation: 'step', error: new TypeError('A bug.') },
     { difference: 'concerns a request', operation: 'step', error: BUG, fields: { request: 'A' } },
     { difference: 'occurs in another operation', operation: 'publish', error: BUG },
@@ -65,6 +67,7 @@ describe('the log', () => {
   it('has an operational error as a warning, and counts it by its code, whatever the message says', async () => {
     const { internalErrors, log } = await createIdleEngine();
 
+    // The first and the third are both a StorageError, whose code is `storage-failed`. The timeout has another.
     internalErrors.report('step', DISK_FULL_ERROR, { request: 'A' });
     internalErrors.report('step', OCP_TIMEOUT_ERROR, { request: 'A' });
     internalErrors.report('step', new StorageError('Still full.'), { request: 'A' });

@@ -1,4 +1,10 @@
-/** When the scheduler runs the queues of the requests A and B, with fake timers. It looks for due queues every second. */
+/**
+ * When the scheduler runs the queues of the requests A and B, with fake timers. It looks for due queues at a tick,
+ * which comes every second.
+ *
+ * Each request has several queues, such as `active`, `request` and `publish`. `enqueue` runs all of them without waiting
+ * for a tick.
+ */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
@@ -106,6 +112,7 @@ describe('the backoff after an error', () => {
     reconcile.mockResolvedValueOnce(new Date());
     await advanceSeconds(5);
 
+    // Until second 3, the pauses are 1 and 2 seconds. The run at second 4 fails again, and they start over.
     expect(listRunSeconds('active', 'A')).toEqual([0, 1, 3, 4, 4 + 1, 4 + 1 + 2]);
   });
 
@@ -144,6 +151,7 @@ describe('a queue with a due time', () => {
   });
 });
 
+// That interval is 0, so a poll is due again as soon as it has finished.
 describe('polling a task at the default interval', () => {
   async function pollTask(durationSeconds: number): Promise<Date> {
     await workForSeconds(durationSeconds);

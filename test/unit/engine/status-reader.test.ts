@@ -1,4 +1,9 @@
-/** What the engine reports to be doing for a request that migrates `payments` (index 0) and then `loyalty` (index 1). */
+/**
+ * What the engine reports to be doing for a request that migrates `payments` (index 0) and then `loyalty` (index 1).
+ *
+ * A migration is active from its first write to an OCP until its end, and before that while it retries a read. The pace
+ * is `idle` without an active migration, `stalled` if all active ones are stalled, and otherwise `running`.
+ */
 import { describe, expect, it } from 'vitest';
 import { getActivity } from '../../../src/engine/status-reader.ts';
 import { createIdleEngine } from '../../support/app/idle-engine.ts';
@@ -71,7 +76,7 @@ describe('the activity of a request', () => {
     expect(getActivity(engine, request).hasStall).toBe(false);
   });
 
-  it('counts all requests that the engine is working on', async () => {
+  it('counts all requests that the engine has in its memory, not only this one', async () => {
     const { engine, request, memories, id } = await createIdleEngine(buildApproved());
     memories.set(id, {}).set('MO-OTHER', {});
 

@@ -16,7 +16,7 @@ describe('a request to a local server', () => {
   });
 
   it.each(['[::1]:80', '10.0.0.5'])(
-    'is trusted if it comes from no page, and is for the IP address %s',
+    'is trusted if it comes from no page, and is for the IP address %s, which an attacker cannot repoint like a name',
     (host) => {
       expect(isTrusted({ host })).toBe(true);
     },

@@ -1,4 +1,8 @@
-/** The `decision` lines that the log gets for a request's new events. Ada is the requester, and Grace decides. */
+/**
+ * The `decision` lines that the log gets for a request's new events. Ada is the requester, and Grace decides.
+ *
+ * The log names a cluster by its key, such as `payments:1001` (PAYMENTS). A request migrates from OCP hz to OCP sh.
+ */
 import { describe, expect, it, vi } from 'vitest';
 import { writeAuditLog } from '../../../src/observability/audit-log.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
@@ -15,6 +19,7 @@ import {
 
 describe('several events that are stored together', () => {
   it("get one line each: first the request and Moveout's own pause, and then the users' decisions", () => {
+    // Grace pauses before Moveout does, and then retries the second migration, that of `loyalty`.
     const builder = buildRequest(TWO_MIGRATIONS).approve().pause();
     builder.recordLifecycle({ type: 'paused' }, 'moveout');
     builder.nextMigration().chooseRecovery('retry');

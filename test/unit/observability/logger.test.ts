@@ -159,7 +159,7 @@ describe('a secret', () => {
   it.each(['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'])(
     'is masked without being known if its field is named %s',
     (name) => {
-      // Another secret equals the field's name. Masking that name would keep the field from being recognized.
+      // The only known secret equals the field's name. The name must stay, or the field would not be recognized.
       const line = logLine('odd', { [name]: 'hidden' }, [name]);
 
       expect(line[name]).toBe('***');

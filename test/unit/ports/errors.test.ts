@@ -59,6 +59,7 @@ describe('the log fields of an error', () => {
   it("give an operational error's root cause and code, and the stacks of all its causes", () => {
     expect(describeError(outage)).toEqual({
       error: 'Down (first)',
+      // Every StorageError has this code.
       code: 'storage-failed',
       stack: expect.stringContaining('Error: second'),
     });

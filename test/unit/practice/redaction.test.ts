@@ -1,4 +1,8 @@
-/** Practice mode copies what real OCPs return, but replaces their passwords and keys. */
+/**
+ * Practice mode copies what real OCPs return, but replaces their passwords and keys.
+ *
+ * A field holds a secret if its name contains "password", "secret" or "key".
+ */
 import { describe, expect, it } from 'vitest';
 import { redactSecrets } from '../../../src/practice/redaction.ts';
 

@@ -32,6 +32,7 @@ async function createExecutor(history = buildApproved()) {
   return { ...idle, execute: (...commands: Command[]) => executeCommands(idle.engine, pass, 0, commands) };
 }
 
+// Storing the event is refused if the plan has become stale, and the commands after it are then dropped.
 describe('a write that follows a stored event', () => {
   it('is sent if only the other migration has changed since it was planned', async () => {
     const { hz, execute } = await createExecutor(
@@ -69,6 +70,7 @@ describe('a write that follows a stored event', () => {
     const pass = await execute(STORE_A_STALL, SKIP_SUBTASKS);
 
     expect(skipSubtask).not.toHaveBeenCalled();
+    // Only a write that was attempted has a result.
     expect(pass).not.toHaveProperty('result');
   });
 });

@@ -19,6 +19,7 @@ describe("saving a migration's memory", () => {
     saveMemory(engine, request, 0, { delay: { failure: { ocp: 'hz', code: '504' }, since: 0 } });
     saveMemory(engine, request, 0, { delay: { failure: { ocp: 'sh' }, since: 0 } });
 
+    // `call-failed` is logged for a failure that names no cause.
     expect(log.warn.mock.calls.map(([, fields]) => fields)).toMatchObject([
       { ocp: 'hz', cause: 'call-failed' },
       { ocp: 'sh', cause: 'call-failed' },
@@ -54,6 +55,7 @@ describe('reconciling waiting migrations', () => {
     const { engine, id, hz, log, scheduler } = await createIdleEngine(
       buildRequest(TWO_MIGRATIONS).approve().pause(),
     );
+    // This stands for any storage error while a migration is planned. Both `payments` and `loyalty` run into it.
     hz.listClusters = failWith(DISK_FULL_ERROR);
 
     await expect(reconcileMigrations(engine, id, 'waiting')).rejects.toBe(DISK_FULL_ERROR);
@@ -114,6 +116,8 @@ describe('reconciling waiting migrations', () => {
   });
 });
 
+// No OCP responds, so both observations find the same: there are inconclusive OCPs, no cluster is known to be missing,
+// and `payments` has an entry in the locations. Each row makes the memory of the first one differ from that.
 describe('an observation that stores no event', () => {
   /** Observes twice, with these changes to the memory in between. Returns how often the second time published. */
   async function countPublicationsAfter(changes: MigrationMemory): Promise<number> {
@@ -122,6 +126,7 @@ describe('an observation that stores no event', () => {
     expect(scheduler.enqueuePublish).toHaveBeenCalledOnce();
     scheduler.enqueuePublish.mockClear();
 
+    // `dueAt: 0` makes the next observation due at once.
     memories.set(id, { 0: { ...memories.get(id)?.[0], ...changes, dueAt: 0 } });
     await reconcileMigrations(engine, id, 'waiting');
     return scheduler.enqueuePublish.mock.calls.length;

@@ -1,11 +1,19 @@
-/** Reading the facts of the clusters that a user has selected in OCP hz, through the engine's port. */
+/**
+ * Reading the facts of the clusters that a user has selected in OCP hz, through the engine's port.
+ *
+ * A request may contain at most MAX_CLUSTERS_PER_REQUEST clusters. Above that, the selection is returned as `tooMany`.
+ * Otherwise their details are read, which fails with `not-listed` here, because the example cluster has just vanished.
+ */
 import { describe, expect, it } from 'vitest';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../../../src/domain/inventory/selection.ts';
 import { createEngine } from '../../../../src/engine/engine.ts';
 import { createIdleEngine } from '../../../support/app/idle-engine.ts';
 import { ORDERS_CLUSTER } from '../../../support/domain/clusters.ts';
 
-/** Selects `orders` this many times. The OCP still lists it, next to a stale record, but its details are gone. */
+/**
+ * Selects `orders` this many times, each of which counts as a cluster. The OCP still lists it, next to a stale (Moved
+ * Out) record, but its details are gone.
+ */
 async function selectVanishedCluster(count: number) {
   const { engine, hz, sh: failingClient } = await createIdleEngine();
   hz.listClusters = async () => [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, status: 'MOVED_OUT' }];

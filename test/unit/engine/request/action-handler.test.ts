@@ -28,10 +28,11 @@ describe('at the approval deadline', () => {
     await handleAction(engine, id, GRACE, APPROVE_ACTION, { key: 'entered' });
 
     expect(await secretStore.listIds()).toEqual([]);
+    // A concurrent change can deny an action after its secrets were stored, so every denial with secrets does this.
     expect(scheduler.enqueue).toHaveBeenCalledExactlyOnceWith(id);
   });
 
-  it('the confirmation of a rejection still opens', async () => {
+  it('the confirmation of a rejection still opens, because the deadline applies only to approvals', async () => {
     const { engine, request, clock } = await createIdleEngine();
     clock.now = () => atMinute(60);
 
@@ -64,7 +65,7 @@ describe("after the requester's Slack account was deactivated", () => {
     });
   });
 
-  it('the confirmation of a rejection still opens', async () => {
+  it('the confirmation of a rejection still opens, because only an approval needs the requester', async () => {
     const { engine, request } = await createEngineWithoutAda();
 
     expect(await prepareAction(engine, request, GRACE, 'reject')).not.toHaveProperty('denial');
@@ -81,6 +82,7 @@ describe('an action that reads the OCPs', () => {
     const timers = { recoverySentAt: 1 };
     memories.set(id, { 0: timers });
 
+    // A rollback first looks for the cluster in the target sh and the source hz, even if it is then denied.
     await handleAction(engine, id, GRACE, { kind: 'roll-back', versionToken: '' });
 
     expect(memories.get(id)?.[0]).toMatchObject({ ...timers, inconclusiveOcps: ['sh', 'hz'] });

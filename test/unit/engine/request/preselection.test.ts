@@ -1,6 +1,9 @@
 /**
  * What "Select all" proposes for OCP hz, through the engine's port. An open request has locked `payments`, and a
  * request may contain at most 50 clusters.
+ *
+ * A metadata cluster holds OCP's own data, and is never proposed. The name `ocp_meta`, of a cluster or of one of its
+ * tenants, makes it a suspect. Tenants are read only for the clusters that would otherwise be proposed.
  */
 import { describe, expect, it, vi } from 'vitest';
 import type { Cluster } from '../../../../src/domain/cluster/cluster.ts';
@@ -75,6 +78,7 @@ describe('the preselection', () => {
 
     expect(omitted).toEqual([{ migration: [suspect], reason: 'suspected-metadata' }]);
     expect(batch.flat()).toEqual(buildShops(50));
+    // `admin` comes before the shops, so it was among the first 50 until its tenants were read.
     expect(listTenantNames).toHaveBeenCalledTimes(1 + 50);
   });
 });

@@ -46,6 +46,7 @@ describe('a request that has ended', () => {
     const dueAt = await reconcileRequest(engine, id);
 
     expect(await requestStore.listActive()).toMatchObject([{ id }]);
+    // It is polled at the same interval as a stalled migration.
     expect(dueAt).toEqual(new Date(clock.now().getTime() + DEFAULT_TIMEOUTS.stalledPollMs));
   });
 
@@ -59,7 +60,7 @@ describe('a request that has ended', () => {
     { stage: 'before it is archived', cursor: { postedSeq: 0 } },
     { stage: 'when it is archived', cursor: ALL_POSTED },
   ])(
-    'leaves the memory $stage, and a later run of its migrations does not bring it back',
+    "is removed from the engine's memory $stage, and a later run of its migrations does not bring it back",
     async ({ cursor }) => {
       const { engine, requestStore, memories, id } = await createIdleEngine(canceled);
       await requestStore.saveCursor(id, cursor);
@@ -77,6 +78,7 @@ describe('a request at its approval deadline', () => {
   it('does not expire if it was approved since the reconciler read it', async () => {
     const { engine, id, requestStore, clock } = await createIdleEngine(buildRequest().approve());
     const beforeApproval = buildRequest().request;
+    // The store has the approval, but the reconciler's first read returns the request from before it.
     vi.spyOn(requestStore, 'read').mockResolvedValueOnce({ request: beforeApproval, events: [] });
     clock.now = () => atMinute(60);
 

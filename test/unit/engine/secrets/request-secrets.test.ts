@@ -1,6 +1,9 @@
 /**
  * How long the secrets of a request are kept. By default, it migrates `payments` and then `loyalty` from OCP hz to OCP
  * sh. `key` encrypts the credential files, and `hosts` has the settings with which an OCP adds hosts in a takeover.
+ *
+ * Each cluster's credential file is delivered when its migration starts. The key is needed while an unfinished migration
+ * lacks one, a cluster's passwords until its migration ends, and `hosts` while a takeover may still come.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -50,6 +53,7 @@ describe('deleting unneeded secrets', () => {
     return loadRequestSecrets(secretStore, id);
   }
 
+  // The key is kept for the credential file of `loyalty`, which has not started.
   it('keeps everything after a takeover until the migration has ended, because it may be rolled back', async () => {
     const history = buildRequest(TWO_MIGRATIONS).approve().moveOut().startTask('takeover').completeTask();
 
@@ -157,6 +161,7 @@ describe('deleting stale secrets at startup', () => {
 
   it('deletes those of a request that has ended, and keeps those of an open one', async () => {
     const { engine, requestStore, secretStore } = await createEngineWithSecrets(canceled);
+    // The engine's own request is canceled, and this second one is open.
     await requestStore.open('MO-000000', buildRequestedEvent());
     await addSecrets(secretStore, 'MO-000000', ALL_SECRETS);
 

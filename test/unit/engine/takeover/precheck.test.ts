@@ -1,6 +1,9 @@
 /**
  * The precheck of OCP sh right before it takes over `payments`, which is proxied and has three hosts, 10.0.0.1 to
  * 10.0.0.3. An objection is definite, or only probable: a host that is down may look like a wrong password.
+ *
+ * The hosts are tried in order until one passes or gets a definite objection. A stored password is deleted only if OCP has
+ * definitely rejected it. Without `readPassword`, there is no password command.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -28,6 +31,7 @@ const WRONG_PASSWORD = new OcpError(
 );
 const PROBABLY_WRONG_PASSWORD = buildObjection({ kind: 'wrong-password', certainty: 'probable' });
 const RECORD_EXISTS = buildObjection({ kind: 'record-exists', certainty: 'definite' });
+/** It names no cause, so it is reported only as `precheck-failed`. */
 const UNRECOGNIZED_OBJECTION = buildObjection({});
 
 const STORED_ROOT = { 'root@sys': { [PAYMENTS]: 'stored root' } };
@@ -54,6 +58,7 @@ async function runPrecheckWith({ responses, stored = STORED_PASSWORDS, readPassw
     buildRequest({ proxied: [PAYMENTS] }),
   );
   await addSecrets(secretStore, id, stored);
+  // This stale record of `payments` matters only to the objection `record-exists`.
   sh.listClusters = async () => [{ ...ORDERS_CLUSTER, ...CLUSTER_SPEC, status: 'MOVED_OUT' }];
   const precheckTakeover = vi.spyOn(sh, 'precheckTakeover');
   for (const response of responses) {
@@ -79,6 +84,7 @@ describe('trying one host after another', () => {
 
     expect(result).toMatchObject({
       address: '10.0.0.3',
+      // This is the SQL port of every example host.
       port: 2881,
       rootSysPassword: 'stored root',
       proxyroPassword: 'stored proxyro',
@@ -179,11 +185,13 @@ describe('the password command', () => {
       readPassword: readOnlyRoot,
     });
 
+    // The command has supplied the root password, which is then stored next to the other.
     expect(result).toMatchObject({ proxyroPassword: 'stored proxyro' });
     expect(secrets).toEqual(STORED_PASSWORDS);
   });
 
   it('replaces nothing if OCP rejects its password too, and that rejection is reported', async () => {
+    // The stored password is only probably wrong after all three hosts, so it stays. The fourth call has the command's.
     const toStoredPasswords = [PROBABLY_WRONG_PASSWORD, UNRECOGNIZED_OBJECTION, UNRECOGNIZED_OBJECTION];
 
     const { result, secrets } = await runPrecheckWith({
@@ -224,6 +232,7 @@ describe('the password command', () => {
       readPassword: readFromSealedVault,
     });
 
+    // A missing root password counts as a wrong one. The code is the command's.
     expect(result).toMatchObject({ failure: { kind: 'wrong-password', code: 'sealed' } });
     expect(secrets).toEqual({});
   });

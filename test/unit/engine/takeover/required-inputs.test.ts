@@ -1,6 +1,9 @@
 /**
  * What the form and the recovery actions ask for, so that OCP sh can take clusters over. Every takeover needs the
  * root@sys password. A proxied cluster, which applications reach through an OBProxy, also needs that of proxyro@sys.
+ *
+ * `unlinked` lists the primaries that are not known to be proxied. A cluster's key is its name and its OceanBase ID, which
+ * is 1002 for `orders` and its copies. No OBProxy is linked to a cluster, and none is proxied, unless a test says so.
  */
 
 import { describe, expect, it, vi } from 'vitest';
@@ -68,7 +71,7 @@ describe('the requirements in the form', () => {
     expect(readPassword).toHaveBeenCalledWith('hz', ORDERS_CLUSTER, 'proxyro@sys', true);
   });
 
-  it('ask for no root password with a password command, and only for the proxyro passwords that it lacks', async () => {
+  it('ask for no root password with a password command, and optionally for the proxyro passwords that it lacks', async () => {
     const { engine, sh } = await createEngineWithTarget();
     const standby: Cluster = { ...ORDERS_CLUSTER, name: 'standby', type: 'STANDBY' };
 
@@ -130,6 +133,7 @@ describe("a cluster that the source does not link to another request's OBProxy",
   /** Returns the requirements for `orders`, while the request for `payments` watches the OBProxy of both. */
   async function fetchRequirementsWithProxy(location: { isInSource: boolean; hasLeft: boolean }) {
     const { engine, request, sh } = await createEngineWithTarget(buildRequest({ proxies: [SHARED_PROXY] }));
+    // Without `servers`, no other OCP has the OBProxy. So it is in no OCP unless it is in the source.
     const proxyChecks = { odp: { ...location, servers: [], clusters: [] } };
     vi.spyOn(engine.requestStore, 'listActive').mockResolvedValue([{ ...request, proxyChecks }]);
     return (await fetchTargetRequirements(engine, sh, [ORDERS_CLUSTER])).takeoverRequirements;
@@ -173,6 +177,7 @@ describe('a recovery without the proxyro password of payments and the root passw
     'proxyro@sys': { [LOYALTY]: 'stored' },
     hosts: { hz: { credentialId: 1 }, sh: { credentialId: 2 } },
   };
+  // The hosts are 10.0.0.1 and 10.0.0.2, and OCP sh knows neither.
   const CLUSTER_SPECS = [
     buildClusterSpec({ name: 'payments', hostsToDelete: [buildExampleHost(1)] }),
     buildClusterSpec({ name: 'loyalty', hostsToDelete: [], retainedHosts: [buildExampleHost(2)] }),
