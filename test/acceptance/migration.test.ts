@@ -5,6 +5,9 @@
  * A cluster has three hosts, such as `billing-a1`, `billing-b1` and `billing-c1`, unless a test says
  * otherwise. `listHostNames` lists those that OCP hz still has. A card offers `summary` and
  * `close-follow-ups` once its request has ended.
+ *
+ * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
+ * `openMoveOutForm` and `submitMoveOutForm` choose no target, and `submitMigrationForm` keeps OCP sh.
  */
 
 import { Decrypter } from 'age-encryption';

@@ -1,4 +1,8 @@
-/** Clicks on an alert, through Bolt. Ada requests, Grace approves, and a guest may not operate a request. */
+/**
+ * Clicks on an alert, through Bolt. Ada requests, Grace approves, and a guest may not operate a request.
+ *
+ * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
+ */
 
 import { afterAll, describe, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
@@ -77,6 +81,7 @@ describe('the alert about a rejected takeover', () => {
     await ada.waitForMessage(card.channel, (message) => message.ts > alert.ts && offersRollback(message));
     const { id, decisions } = await app.getStatus(card);
 
+    // The notice points to the card by its request's ID.
     expect(await clickAndReadDenial(ada, alert, 'roll-back')).toContain(id);
     expect((await app.getStatus(card)).decisions).toEqual(decisions);
   });

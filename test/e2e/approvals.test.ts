@@ -34,6 +34,7 @@ const { ada, grace, linus } = app;
 
 describe('a deployment with allowlists and off-peak hours', () => {
   it('denies the form to a user who is not in MOVEOUT_REQUESTERS, and logs the denial', async () => {
+    // Grace may only approve. A modal without a submit button is a notice.
     const modal = await openForm(grace, 'payments');
 
     expect(app.log()).toMatch(/"message":"denied".*U0GRACE.*open form.*not-on-allowlist/);

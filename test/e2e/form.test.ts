@@ -1,6 +1,7 @@
 /**
  * The request form for clusters in OCP hz, through Bolt. OCP sh is preselected as the target, and has no
  * clusters yet. Only a form that can be submitted has the field for the confirmation phrase.
+ * `faults.inject` applies a fault to the next call with that name, or to as many as its last argument says.
  */
 
 import { afterAll, describe, expect, it } from 'vitest';
@@ -50,6 +51,7 @@ describe('the request form', () => {
     const form = await openForm(ada, 'logistics');
 
     await form.submit();
+    // The form cannot be completed for OCP sh, and does not fall back to no target by itself.
     expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
     expect(form.hasField(FIELDS.phrase)).toBe(false);
 

@@ -13,6 +13,7 @@ describe('a TypeError while reading the clusters', () => {
     { place: 'doctor', command: '/moveout doctor' },
     { place: 'the form', command: '/moveout payments' },
   ])('is logged with its stack, and shown only as an internal error, in $place', async ({ command }) => {
+    // Each of the four commands reads the cluster lists.
     const listClusters = () => Promise.reject(new TypeError('injected bug'));
     const app = await startApp({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
     const { ada } = app;

@@ -88,7 +88,7 @@ describe('Moveout', () => {
     await form.submit();
     expect(await findLeaks()).toEqual([]);
 
-    // The restart discarded the form's session, so the form can only be closed.
+    // The restart discarded the form's session, so the form shows one error, and can only be closed.
     expect(Object.keys(form.errors)).toHaveLength(1);
     await form.close();
 

@@ -117,6 +117,7 @@ describe('Moveout', () => {
     await callApi(slack, 'views.open', { trigger_id, view });
     const modal = await grace.waitForView(/Check Again/);
 
+    // `firstStandby` stands for `form.open.0`, the action ID of the attacker's button.
     await modal.click(BUTTONS.firstStandby);
     await (await modal.waitFor(() => modal.text().includes(SESSION_EXPIRED_MESSAGE))).close();
   });

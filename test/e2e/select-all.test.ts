@@ -94,6 +94,7 @@ describe('the selection of clusters', () => {
         ocp.name === 'hz' ? { ...ocp, listClusters: async () => pairs } : ocp,
     });
 
+    // Each named primary brings its standby.
     const modal = await openForm(ada, names.join(' '));
 
     expect(modal.text()).toContain(formatSelectionLimit(2 * 26));

@@ -23,11 +23,13 @@ describe('a corrupt record', () => {
         captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${command}`));
       expect(await run('status')).not.toContain(HEADLINE);
 
+      // The file is damaged while Moveout is stopped.
       await restart(undefined, async () => {
         await mkdir(join(dataDir, folder), { recursive: true });
         await writeFile(join(dataDir, folder, 'MO-AAAAAA.json'), '{');
       });
 
+      // A typed action, such as `pause`, lists the open requests too.
       for (const command of ['status', 'status payments', 'list', 'history', 'pause']) {
         expect(await run(command), command).toContain(HEADLINE);
       }

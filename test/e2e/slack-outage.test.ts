@@ -1,4 +1,8 @@
-/** Slack rejects connections or tokens: Moveout reports the failure and recovers. */
+/**
+ * Slack rejects connections or tokens: Moveout reports the failure and recovers.
+ *
+ * Startup continues without Slack after three seconds. `startPatiently` makes it wait for the response instead.
+ */
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { startAppHarness } from '../support/app/app-harness.ts';

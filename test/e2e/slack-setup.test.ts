@@ -1,4 +1,9 @@
-/** Mistakes in the Slack setup: what the checks, the startup log and Slack users are told. */
+/**
+ * Mistakes in the Slack setup: what the checks, the startup log and Slack users are told.
+ *
+ * `app.restart` can be given a new MOVEOUT_CHANNEL. Ada requests, and Grace approves. A restart waits only three
+ * seconds for Slack, unless it is made with `startPatiently`.
+ */
 
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -226,6 +231,7 @@ describe('a running bot', () => {
     // The other process would receive some of the commands, so it disconnects first. Doctor still reports it.
     await otherInstance.close();
     await app.grace.runCommand('/moveout doctor');
+    // Its advice says that Slack may count a dead connection for about five hours.
     await app.grace.waitForMessage(CHANNEL, /another connection.*hours/);
   });
 

@@ -97,7 +97,7 @@ describe('the settings of the old strategies', () => {
       expect(readChecklist(trial)).toContain(`/moveout history ${id}`);
       expect(readChecklist(trial)?.match(/☐/g)).toHaveLength(trial.listFollowUps().length);
 
-      // The response has Slack's error, and as many strategies as a message can safely hold.
+      // The response has Slack's error and some strategies. Slack rejects a message above about 11,000 characters.
       await trial.cause({ do: 'slack', mode: 'upload-rejected', ...UNTIL_REPAIRED });
       const response = await trial.slack.ask(`history ${id}`);
       expect(response).toContain('file_uploads_disabled');

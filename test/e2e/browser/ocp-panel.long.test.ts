@@ -98,6 +98,7 @@ describe("the demo's page", () => {
     await page.mouse.up({ clickCount: 2 });
 
     // An ordinary click follows. Once its response is shown, any earlier action would have been recorded too.
+    // The button of `search` finishes the task that keeps it busy.
     await locateCluster(page, 'OCP hz', 'search:1006').getByRole('button').click();
     await locatePanel(page).getByText('Rejected').waitFor();
     await app.controls.runConsoleActions('undo-fail-host/sh');

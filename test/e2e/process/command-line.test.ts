@@ -74,7 +74,8 @@ describe('a secret that is pasted into the command line', () => {
   const NOT_A_FILE = 'the path of a file';
   const INVALID_URL = 'The database URL must look like';
 
-  // Each secret contains "hunter".
+  // Each secret contains "hunter". A usage error repeats only a lowercase word of up to 24 characters. Of anything
+  // else, it keeps just the name of a setting or option. `verify` takes a directory or a database URL.
   it.each<{ mistake: string; line: string; reason: string }>([
     { mistake: 'a password as the command', line: 'hunter2', reason: 'unknown command' },
     {

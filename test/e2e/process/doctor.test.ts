@@ -18,7 +18,7 @@ import { skipWithout } from '../../support/system/system-features.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { preload, startCommand } from './command.ts';
 
-/** What only a real migration would show. */
+/** What only a real migration would show. `File access` is skipped too, because the service may run as another user. */
 const UNTRIED_IN_OCPS = ['Other clusters', 'Access from OCP to the hosts', 'Other OCP operations'];
 
 async function startSlack(): Promise<SlackSimulator> {
@@ -245,6 +245,7 @@ describe('doctor with a faulty setup', () => {
   });
 
   it('names a user and a group that Slack does not know, each under its setting', async () => {
+    // IDs of users begin with U, and those of groups with S. The groups of all settings are checked before the users.
     const lists = { MOVEOUT_REQUESTERS: 'U0ADA,U0TYPO', MOVEOUT_ADMINS: 'U0ADA,S0DBA,S0OLD' };
 
     const report = await runDoctorInProcess({ ...(await createSetup()).env, ...lists });

@@ -83,6 +83,7 @@ it('says that OCP hz can be shut down only once every step of the runbook is don
   await controls.runConsoleActions('take-over-proxy/sh/obproxy_history');
 
   // 5. Migrate the other clusters
+  // Six eligible clusters are left, and the canary is checked by default above five.
   const form = await selectAllClusters(ada);
   expect(form.listChecked(FIELDS.canary)).toHaveLength(1);
   await submitMigrationForm(ada);
@@ -105,6 +106,7 @@ it('says that OCP hz can be shut down only once every step of the runbook is don
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 3. Resolve the follow-ups, here for all requests at once
+  // Only these two requests have moved clusters with backups.
   const cardsWithBackups = [ordersCard, card];
   for (const requestCard of cardsWithBackups) await confirmFollowUps(ada, requestCard, 'backup-check');
 

@@ -10,6 +10,7 @@ describe('with a slow or missing reader', () => {
     { line: 'verify .', stream: 'stdout', code: 0 },
     // The directory does not exist, so the check cannot run.
     { line: 'verify missing', stream: 'stderr', code: 2 },
+    // Without settings, doctor checks only the configuration of the demo, which passes.
     { line: 'doctor', stream: 'stdout', code: 0 },
     { line: '--help', stream: 'stdout', code: 0 },
   ])(

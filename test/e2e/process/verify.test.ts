@@ -88,6 +88,7 @@ describe('moveout verify', () => {
   });
 
   it('refuses to sign a directory without data, and writes no lease file to it', async () => {
+    // The last argument gives the working directory its only file, a valid key.
     const { exited, cwd } = await startCommand(
       'verify --sign .',
       { MOVEOUT_KEY_FILE: 'key' },
