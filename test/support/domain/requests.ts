@@ -59,11 +59,29 @@ export const EXAMPLE_SPEC: RequestSpec = {
   migrations: [[buildClusterSpec()]],
   excluded: [],
 };
+
+/** Builds the spec of a cluster with one host to delete, such as `loyalty-a1`, whose ID is `10 * id + 1`. */
+export function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): ClusterSpec {
+  const host = { id: 10 * id + 1, name: `${name}-a1`, address: `10.0.${id}.1` };
+  return buildClusterSpec({
+    id,
+    name,
+    type,
+    hostsToDelete: [{ ...host, zone: 'zone1', sqlPort: 2881, sshPort: 22 }],
+  });
+}
+
+/** The migrations of `payments` (ID 1, host 11) and `loyalty` (ID 2, host 21), in this order. */
 export const TWO_MIGRATIONS: Partial<RequestSpec> = {
-  migrations: [[buildClusterSpec()], [buildClusterSpec({ id: 2, name: 'loyalty' })]],
+  migrations: [[buildClusterSpec()], [buildClusterWithOwnHost(2, 'loyalty')]],
 };
+/** Like {@link TWO_MIGRATIONS}, followed by the migration of `cards` (ID 3, host 31). */
 export const THREE_MIGRATIONS: Partial<RequestSpec> = {
-  migrations: ['payments', 'loyalty', 'cards'].map((name) => [buildClusterSpec({ name })]),
+  migrations: [
+    [buildClusterSpec()],
+    [buildClusterWithOwnHost(2, 'loyalty')],
+    [buildClusterWithOwnHost(3, 'cards')],
+  ],
 };
 
 /** A schedule policy in UTC with no off-peak hours and no change freeze. */

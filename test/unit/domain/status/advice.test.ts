@@ -12,8 +12,8 @@ import {
   mayNeedHandOff,
 } from '../../../../src/domain/status/advice.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { CARDS, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { CARDS, LOYALTY, PAYMENTS, REPLICA, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 describe('the actions that answer a problem', () => {
   function listActionsByProblem({ status }: RequestBuilder) {
@@ -24,7 +24,7 @@ describe('the actions that answer a problem', () => {
   }
 
   it('are the recovery actions for the active stall, none for another stall, and Retry for a blocked migration', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().moveOut().rejectOperation();
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 
@@ -37,7 +37,7 @@ describe('the actions that answer a problem', () => {
   });
 
   it('are only a hand-off once the stalled cluster, the last of a batch, is seen in two OCPs', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .nextMigration()
       .nextMigration()
@@ -74,7 +74,7 @@ describe('the clusters of a problem', () => {
   }
 
   it('have an unknown manager if the target fell silent during their takeover, unlike those of a rejected one', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     builder.moveOut().startTask('takeover').stall({ reason: 'unreachable' });
     builder.nextMigration().moveOut().rejectOperation();
 

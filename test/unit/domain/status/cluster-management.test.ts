@@ -14,8 +14,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { CARDS, isoAtMinute, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { CARDS, isoAtMinute, PAYMENTS, REPLICA, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const UNKNOWN_MANAGER = { kind: 'unknown' };
 const MANAGED_BY_HZ = { kind: 'managed', ocps: ['hz'] };
@@ -36,7 +36,7 @@ describe('a cluster whose migration Moveout has not started', () => {
   });
 
   it('is still managed by the source if only another cluster of the batch is missing', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     builder
       .nextMigration()
       .nextMigration()

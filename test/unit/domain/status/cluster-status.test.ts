@@ -7,8 +7,15 @@ import { describe, expect, it } from 'vitest';
 import { getClusterLabel } from '../../../../src/domain/status/cluster-status.ts';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import {
+  CARDS,
+  isoAtMinute,
+  LOYALTY,
+  PAYMENTS,
+  REPLICA,
+  THREE_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 describe("the state of a cluster's database", () => {
   it('is that of the request until Moveout learns another', () => {
@@ -187,7 +194,7 @@ describe('the clusters that can be requested again', () => {
       { name: 'busy', obClusterId: 1, reason: {} },
       { name: 'gone', obClusterId: 1, reason: notListed },
     ];
-    const builder = buildRequest({ ...BATCH_WITH_OWN_HOSTS, excluded }).approve();
+    const builder = buildRequest({ ...THREE_MIGRATIONS, excluded }).approve();
 
     // `payments` is handed off, `loyalty` is rolled back, and `cards` is canceled before its start.
     builder.moveOut().end('handed-off');

@@ -9,8 +9,7 @@ import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
 import { buildExampleHost } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { buildClusterSpec, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS } from './status-examples.ts';
+import { buildClusterSpec, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 /** `payments` with three more hosts, none of which is approved for deletion outright. */
 const WITH_RETAINED_HOSTS = {
@@ -47,7 +46,7 @@ describe('the advice about hosts that stay in the source', () => {
   });
 
   it('is uncertain even if only the second migration needed Take Over Anyway', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate();
     builder.nextMigration().moveOut({ deletesHosts: false });
     builder.stall({ reason: 'hosts-not-deleted', hosts: ['loyalty-a1'] }).chooseRecovery('take-over-anyway');
     builder.end('migrated');
@@ -58,7 +57,7 @@ describe('the advice about hosts that stay in the source', () => {
   });
 
   it('ignores the hosts and the Take Over Anyway of a migration that was then rolled back', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut({ deletesHosts: false });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut({ deletesHosts: false });
     builder
       .record({ type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: ['payments-a1'] })
       .end('migrated');

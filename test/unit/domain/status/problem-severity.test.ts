@@ -8,8 +8,14 @@
 import { describe, expect, it } from 'vitest';
 import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import {
+  isoAtMinute,
+  LOYALTY,
+  PAYMENTS,
+  REPLICA,
+  THREE_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
+import { buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** A step that keeps failing, but has not stalled its migration yet. */
 const LASTING_DELAY = { since: isoAtMinute(0), isLasting: true };
@@ -161,7 +167,7 @@ describe('the severity of a fault in Moveout itself', () => {
   });
 
   it("is critical for an internal error while the second migration's cluster is unmanaged", () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().nextMigration().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().moveOut();
     builder.observe({ watchedSince: builder.now }).waitMinutes(3).observeRequest({ hasInternalError: true });
 
     // The error has also stopped the watchdog's timers, so there is no `no-progress` problem.
@@ -171,7 +177,7 @@ describe('the severity of a fault in Moveout itself', () => {
 
 describe('the problems of two migrations are rated separately, and the critical one comes first', () => {
   it('when one cluster is unmanaged, and the move-out of another has failed in the source', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .start()
       .startTask('move-out')
@@ -185,7 +191,7 @@ describe('the problems of two migrations are rated separately, and the critical 
   });
 
   it('when an unmanaged cluster only waits for a slow task, and another has stalled in a third OCP', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.atMinute(2).observe({ consoleTask: { ...buildTaskDueAtMinute1(8), ocp: 'sh' } });
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'other' } });
 
@@ -196,7 +202,7 @@ describe('the problems of two migrations are rated separately, and the critical 
   });
 
   it('when one cluster is unmanaged, and the migration of another cannot start', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
 
     expect(rateProblems(builder)).toEqual([

@@ -8,8 +8,15 @@
 import { describe, expect, it } from 'vitest';
 import type { FailedSubtask } from '../../../../src/domain/failure/failure.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import {
+  CARDS,
+  isoAtMinute,
+  LOYALTY,
+  PAYMENTS,
+  REPLICA,
+  THREE_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
+import { buildTaskDueAtMinute1, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const TAKEOVER_IN_TARGET = { operation: 'takeover', ocp: 'sh', isReturning: false };
 const OUTAGE_OF_BJ = { failure: { ocp: 'bj' }, since: isoAtMinute(0), isLasting: true };
@@ -235,7 +242,7 @@ describe('an overdue subtask', () => {
   });
 
   it('is reported only for the migration in which it was observed', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.nextMigration().moveOut();
     builder.atMinute(2).observe({ consoleTask: { ...overdueTask, ocp: 'sh' } });
 
@@ -275,7 +282,7 @@ describe('a task that fails again', () => {
 
 describe('the problems of several migrations', () => {
   it('begin with an unmanaged cluster, continue with other stalls, and end with blocked migrations', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'other' } });
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 

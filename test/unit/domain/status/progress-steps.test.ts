@@ -10,8 +10,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { PAYMENTS, REPLICA } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { PAYMENTS, REPLICA, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** The event after the preflight checks, without the credential files that `start()` also delivers. */
 const PREFLIGHT_PASSED = { type: 'started' as const, clusters: [PAYMENTS] };
@@ -250,7 +250,7 @@ describe('the subtask of the current step', () => {
   });
 
   it('is shown for the second migration of a batch, while the queued ones have no steps', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .nextMigration()
       .start()

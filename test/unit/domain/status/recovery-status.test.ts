@@ -8,9 +8,8 @@
 import { describe, expect, it } from 'vitest';
 import { isOverride } from '../../../../src/domain/status/recovery-status.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
-import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
+import { LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 import { listExamples } from '../../../support/views/example-requests.ts';
-import { BATCH_WITH_OWN_HOSTS } from './status-examples.ts';
 
 describe('rolling back', () => {
   it('is no override if the silent OCP is the source, to which the cluster returns anyway', () => {
@@ -97,7 +96,7 @@ describe('rolling back', () => {
   });
 
   it("is an override if a third OCP falls silent after it was seen with the second migration's cluster", () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().nextMigration().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().moveOut();
     builder.record({ type: 'sightings-changed', sightings: [{ ocp: 'bj', cluster: LOYALTY }] });
     builder.rejectOperation().observe({ inconclusiveOcps: ['bj'] });
 

@@ -9,8 +9,15 @@
 import { describe, expect, it } from 'vitest';
 import { countUnmanagedClusters, createStatusReport } from '../../../../src/domain/status/report.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { CARDS, isoAtMinute, LOYALTY, PAYMENTS, REQUEST_ID } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, buildTaskDueAtMinute1 } from './status-examples.ts';
+import {
+  CARDS,
+  isoAtMinute,
+  LOYALTY,
+  PAYMENTS,
+  REQUEST_ID,
+  THREE_MIGRATIONS,
+} from '../../../support/domain/requests.ts';
+import { buildTaskDueAtMinute1 } from './status-examples.ts';
 
 const createReport = ({ status }: RequestBuilder) => createStatusReport([status], false);
 
@@ -93,7 +100,7 @@ describe('the report of an open request', () => {
   });
 
   it('gives each cluster its own location and times, and pages for a stall that names only its own cluster', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     builder.atMinute(1).migrate().closeFollowUps();
     builder
       .nextMigration()
@@ -123,7 +130,7 @@ describe('the report of an open request', () => {
   });
 
   it('lists a blocked migration as an error, but does not page while the others can continue', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().atMinute(1).stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().atMinute(1).stall({ reason: 'blocked' });
 
     expect(listReportedRequests(builder)).toEqual([
       {
@@ -147,7 +154,7 @@ describe('the report of an open request', () => {
   });
 
   it('has the estimated end, which allows each remaining migration as long as the first one took', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .atMinute(1)
       .moveOut()
@@ -209,7 +216,7 @@ describe('the report of an open follow-up', () => {
   });
 
   it('pages only for the cluster whose result was not approved, and not for a routine credential import', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate();
     builder.nextMigration().migrate().check({ ocps: [] });
 
     expect(createReport(builder).followUps).toMatchObject([
@@ -222,11 +229,7 @@ describe('the report of an open follow-up', () => {
 
 describe('the count of unmanaged clusters', () => {
   it('tells one that awaits its takeover after a hand-off from one that Moveout is still migrating', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
-      .approve()
-      .moveOut()
-      .end('handed-off')
-      .check({ ocps: [] });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut().end('handed-off').check({ ocps: [] });
     builder.nextMigration().moveOut();
 
     expect(countUnmanagedClusters(createReport(builder))).toEqual({
@@ -237,7 +240,7 @@ describe('the count of unmanaged clusters', () => {
   });
 
   it('tells two whose migrations have stalled from one that Moveout is still migrating', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [LOYALTY]: 'none' } });
     builder.nextMigration().stall({ reason: 'moved-externally', locations: { [CARDS]: 'none' } });
 

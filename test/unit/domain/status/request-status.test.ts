@@ -14,11 +14,11 @@
 import { describe, expect, it } from 'vitest';
 import { isPausedAfterDowntime } from '../../../../src/domain/request/request.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { GRACE, isoAtMinute, LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { GRACE, isoAtMinute, LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 /** The request pauses after its first successful migration. */
-const BATCH_WITH_CANARY = { ...BATCH_WITH_OWN_HOSTS, pauseAfterFirst: true } as const;
+const BATCH_WITH_CANARY = { ...THREE_MIGRATIONS, pauseAfterFirst: true } as const;
 /** Moveout pauses a request with this event when it returns from downtime. */
 const DOWNTIME_PAUSE = { type: 'paused', downSince: isoAtMinute(0) } as const;
 /** A check's finding that the tenant `pay` has no backup strategy. */
@@ -43,7 +43,7 @@ describe('a request with a blocked migration', () => {
   });
 
   it('keeps running with a warning and without alerts while its other migrations can proceed', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
 
@@ -56,7 +56,7 @@ describe('a request with a blocked migration', () => {
   });
 
   it('recommends Resume rather than Retry while it is paused, because nothing starts during a pause', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .stall({ reason: 'blocked', failure: { kind: 'wrong-password' } });
     builder.pause();
@@ -70,7 +70,7 @@ describe('a request with a blocked migration', () => {
   });
 
   it('needs attention only from the time at which the last of its migrations is blocked too', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().atMinute(1).stall({ reason: 'blocked' });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().atMinute(1).stall({ reason: 'blocked' });
     builder.nextMigration().atMinute(3).stall({ reason: 'blocked' });
     builder.nextMigration().atMinute(5).stall({ reason: 'blocked' });
 
@@ -85,7 +85,7 @@ describe('a request with a blocked migration', () => {
 
 describe('a request with a stalled migration', () => {
   it('alerts from a failed move-out on and recommends its retry, even if another migration is blocked later', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().start().startTask('move-out');
+    const builder = buildRequest(THREE_MIGRATIONS).approve().start().startTask('move-out');
     builder.atMinute(2).stall({ reason: 'task-failed' });
     builder.nextMigration().atMinute(4).stall({ reason: 'blocked' });
 
@@ -105,7 +105,7 @@ describe('a request with a stalled migration', () => {
   });
 
   it("recommends nothing while another migration's observation awaits confirmation, because all actions are denied", () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().start().startTask('move-out');
+    const builder = buildRequest(THREE_MIGRATIONS).approve().start().startTask('move-out');
     builder
       .atMinute(2)
       .stall({ reason: 'task-failed' })
@@ -121,7 +121,7 @@ describe('a request with a stalled migration', () => {
   });
 
   it('follows a later stall instead of a failed task, if that stall has left a cluster unmanaged', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().start().startTask('move-out');
+    const builder = buildRequest(THREE_MIGRATIONS).approve().start().startTask('move-out');
     builder.atMinute(2).stall({ reason: 'task-failed' });
     builder
       .nextMigration()
@@ -200,7 +200,7 @@ describe('a paused request', () => {
   });
 
   it('alerts from the end of a rollback on, even if an operator had already paused it', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut().atMinute(2).pause();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut().atMinute(2).pause();
     builder
       .atMinute(3)
       .end('rolled-back')
@@ -216,7 +216,7 @@ describe('a paused request', () => {
   });
 
   it('alerts from a hand-off on, and is critical while the cluster that was handed off is unmanaged', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().moveOut();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.atMinute(2).end('handed-off').atMinute(3).check({ ocps: [] });
 
     expect(getLeadingFields(builder)).toEqual({
@@ -228,7 +228,7 @@ describe('a paused request', () => {
   });
 
   it("alerts from the moment that a check finds a migrated cluster's backups off, which pauses it", () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .migrate()
       .atMinute(2)
@@ -279,7 +279,7 @@ describe('the reasons for a pause', () => {
 // A request that has ended waits for no one, so it has neither an `attentionSince` nor a recommended action.
 describe('a request that has ended', () => {
   it('is rolled back, without a warning, if one cluster is back in the source and the others were canceled', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .moveOut()
       .end('rolled-back')
@@ -290,7 +290,7 @@ describe('a request that has ended', () => {
   });
 
   it('is incomplete, which is a warning, if it was canceled after one of its three clusters was migrated', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate().cancel();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate().cancel();
 
     expect(getLeadingFields(builder)).toEqual({ phase: 'incomplete', severity: 'warning' });
   });
@@ -350,7 +350,7 @@ describe('the progress of a request', () => {
   });
 
   it('counts only the clusters that have reached their destination, not one that is on its way', () => {
-    const { status } = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate().nextMigration().moveOut();
+    const { status } = buildRequest(THREE_MIGRATIONS).approve().migrate().nextMigration().moveOut();
 
     expect(status.progress).toEqual({ done: 1, total: 3 });
   });
@@ -362,7 +362,7 @@ describe('the progress of a request', () => {
   });
 
   it("awaits OCP's acceptance, and has no task yet, while the second migration's move-out has no response", () => {
-    const { status } = buildRequest(BATCH_WITH_OWN_HOSTS).approve().nextMigration().send('move-out');
+    const { status } = buildRequest(THREE_MIGRATIONS).approve().nextMigration().send('move-out');
 
     expect(status).toMatchObject({
       isAwaitingAcceptance: true,
@@ -372,11 +372,7 @@ describe('the progress of a request', () => {
   });
 
   it("has a task once OCP has accepted the second migration's move-out, although the first has none", () => {
-    const { status } = buildRequest(BATCH_WITH_OWN_HOSTS)
-      .approve()
-      .nextMigration()
-      .start()
-      .startTask('move-out');
+    const { status } = buildRequest(THREE_MIGRATIONS).approve().nextMigration().start().startTask('move-out');
 
     expect(status).toMatchObject({
       isAwaitingAcceptance: false,

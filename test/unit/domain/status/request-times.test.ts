@@ -7,8 +7,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildCalendar } from '../../../support/domain/calendars.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { isoAtMinute, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS, PAYMENTS_WITH_STANDBY } from './status-examples.ts';
+import { isoAtMinute, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
+import { PAYMENTS_WITH_STANDBY } from './status-examples.ts';
 
 const GUESSED_MINUTES = 15;
 const START_AT_MINUTE_120 = { start: { kind: 'at', at: isoAtMinute(120) } } as const;
@@ -49,7 +49,7 @@ describe('a request with a fixed start time', () => {
 
 describe('the pause after the canary', () => {
   it('is not announced without the canary option', () => {
-    const { status } = buildRequest(BATCH_WITH_OWN_HOSTS).approve();
+    const { status } = buildRequest(THREE_MIGRATIONS).approve();
 
     expect(status.isCanaryPending).toBe(false);
   });
@@ -61,7 +61,7 @@ describe('the pause after the canary', () => {
   });
 
   it('is still ahead if the first migration was given up, so the estimate for the other two is a lower bound', () => {
-    const builder = buildRequest({ ...BATCH_WITH_OWN_HOSTS, pauseAfterFirst: true })
+    const builder = buildRequest({ ...THREE_MIGRATIONS, pauseAfterFirst: true })
       .approve()
       .end('not-migrated');
 
@@ -76,7 +76,7 @@ describe('the pause after the canary', () => {
 describe('a batch of three in which one migration took four minutes', () => {
   /** Returns a batch whose first migration ran from minute 1 to minute 5. */
   const buildTimedBatch = () =>
-    buildRequest(BATCH_WITH_OWN_HOSTS).approve().atMinute(1).moveOut().atMinute(5).end('migrated');
+    buildRequest(THREE_MIGRATIONS).approve().atMinute(1).moveOut().atMinute(5).end('migrated');
 
   it('needs at least four minutes for each of the other two while it is paused', () => {
     const builder = buildTimedBatch().pause();
@@ -110,7 +110,7 @@ describe('a batch of three in which one migration took four minutes', () => {
   });
 
   it('has an ordinary estimate for its last migration once a rollback has ended and the request was resumed', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS)
+    const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
       .atMinute(1)
       .moveOut()
@@ -126,7 +126,7 @@ describe('a batch of three in which one migration took four minutes', () => {
   });
 
   it('has started with its earliest migration, even if that is the second in order', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve();
+    const builder = buildRequest(THREE_MIGRATIONS).approve();
     builder.nextMigration().atMinute(2).moveOut().atMinute(6).end('migrated');
     builder.previousMigration().atMinute(7).start();
 

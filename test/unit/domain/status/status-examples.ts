@@ -1,28 +1,8 @@
 /** The example requests and tasks that the tests of the status share. */
-import type { ClusterSpec } from '../../../../src/domain/cluster/cluster-spec.ts';
 import type { Task } from '../../../../src/domain/cluster/task.ts';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
-import { buildExampleHost, buildTask } from '../../../support/domain/clusters.ts';
-import { buildClusterSpec, isoAtMinute } from '../../../support/domain/requests.ts';
-
-/** Builds a cluster with one host to delete, such as `loyalty-a1`. */
-function buildClusterWithOwnHost(id: number, name: string, type = 'PRIMARY'): ClusterSpec {
-  return buildClusterSpec({
-    id,
-    name,
-    type,
-    hostsToDelete: [{ ...buildExampleHost(id), name: `${name}-a1` }],
-  });
-}
-
-/** Three migrations, in the order `payments`, `loyalty` and `cards`. */
-export const BATCH_WITH_OWN_HOSTS: Partial<RequestSpec> = {
-  migrations: [
-    [buildClusterSpec()],
-    [buildClusterWithOwnHost(2, 'loyalty')],
-    [buildClusterWithOwnHost(3, 'cards')],
-  ],
-};
+import { buildTask } from '../../../support/domain/clusters.ts';
+import { buildClusterSpec, buildClusterWithOwnHost, isoAtMinute } from '../../../support/domain/requests.ts';
 
 /** One migration of the primary `payments` and its standby `replica`, which moves out first. */
 export const PAYMENTS_WITH_STANDBY: Partial<RequestSpec> = {

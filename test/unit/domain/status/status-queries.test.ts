@@ -6,8 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { hasBackupsOff, listMisplacedClusters } from '../../../../src/domain/status/status.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
-import { LOYALTY, PAYMENTS } from '../../../support/domain/requests.ts';
-import { BATCH_WITH_OWN_HOSTS } from './status-examples.ts';
+import { LOYALTY, PAYMENTS, THREE_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 /** Returns the keys of the clusters that answer each question. */
 function findUnfinishedClusters({ status }: RequestBuilder) {
@@ -19,7 +18,7 @@ function findUnfinishedClusters({ status }: RequestBuilder) {
 
 describe('the misplaced clusters', () => {
   it('include a migrated one that a check finds in no OCP, but not the queued ones', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate().check({ ocps: [] });
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate().check({ ocps: [] });
 
     expect(findUnfinishedClusters(builder)).toEqual({ misplaced: [PAYMENTS], withBackupsOff: [] });
   });
@@ -67,7 +66,7 @@ describe('the clusters whose backups are off', () => {
   });
 
   it('are only those of a batch whose own check found a strategy missing', () => {
-    const builder = buildRequest(BATCH_WITH_OWN_HOSTS).approve().migrate();
+    const builder = buildRequest(THREE_MIGRATIONS).approve().migrate();
     builder.nextMigration().migrate().check({ backups });
 
     expect(findUnfinishedClusters(builder)).toEqual({ misplaced: [], withBackupsOff: [LOYALTY] });
