@@ -35,7 +35,7 @@ export interface PlannerSituation extends ReadableState {
   readonly lane?: Lane;
   /** Whether the reads have already been repeated after the prechecks and the delivery of the credentials. */
   readonly isRefreshed?: boolean;
-  /** Whether Moveout has just started, and so remembers nothing. Second 0 is some 20 minutes after the `given` events. */
+  /** Whether Moveout has just started, without any memory. Second 0 is some 20 minutes after the `given` events. */
   readonly isRestarted?: true;
   /** When the reads begin. Defaults to second 0. */
   readonly atSecond?: number;

@@ -8,7 +8,7 @@
  * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
  *
  * Lists can be stale, so anything unexpected counts only once it has lasted for a minute, or for five minutes if the
- * list is empty. A task, and the expected result of an operation, are believed at once. A migration that cannot continue
+ * list is empty. A task is believed at once, but a result without a task is unexpected. A migration that cannot continue
  * stalls after five minutes, or after two from the confirmation of its move-out until that of its takeover.
  *
  * - Steps: `LOOKS_AGAIN` waits two seconds, `STAYS_STALLED` waits 15 seconds, `POLLS_TASK` waits for the scheduler's
