@@ -4,6 +4,9 @@
  * By default, the request migrates only `payments` from OCP hz to OCP sh. Three rules explain the actions that recur:
  * `pause` and `cancel` concern migrations that have not started, `hand-off` one that is in progress, and the recovery
  * actions one that has stalled. `roll-forward` means going on to the target.
+ *
+ * A migration has started once its move-out is sent, unless OCP rejects that. A `blocked` one has not.
+ * `TWO_MIGRATIONS` has a second migration, which waits for the first.
  */
 import { describe, expect, it } from 'vitest';
 import { ACTIONS, getAvailableActions } from '../../../../src/domain/actions/actions.ts';
@@ -39,7 +42,7 @@ describe('a request', () => {
       expectActions(builder, ['approve', 'reject', 'cancel']);
     });
 
-    it('can only be paused or canceled once it is approved', () => {
+    it('can only be paused or canceled once it is approved, even if the approvers had been reminded', () => {
       const builder = buildRequest().recordLifecycle({ type: 'reminded' }).approve();
 
       expectActions(builder, ['pause', 'cancel']);
@@ -186,6 +189,7 @@ describe('a request', () => {
       expectActions(buildRequest().approve().stall({ reason: 'blocked' }).cancel(), []);
     });
 
+    // A hand-off always leaves a follow-up, in which the operator confirms that they have finished.
     it('offers no recovery for a failed task that was handed off, only to close its follow-ups', () => {
       const builder = buildRequest().approve().start().startTask('move-out').stall(buildTaskFailure());
       builder.end('handed-off').check({ ocps: ['sh'] });
@@ -208,6 +212,7 @@ describe('a request', () => {
       expectActions(builder, ['pause', 'cancel', 'hand-off']);
     });
 
+    // A pause takes effect only once the running migration has ended, so there is nothing to resume yet.
     it('can be neither paused again nor resumed while the first one still runs', () => {
       const builder = buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out').pause();
 

@@ -3,6 +3,8 @@
  *
  * Ada has asked to migrate `payments` from OCP hz to OCP sh, and `.approve()` is Grace's approval. Unless a test says
  * otherwise, Linus clicks, who holds every role, and his card is current. An event's `migration` is an index.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `TWO_MIGRATIONS` has the first two.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -135,6 +137,7 @@ describe('the controls of an approved request', () => {
   });
 });
 
+// Its event records the migration's clusters and where they were just observed, which is `{}` without an observation.
 describe('a recovery action', () => {
   const CHOICE = { type: 'recovery-chosen', migration: 0, clusters: [PAYMENTS], locations: {} };
 
@@ -180,6 +183,7 @@ describe('a recovery action', () => {
     });
   });
 
+  // The source would take over a cluster that the target already manages.
   it('is denied if it is a rollback, and the target turns out to have the cluster', () => {
     const seen: CurrentLocations = { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'target' } };
 
@@ -312,6 +316,7 @@ describe('Continue Without Backups', () => {
   });
 });
 
+// A button's version token stands for what its action would affect. If that has changed, the user has not seen it.
 describe('a click on an outdated card', () => {
   interface DecisionCase {
     readonly title: string;
@@ -400,6 +405,7 @@ describe('a click on an outdated card', () => {
 });
 
 describe("a button's version token", () => {
+  // Cancel would still stop the same migration.
   it('stays valid if a migration was blocked after the card was rendered, but has recovered by itself', () => {
     const builder = buildRequest().approve();
     const oldToken = createVersionToken(builder.request, 'cancel');
@@ -422,6 +428,7 @@ describe("a button's version token", () => {
 });
 
 // Overriding what Moveout observes needs a reason. Confirming what only a user can know does not.
+// A migrated cluster has the credential import open. It is also `unmanaged` while its last check lists no OCP.
 describe('Close Follow-Ups', () => {
   const IMPORT: FollowUpRef = { kind: 'credential-import', cluster: PAYMENTS };
   const UNMANAGED_CLUSTER: FollowUpRef = { kind: 'unmanaged', cluster: PAYMENTS };
@@ -506,6 +513,7 @@ describe('Close Follow-Ups', () => {
     expect(decision).toEqual({ denial: 'reason-missing' });
   });
 
+  // Only `pay` has a follow-up, so there is none to close for `crm`.
   it("is denied for one tenant's backups if only those of another are off", () => {
     const builder = migrate().check({ backups: { pay: { kind: 'unsent' } } });
 

@@ -3,6 +3,10 @@
  *
  * The request migrates `payments` from OCP hz to OCP sh. In some tests, it has the standby `replica`. A standby moves
  * out first, and is taken over last. The location `none` means that no OCP manages a cluster.
+ *
+ * A stall offers `retry`. It also offers `roll-back` once a cluster may have left the source, and `roll-forward`,
+ * which goes on to the target, during a rollback or if the source is lost in a move-out. The tests show the
+ * exceptions.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -55,6 +59,7 @@ describe('a migration that has stalled in an outage', () => {
     expect(listActionsInOutage(builder, { [PAYMENTS]: 'other' })).toEqual([]);
   });
 
+  // If the target still has it, a rollback would leave it managed by both OCPs.
   it('offers no rollback if the primary was last seen in the target, although its location is now unknown', () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut();
     builder.startTask('takeover', { cluster: PAYMENTS }).completeTask();
@@ -68,6 +73,7 @@ describe('a migration that has stalled in an outage', () => {
     expect(listActionsInOutage(builder)).toEqual(['retry', 'roll-back']);
   });
 
+  // A retry would have the target manage the cluster too.
   it('offers only to roll a takeover back if the source has the cluster again', () => {
     const builder = buildRequest().approve().moveOut().startTask('takeover');
 
@@ -81,6 +87,8 @@ describe('a migration that has stalled in an outage', () => {
     expect(listActionsInOutage(builder, { [PAYMENTS]: 'target' })).toEqual([]);
   });
 
+  // The target may lack the cluster after all, but it may also have it, and the source would then be a second
+  // manager.
   it('can repeat a successful takeover that the target has not been seen to list, but not roll it back', () => {
     const builder = buildRequest().approve().moveOut().startTask('takeover');
     builder.record({ type: 'operation-succeeded' });

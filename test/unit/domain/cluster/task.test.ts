@@ -18,7 +18,7 @@ function buildRunningTask(...steps: Partial<Subtask>[]) {
 }
 
 describe('a running task', () => {
-  it('is slow 30 minutes after the last event if it has no subtasks', () => {
+  it('is slow since the last event, 30 minutes ago, if it has no subtasks', () => {
     expect(findSlowSince(buildRunningTask(), LAST_EVENT_AT, NOW)).toBe(LAST_EVENT_AT);
   });
 

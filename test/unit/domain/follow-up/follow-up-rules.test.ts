@@ -5,6 +5,12 @@
  * out although its request has stalled or ended. `obproxy-mismatch` means that it is not wholly in its clusters' OCP,
  * and `obproxy-left-behind` that the source still has it. A user confirms `obproxy-takeover` for a request from
  * version 4, and `obproxy-requested` if it has stayed although Moveout asked for its move-out.
+ *
+ * Of a cluster's kinds, `managed-twice`, `unmanaged` and `location-unknown` mean that a check found it in two OCPs,
+ * found it in none, or could not tell. `backups-off` and `backups-unknown` mean that a check found a strategy
+ * missing, or could not read it. The others are tasks that a user confirms: finishing a `hand-off`, the
+ * `credential-import`, and the `backup-check` that scheduled backups run. `backup-setup` and `first-backup` are such
+ * tasks too, but not routine, because backups may not run until they are done.
  */
 import { describe, expect, it } from 'vitest';
 import type { MigrationOutcome } from '../../../../src/domain/events/events.ts';

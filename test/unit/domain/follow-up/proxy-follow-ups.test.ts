@@ -7,6 +7,10 @@
  * - `obproxy-out`: no OCP lists it, which is expected for now.
  * - `obproxy-unmanaged`: no OCP lists it, and the request has stalled or ended. Only this one pages.
  * - `obproxy-mismatch`: an OCP lists it, but no single OCP runs all of its servers and has all of its clusters.
+ *
+ * A check can find it `PROXY_IN_SOURCE`, `PROXY_IN_NO_OCP` or `PROXY_BACK_IN_SOURCE`, each with `payments` in hz, or
+ * `PROXY_IN_TARGET`, where sh runs both servers and has `payments`. Without a check, it counts as in the source.
+ * `MOVE_OUT_REQUESTED` is the event with which Moveout asks for its move-out.
  */
 import { describe, expect, it } from 'vitest';
 import type { ProxyCheck, ProxySpec } from '../../../../src/domain/cluster/proxy.ts';
@@ -154,6 +158,7 @@ describe('an OBProxy that no OCP lists', () => {
     expectFollowUp(moveProxyOut(TWO_MIGRATIONS).moveOut().stall({ reason: 'rejected' }), 'obproxy-unmanaged');
   });
 
+  // The request has only this one, so it cannot go on, as in a stall.
   it('pages if every migration is blocked', () => {
     expectFollowUp(moveProxyOut().stall({ reason: 'blocked' }), 'obproxy-unmanaged');
   });
@@ -241,12 +246,14 @@ describe('two OBProxies, one for each cluster of a request,', () => {
   };
   const approveWithBoth = () => approveWithProxy({ ...TWO_MIGRATIONS, proxies: [PROXY, LOYALTY_PROXY] });
 
+  // Only the second migration's cluster, `loyalty`, has moved out.
   it('are left behind only where their own cluster has left', () => {
     const { request } = approveWithBoth().nextMigration().moveOut();
 
     expect(listFollowUps(request)).toEqual([{ kind: 'obproxy-left-behind', proxy: 'odp-loyalty', ocps: [] }]);
   });
 
+  // `odp` has no check, so it is only requested, which is less urgent.
   it('each get the follow-up of their own check', () => {
     const builder = approveWithBoth().record({ ...MOVE_OUT_REQUESTED, proxies: ['odp', 'odp-loyalty'] });
 

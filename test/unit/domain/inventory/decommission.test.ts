@@ -1,6 +1,10 @@
 /**
  * What is left in OCP hz, and whether it can be shut down. Unless a test says otherwise, a cluster is RUNNING and has
  * the key `<name>:1`. A request migrates `payments:1001`, whose server is 10.0.1.1, from hz to sh.
+ *
+ * The verdict is `no` while anything is left or open. The exception is a single cluster (`one-cluster-left`), which
+ * may hold the OCP's own data. `check-clusters` replaces any verdict but `no` while a former cluster is astray.
+ * `TWO_MIGRATIONS` also migrates `loyalty:1001`.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
@@ -263,6 +267,7 @@ describe('a stray cluster, which left hz and is not in exactly one OCP', () => {
   });
 
   describe('that no OCP lists', () => {
+    // Someone may have moved it out in a console after the approval, and no request watches it anymore.
     it('is reported if its request was approved, even if that was then canceled', () => {
       const { request } = buildRequest().approve().cancel();
 

@@ -1,6 +1,8 @@
 /**
  * How many of OCP hz's clusters have been migrated (`done`), out of those and the ones that are left (`total`).
  * A request migrates `payments` from hz to sh.
+ *
+ * A cluster that an open request is still migrating counts as left, even if no OCP lists it.
  */
 import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../../src/domain/cluster/cluster.ts';
@@ -57,6 +59,7 @@ describe("the progress of an OCP's retirement", () => {
     expect(countProgress([waiting], { inHz: [payments] })).toMatchObject({ done: 0, total: 1 });
   });
 
+  // The second cluster has only moved out so far.
   it('counts only the finished one of two migrations in a request as done', () => {
     const halfway = buildRequest(TWO_MIGRATIONS).approve().migrate().nextMigration().moveOut();
 
@@ -85,6 +88,7 @@ describe("the progress of an OCP's retirement", () => {
     expect(countProgress([confirmed])).toMatchObject({ done: 1, total: 1 });
   });
 
+  // Only the list of hz would count the returned cluster as left, and that list is empty here.
   it('counts nothing for a migration that was rolled back', () => {
     const rolledBack = buildRequest().approve().moveOut().chooseRecovery('roll-back').takeOver('source');
     rolledBack.check({ ocps: ['hz'], hasLeft: false }).end('rolled-back');

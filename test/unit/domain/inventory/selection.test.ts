@@ -183,6 +183,8 @@ describe('the migrations that are eligible', () => {
   });
 });
 
+// The smallest come first, and then the names decide: accounts, billing, shop9, shop10. But the first cluster behind
+// an OBProxy leads, and each is followed by those that share its host or its OBProxy.
 describe('the order of migrations', () => {
   const shop9 = buildListedCluster('shop9');
   const shop10 = buildListedCluster('shop10');

@@ -4,6 +4,10 @@
  * The cluster is expected where it was last seen. OCP's lists can be stale, so a change that may be for the worse needs a
  * second read. The cluster had one backup strategy, that of the tenant `pay`. It is `on` if the managing OCP lists it, and
  * otherwise `unsent`.
+ *
+ * A check has no result if an OCP that must answer does not, unless another one shows a change. The location is then
+ * unknown. The expected OCPs must always answer. If no OCP lists the cluster, all must, except a source that it has
+ * left. `managing()` is an OCP that lists the cluster, by default under its original ID and without a strategy.
  */
 import { describe, expect, it } from 'vitest';
 import type { StrategyStates } from '../../../../src/domain/backup/strategy-state.ts';
@@ -201,6 +205,7 @@ describe('a cluster that the last check found in no OCP', () => {
 describe('a cluster that the last check found in two OCPs', () => {
   const findManagedTwice = () => migrateToSh().check({ ocps: ['hz', 'sh'], hasLeft: false });
 
+  // The list that has lost it may be stale. It has left the source by its migration, whatever the last check said.
   it('needs a second read if one of them no longer lists it', () => {
     const result = checkPayments(findManagedTwice(), { hz: LISTS_ONLY_OTHERS, sh: MANAGES_WITH_STRATEGY });
 
@@ -264,6 +269,7 @@ describe('a cluster that was handed off during its move-out, and so was last see
     expect(result).toEqual(buildResult({ ocps: undefined, hasLeft: false, needsSecondRead: true }));
   });
 
+  // Its return to the source needs a second read, because that list may be out of date.
   it('has left if an earlier check saw it gone, even if the source lists it under its original ID again', () => {
     const builder = handOff().check({ ocps: [], hasLeft: true });
 

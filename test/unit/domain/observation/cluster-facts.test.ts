@@ -1,4 +1,8 @@
-/** How the facts for the preflight checks are collected from what OCP hz reports. The cluster `payments` has the ID 1. */
+/**
+ * How the facts for the preflight checks are collected from what OCP hz reports. The cluster `payments` has the ID 1.
+ *
+ * `managing()` is an OCP that lists it. An unstable status, such as MOVINGOUT, is one that a task causes.
+ */
 import { describe, expect, it } from 'vitest';
 import { readClusterFacts, readListingsWithHosts } from '../../../../src/domain/observation/cluster-facts.ts';
 import { buildTask, ORDERS_CLUSTER, PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';

@@ -57,6 +57,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
       });
     });
 
+    // The move-out resolves that it is still managed, so that objection is waived, and two are left.
     it('fails for a standby that moves without its primary, with the kind of the first objection left and the words of all', () => {
       const result = buildResult({ objections: [STILL_MANAGED, PRIMARY_FIRST, IDC_MISMATCH] });
 
@@ -157,6 +158,7 @@ describe('the cluster that responds to the precheck', () => {
 });
 
 describe('the hosts through which the precheck is tried', () => {
+  // Zone 1 and zone 2 each give an online host. The third place goes to the other online one.
   it('are at most three: one of each zone first, and online ones before offline ones', () => {
     const offlineInZone1 = { ...buildExampleHost(1), zone: 'zone1', isOffline: true } as const;
     const firstInZone1 = { ...buildExampleHost(2), zone: 'zone1' };
@@ -277,6 +279,7 @@ describe('the passwords that a takeover needs', () => {
   });
 });
 
+// `PAYMENTS_CLUSTER` is the entry of `payments:1001` in the list of hz.
 describe('the objection of OCP hz that it already has a record of the cluster', () => {
   const recordExists: Failure = { kind: 'record-exists', detail: 'It exists.' };
   const clusterSpec = buildClusterSpec({ proxyClusters: ['odp'] });

@@ -97,6 +97,8 @@ describe("recognizing the cluster in an OCP's list", () => {
   });
 });
 
+// The OCP's entry outweighs the expectation that the cluster has moved out. A task runs in every test, to show that
+// it does not matter for these statuses.
 describe('the status of a listed cluster', () => {
   const tasks = [buildTask(8, 'running')];
 
@@ -222,6 +224,7 @@ describe('a listed cluster, which needs an online host unless Moveout expects it
   });
 });
 
+// `hosts` are those that it lists besides the other cluster's.
 describe('an OCP that lists only other clusters', () => {
   it("is hiding an expected cluster from Moveout's user if one of its hosts still runs it", () => {
     const presence = classifyPayments({ hosts: [IDLE_HOST, PAYMENTS_HOST] }, EXPECTED_HERE);

@@ -114,6 +114,7 @@ describe('an OBProxy that the source no longer lists', () => {
     });
   });
 
+  // Outside the source, only its servers identify an OBProxy, so such a list is as good as unread.
   it('is noted as possibly being in an OCP that lists an OBProxy without its servers', () => {
     const sh = { proxies: [{ ...LISTED_PROXY, servers: undefined }] };
 

@@ -68,6 +68,7 @@ describe('a sighting begins', () => {
       report: { ...FROM_SOURCE, presence: { kind: 'unknown', reason: 'hidden', failure: {} } },
     },
     {
+      // A cluster that is recorded in a third OCP (`other`) still awaits its takeover, wherever its standby is.
       title: 'when the source lists a cluster that was last seen in a third OCP',
       migration: { ...AWAITING_TAKEOVER, knownLocations: { [PAYMENTS]: 'other', 'replica:1001': 'none' } },
       report: { ...FROM_SOURCE, presence: MANAGED },
@@ -79,6 +80,7 @@ describe('a sighting begins', () => {
       report: { ...FROM_THIRD_OCP, presence: MANAGED },
     },
     {
+      // A takeover assigns a new ID, so this is not just an outdated list.
       title: 'when the source lists the cluster under another ID than that of the removed entry',
       migration: ENTRY_REMOVED,
       report: { ...FROM_SOURCE, presence: { kind: 'managed', entry: { ...entry, id: REMOVED_ID + 1 } } },

@@ -3,6 +3,9 @@
  *
  * `buildSpecWithTraits` takes the ways in which it differs from a cluster without a strategy and without a target. A
  * strategy's scope is a tenant's name, or `CLUSTER_SCOPE`.
+ *
+ * The forecast is `kept` if Moveout recreates every strategy in the target, and `manual` if a user must set at least
+ * one up. The manual scopes are those of the latter.
  */
 import { describe, expect, it } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
@@ -29,6 +32,7 @@ describe("the forecast for a cluster's backups", () => {
     },
   );
 
+  // Moveout then assumes that the target can create it.
   it('is "kept" for a tenant strategy if the version of the target was not read', () => {
     const spec = buildSpecWithTraits('with the target sh', 'with a tenant strategy', {
       backupSupport: undefined,

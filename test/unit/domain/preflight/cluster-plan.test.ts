@@ -3,6 +3,9 @@
  *
  * `buildSpecWithTraits` takes the ways in which the cluster differs from `orders` in OCP hz, which has no target and the
  * hosts 1 to 3. `buildExampleHost(2, services)` is `orders-2` at 10.0.0.2, and runs those services besides the cluster.
+ *
+ * `checkedHostIds` are the hosts that the requester has selected for deletion, by default none. An offline host is
+ * flagged `isOffline` if it is retained.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -243,6 +246,7 @@ describe('the OBProxies that are linked to some clusters', () => {
 describe("the cluster's address, which the source can keep for OBProxies that still ask for it", () => {
   const keepingRequest = { ...EXAMPLE_SPEC, keepClusterInfo: true } as const;
 
+  // It may have had an OBProxy then. Only the approved links count, not the current ones.
   it('is kept if the links were unreported at the approval, even if the source reports none now', () => {
     const approved = buildClusterSpec({ proxyClusters: undefined });
     const current = { ...ORDERS_CLUSTER, proxyClusters: [] };
@@ -264,6 +268,7 @@ describe("the cluster's address, which the source can keep for OBProxies that st
     expect(shouldKeepClusterInfo(keepingRequest, approved, current)).toBe(true);
   });
 
+  // The source never retains a standby's address.
   it('is not kept for a cluster that has become a standby since the approval', () => {
     const approved = buildClusterSpec({ type: 'PRIMARY', proxyClusters: ['odp'] });
     const current = { ...ORDERS_CLUSTER, type: 'STANDBY' };

@@ -4,6 +4,9 @@
  * `listFindings` takes the ways in which the cluster differs from a healthy primary without a target, whose hosts are
  * `orders-1` to `orders-3`. `buildExampleHost(2, services)` is the host `orders-2`, which runs those services besides the
  * cluster. A blocker `isUnread` if it may be due only to something that an OCP cannot report at the moment.
+ *
+ * By default, the source can skip offline hosts in a move-out (`canSkip`). `together` lists the other clusters of the
+ * same migration, and `others` those of the request's other migrations.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -25,6 +28,7 @@ describe("an OBProxy on the cluster's hosts", () => {
     expect(listFindings('with the target sh', { hosts })).toEqual([{ level: 'blocker', failure: { cause } }]);
   });
 
+  // An offline host always gets a warning too.
   it('blocks a migration even if its host is offline', () => {
     const findings = listFindings('with the target sh', {
       hosts: [buildExampleHost(1), buildExampleHost(2, [odp], 'OFFLINE')],

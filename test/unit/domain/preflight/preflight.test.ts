@@ -4,6 +4,10 @@
  * `listFindings` takes the ways in which the cluster differs from a healthy primary without a target. Its hosts are
  * `orders-1` to `orders-3`, at 10.0.0.1 to 10.0.0.3. A blocker keeps the migration from starting, and a warning is only
  * shown to the requester and the approvers.
+ *
+ * `listings` are the OCPs' cluster lists. `together` lists the other clusters of the same migration, and `others`
+ * those of the request's other migrations. A blocker `isUnread` if it may be due only to a read that fails at the
+ * moment.
  */
 import { describe, expect, it } from 'vitest';
 import { CLUSTER_SCOPE } from '../../../../src/domain/backup/backup-scope.ts';
@@ -305,6 +309,7 @@ describe('backup strategies, which Moveout recreates in the target', () => {
     expect(listFindings('without a target', 'with a strategy whose storage key is masked')).toEqual([]);
   });
 
+  // The masked key gets no warning of its own here.
   it('warns about separate log storage even without a target, because the final list of strategies may omit it', () => {
     const backupStrategies = [{ scope: 'pay', isKeyMissing: true, hasSeparateLogStorage: true }];
 

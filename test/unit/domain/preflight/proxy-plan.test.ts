@@ -29,6 +29,8 @@ const LISTED_PROXY: ListedProxy = {
 const HOST_WITH_PROXY = buildExampleHost(1, [{ type: 'OB_PROXY', name: 'odp' }]);
 
 describe('the OBProxies that a request records', () => {
+  // It shares no host with `orders`, so that can leave first. Its servers are recorded without their OCP and status,
+  // as in `PROXY`.
   it('records a linked OBProxy with all of its clusters, and no unrelated one', () => {
     const facts = buildClusterFacts({}, { proxies: [LISTED_PROXY, { name: 'other', serves: [PAYMENTS] }] });
 
@@ -152,6 +154,7 @@ describe('the group of a migration, which is what runs while the OBProxies that 
   const front = { ...movingFirst, name: 'front', requestedClusters: ['shop:1', 'orders:3'] };
   const back = { ...movingFirst, name: 'back', requestedClusters: ['orders:4', 'billing:5'] };
 
+  // Migration 3 needs `back`, which also serves migration 2. That needs `front`, which also serves migration 0.
   it('includes the migrations of a second OBProxy that shares a migration with its own', () => {
     const billingGroup = findProxyGroup(migrations, [front, back], 3);
 

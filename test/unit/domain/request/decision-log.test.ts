@@ -8,6 +8,7 @@ import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { GRACE, isoAtMinute, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
 describe('the decision log', () => {
+  // The request itself is event 1. Only Skip Failed Step has `skipped` subtasks.
   it('records a rejection with its reason, as a decision about all clusters', () => {
     const builder = buildRequest(TWO_MIGRATIONS);
 
@@ -26,6 +27,7 @@ describe('the decision log', () => {
     ]);
   });
 
+  // The stall's hosts are not recorded, because only Take Over Anyway leaves them behind.
   it("records Skip Failed Step with only its migration's cluster, and only the skipped subtasks", () => {
     const skipped = { id: 82, name: 'Uninstall agent' };
     const task = { prohibitRollback: false, subtasks: [{ id: 81, name: 'Check cluster' }, skipped] };

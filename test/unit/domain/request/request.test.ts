@@ -90,6 +90,7 @@ describe('the earliest start of the next migration', () => {
     expect(builder.request.since).toBe(isoAtMinute(1));
   });
 
+  // None of these makes it the next migration's turn. Only the end of this migration, or Resume, would.
   it('stays at the approval through a move-out, a reminder, a pause and a cancellation', () => {
     const builder = buildBatch().atMinute(1).approve();
     builder.atMinute(5).moveOut().recordLifecycle({ type: 'reminded' }).pause().cancel();
@@ -202,10 +203,12 @@ describe('a request', () => {
     expect(builder.request.endedAt).toBe(isoAtMinute(5));
   });
 
+  // A cancellation ends only the migrations that have not started.
   it('does not end with a cancellation while OCP may have accepted a move-out', () => {
     expect(buildBatch().approve().send('move-out').cancel().request.endedAt).toBeUndefined();
   });
 
+  // The rejection shows that the migration has not started, so the cancellation ends it too.
   it('ends after a cancellation once OCP rejects the move-out that was open', () => {
     const builder = buildBatch().approve().send('move-out').atMinute(5).cancel();
     builder.atMinute(6).rejectOperation();
@@ -235,6 +238,7 @@ describe('the recovery buttons of a batch', () => {
     expect(findActiveMigrationIndex(builder.request)).toBe(1);
   });
 
+  // `payments` (0) is in no OCP, while the source still has `loyalty` (1), whose move-out has not finished.
   it('belong to the one of two stalled migrations whose cluster is unmanaged', () => {
     const builder = buildBatch().approve();
     builder.stall({ reason: 'moved-externally', locations: { [PAYMENTS]: 'none' } });
@@ -281,6 +285,7 @@ describe('a primary and its standby that have switched roles', () => {
 });
 
 describe('a recovery choice', () => {
+  // An unknown location keeps the recorded one, which is `none` after the move-out.
   it("changes only the primary's location if that of its unmanaged standby is unknown", () => {
     const builder = buildRequest(PAYMENTS_WITH_REPLICA).approve().moveOut().stall({ reason: 'unreachable' });
 

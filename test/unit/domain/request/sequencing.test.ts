@@ -73,6 +73,7 @@ describe('the next migration', () => {
     expect(selectNextMigration(approveBatch().send('move-out').cancel().request)).toBe(0);
   });
 
+  // That cluster is unmanaged, and its stall holds the whole request up, unlike a blocked migration.
   it('waits for an operator if someone has moved a later cluster out in a console', () => {
     const builder = approveBatch().nextMigration();
     builder.stall({ reason: 'moved-externally', locations: { 'loyalty:1001': 'none' } });
@@ -116,6 +117,7 @@ describe('the second migration, for which an OBProxy has moved out,', () => {
   });
 });
 
+// `MOVE_OUT_REQUESTED` is the event with which Moveout begins that wait, for `PROXY` and migration 0.
 describe("the first migration's wait for a user to move an OBProxy out", () => {
   function beginWaitAtMinute5(): RequestBuilder {
     const builder = buildRequest({ ...TWO_MIGRATIONS, proxies: [PROXY] }).approve();

@@ -41,6 +41,7 @@ describe('Continue Without Backups for one migration', () => {
     expect(isWaived(builder, LOYALTY, 'pay')).toBe(false);
   });
 
+  // Both checks find their cluster in the target, OCP sh.
   it('leaves only the later cluster as an unapproved result if both end without that strategy', () => {
     const builder = continueWithoutPayInPayments().end('migrated');
     builder.check({ backups: { pay: NOT_SET_UP } }, [PAYMENTS]);

@@ -90,6 +90,7 @@ describe('an encryption key', () => {
     },
   );
 
+  // `&amp` lacks its semicolon here, and Slack never writes `&quot;`.
   it('may have an ampersand that starts none of the entities that Slack writes: &amp;, &lt; and &gt;', () => {
     expect(validateEncryptionKey('Fish&ampChips&quot;7')).toBeUndefined();
   });

@@ -187,7 +187,7 @@ describe('parsing off-peak hours', () => {
     { mistake: 'a start at 24:00', entry: 'Mon 24:00-06:00' },
     { mistake: 'an end after 24:00', entry: 'Mon 22:00-24:01' },
     { mistake: 'the same start and end', entry: 'Mon 22:00-22:00' },
-    { mistake: 'nothing but a space', entry: '' },
+    { mistake: 'nothing but the space after the semicolon', entry: '' },
   ])('names the invalid entry if it has $mistake', ({ entry }) => {
     expect(parseOffPeak(`Mon 01:00-02:00; ${entry}`)).toEqual({ invalidEntry: entry });
   });

@@ -1,6 +1,8 @@
 /**
  * How long a request's remaining migrations will take. Until one has been timed, Moveout guesses 15 minutes for each
  * cluster. A "night" is a run of migrations without a wait between them. Minute 0 is 10:00 UTC on Monday, November 2.
+ *
+ * `estimateAt` takes the current minute. A migration is timed from its start, with which `moveOut()` begins.
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
@@ -84,6 +86,7 @@ describe('the estimate of a request in progress', () => {
     });
   });
 
+  // The first took one minute, so the second, which began at minute 4, should have ended at minute 5.
   it('ends now, not in the past, if the last migration takes longer than expected', () => {
     const builder = requestMigrations(2).approve();
     migrateIn(builder, 1);

@@ -156,12 +156,14 @@ describe('a migration that is to start in the off-peak hours', () => {
       expected: inDecember(5, '22:00'),
     },
     {
+      // The limit of two hours does not apply to an off-peak start, for which any night will do.
       title: 'waits for the next night if Moveout was down all night',
       since: inDecember(1, '10:00'),
       now: inDecember(2, '09:00'),
       expected: inDecember(2, '22:00'),
     },
     {
+      // The limit of two hours does not apply to an off-peak start, for which any time in a night will do.
       title: 'starts now if Moveout was down for the first three hours of the night',
       since: inDecember(1, '10:00'),
       now: inDecember(2, '01:00'),
@@ -174,6 +176,7 @@ describe('a migration that is to start in the off-peak hours', () => {
       expected: inDecember(2, '22:00'),
     },
     {
+      // The limit of two hours does not apply to an off-peak start, for which any time in a night will do.
       title: 'starts now if Moveout was down from late in one night into the next',
       since: inDecember(2, '04:00'),
       now: inDecember(2, '23:00'),
@@ -214,6 +217,7 @@ describe('a migration that is to start at a chosen time', () => {
       expected: inDecember(3, '15:00'),
     },
     {
+      // Its delay counts from its own turn, not from the chosen time.
       title: 'follows the previous migration at any hour if the chosen time was in the daytime',
       chosen: inDecember(3, '14:00'),
       since: inDecember(4, '09:00'),
@@ -323,6 +327,7 @@ describe('the next start of a request whose last approval came on December 1 at 
     expect(getNextStartTime(request, inDecember(1, '10:05'), buildCalendar())).toEqual(lastApprovedAt);
   });
 
+  // The approval must come before the latest start, which is two hours after the chosen time.
   it('never comes if that approval was two hours after the chosen time', () => {
     const request = buildApprovedRequest(startAt(inDecember(1, '08:00')));
 
@@ -381,6 +386,7 @@ describe('the latest start of a migration that is due now', () => {
   });
 });
 
+// If off-peak hours are configured, it is shown for every other start policy.
 describe('the warning that a start may miss the off-peak hours', () => {
   it('applies to a start on approval', () => {
     expect(mayMissOffPeak(ON_APPROVAL, calendar.offPeak)).toBe(true);

@@ -3,6 +3,11 @@
  *
  * The recovery buttons act on one migration, the active one. Among equally urgent stalls, that is the first that Moveout
  * has started.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
+ * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
+ * standby. After `moveOut()`, the cluster is unmanaged and awaits its takeover. `rejectOperation()` then stalls that
+ * takeover. The location `none` is no OCP, and `other` a third one.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -23,6 +28,8 @@ describe('the actions that answer a problem', () => {
     }));
   }
 
+  // Both stalls leave a cluster unmanaged, so the active one is that of `loyalty`, which Moveout has started.
+  // Problems are listed by urgency, the active one first.
   it('are the recovery actions for the active stall, none for another stall, and Retry for a blocked migration', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().moveOut().rejectOperation();

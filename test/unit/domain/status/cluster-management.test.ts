@@ -9,6 +9,11 @@
  * The tests of an open migration also show the cluster's phase, which says what Moveout is doing with it. It is `queued`
  * or `blocked` before the start, and `stalled` during a later stall. Otherwise, it is `moving-out` until the source's list
  * confirms the move-out, and `taking-over` until the target's list confirms the takeover.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
+ * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
+ * standby. `migrate()` ends with a check that finds the cluster in sh, and leaves one follow-up open, the credential
+ * import.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -185,6 +190,7 @@ describe('a cluster whose move-out has stalled on an outage of the source', () =
     expect(listClusterStates(builder)).toEqual([{ phase: 'stalled', management: UNKNOWN_MANAGER }]);
   });
 
+  // An observation without locations does not end the doubt about the source, but its database state is shown.
   it('has an unknown manager if the source listed nothing, and the observation has no location', () => {
     const builder = buildRequest().approve().start().startTask('move-out');
     builder.stall({ reason: 'unreachable', failure: { cause: { code: 'empty-lists', ocp: 'hz' } } });
@@ -201,6 +207,7 @@ describe('a cluster whose move-out has stalled on an outage of the source', () =
     expect(listClusterStates(builder)).toEqual([{ phase: 'stalled', management: MANAGED_BY_HZ }]);
   });
 
+  // The observation's silent OCPs replace the one of the stall, so the recorded location counts again.
   it('is managed by the source again once only the target is silent', () => {
     const builder = buildRequest().approve().start().startTask('move-out').stall({ reason: 'unreachable' });
     builder.observe({ inconclusiveOcps: ['sh'] });
@@ -227,6 +234,7 @@ describe('a cluster that is seen in no OCP after a sighting in a third one', () 
     expect(listClusterStates(builder)).toEqual([{ phase: 'moving-out', management: { kind: 'unmanaged' } }]);
   });
 
+  // The first entry is `payments`, which the observation finds in no OCP.
   it('is unmanaged if the silent OCP was seen only with its standby', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY)
       .approve()
@@ -283,6 +291,8 @@ describe('a cluster that has moved out', () => {
     expect(listClusterStates(builder)).toEqual([{ phase: 'moving-out', management: unmanagedSinceMinute1 }]);
   });
 
+  // The subject is the standby. The primary is recorded in the source, so its sighting in bj does not settle who has
+  // it.
   it('stays unmanaged whatever is observed about its primary, which has yet to move out', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
     builder.atMinute(1).startTask('move-out', { cluster: REPLICA }).completeTask();
@@ -319,6 +329,7 @@ describe('a cluster that has moved out', () => {
     expect(listClusterStates(builder)).toEqual([{ phase: 'setting-up-backups', management: MANAGED_BY_SH }]);
   });
 
+  // A location in an OCP counts only while that OCP responds.
   it('has an unknown manager if the target becomes unreachable before it confirms a successful takeover', () => {
     const builder = buildRequest()
       .approve()
@@ -433,6 +444,7 @@ describe('a cluster whose migration has ended', () => {
     expect(listManagement(builder)).toEqual([{ kind: 'unwatched', ocps: ['hz'] }]);
   });
 
+  // The primary's move-out was aborted, after its standby had left. Both are back in the source.
   it('counts as not migrated if a move-out was aborted before it left, while its returned standby is rolled back', () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
     builder.startTask('move-out', { cluster: REPLICA }).completeTask();

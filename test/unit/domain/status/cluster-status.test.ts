@@ -1,6 +1,11 @@
 /**
  * What the status says about each cluster, in a request that migrates `payments` from OCP hz to OCP sh. Its database was
  * RUNNING when the request was made. Phases and managers are the subject of `cluster-management.test.ts`.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
+ * `payments` together with its standby `replica`, which moves out first. The status lists a primary before its
+ * standby. `migrate()` delivers a credential file `<name>-1001.zip` for each cluster, and ends with a check. The
+ * location `none` is no OCP, and `other` a third one.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -8,6 +13,7 @@ import { getClusterLabel } from '../../../../src/domain/status/cluster-status.ts
 import { buildTask } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import {
+  buildClusterSpec,
   CARDS,
   isoAtMinute,
   LOYALTY,
@@ -154,12 +160,18 @@ describe('the status of a migrated cluster', () => {
     ]);
   });
 
-  it('lists the backup strategies that it had when it was requested', () => {
-    const { status, clusters } = buildRequest().approve().migrate();
+  it('lists all backup strategies that it had when it was requested, even one that Moveout does not recreate', () => {
+    const strategies = [
+      { scope: 'pay', summary: 'full on Tuesday' },
+      { scope: 'crm', summary: 'full on Friday' },
+    ];
+    const payments = buildClusterSpec({ backups: { strategies, recreated: ['pay'] } });
 
-    const requestedStrategies = clusters.flatMap(({ backups }) => backups.strategies);
-    expect(requestedStrategies).toHaveLength(1);
-    expect(status.clusters).toMatchObject([{ strategies: requestedStrategies }]);
+    const { status } = buildRequest({ migrations: [[payments]] })
+      .approve()
+      .migrate();
+
+    expect(status.clusters).toMatchObject([{ strategies }]);
   });
 
   it('has the time of the latest stored check, even if that found it in the same OCP', () => {
@@ -188,6 +200,7 @@ describe('the clusters that can be requested again', () => {
     expect(builder.status.requestableClusters).toMatchObject([{ key: PAYMENTS }]);
   });
 
+  // An excluded cluster was left out when the request was made. A label is the bare name, because each is unique.
   it('are those still in the source: rolled back, canceled or excluded, but not handed off or no longer listed', () => {
     const notListed = { cause: { code: 'not-listed', ocp: 'hz', cluster: 'gone:1' } } as const;
     const excluded = [

@@ -4,6 +4,10 @@
  *
  * `retain-hosts` names the hosts that both OCPs list, which no one should delete now. `delete-hosts` names those that
  * someone should delete from the source before a takeover. Names are sorted.
+ *
+ * `THREE_MIGRATIONS` continues with `loyalty`, whose host is `loyalty-a1`. `migrate()` includes a host deletion that
+ * leaves none of the hosts to delete in the source. `deleteIfOnline` marks an offline host that is deleted if it
+ * comes back.
  */
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
@@ -70,6 +74,7 @@ describe('the advice about hosts that stay in the source', () => {
     ]);
   });
 
+  // `kept` and `offline` are retained on purpose, and without a target no second OCP lists them.
   it('is to delete them if there is no target, but only those that remained or whose use Moveout could not check', () => {
     const builder = buildRequest({ ...WITH_RETAINED_HOSTS, target: undefined })
       .approve()

@@ -3,6 +3,13 @@
  *
  * A problem's `state` is `blocked` if its migration cannot start, `stalled` if that has started and cannot continue, and
  * `delayed` if Moveout is still waiting. Its `ocp` is where it went wrong, and its `task` is the one to link to.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `PAYMENTS_WITH_STANDBY` migrates
+ * `payments` together with its standby `replica`, which moves out first. After `moveOut()`, the cluster is unmanaged
+ * and awaits its takeover. The location `none` is no OCP, and `other` a third one.
+ *
+ * A problem of an operation also names that `operation`, its `cluster` once it was sent, and whether it `isReturning`
+ * to the source. A failure of a known `kind` has that as its code. Any other rejection is `rejected`.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -168,6 +175,7 @@ describe('a stall after the move-out', () => {
     ]);
   });
 
+  // The stall names no OCP, so the problem names the one with which Moveout is working.
   it('blames the source for an outage if the request has no target', () => {
     const builder = buildRequest({ target: undefined }).approve().moveOut({ deletesHosts: false });
     builder.stall({ reason: 'unreachable' });
@@ -232,7 +240,8 @@ describe('an overdue subtask', () => {
     ]);
   });
 
-  it('in a console does not hide that two OCPs manage the cluster', () => {
+  // During other stalls, a task in a console replaces the stall's problem. Here it is not reported at all.
+  it('in a console is not reported while two OCPs manage the cluster, so that it does not hide that', () => {
     const builder = buildRequest()
       .approve()
       .stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
@@ -241,6 +250,7 @@ describe('an overdue subtask', () => {
     expect(listCauses(builder)).toEqual([{ code: 'managed-twice', state: 'stalled' }]);
   });
 
+  // The observation is that of the current migration, `loyalty`, whose index is 1.
   it('is reported only for the migration in which it was observed', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.nextMigration().moveOut();

@@ -5,6 +5,9 @@
  * was observed, the first open one is `current`, and the rest are `pending`. A step that will not happen is left out, and
  * so is a finished host deletion in which no host was seen deleted. The backups appear only between the takeover and the
  * end of the migration.
+ *
+ * `start()` passes the preflight checks and delivers the credential files. `PAYMENTS_WITH_STANDBY` migrates
+ * `payments` together with its standby `replica`, which moves out first. The standby's host is `replica-a1`.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -98,6 +101,7 @@ describe('the move-out step', () => {
     expect(listSteps(builder)).toEqual(AT_MOVE_OUT);
   });
 
+  // Only the abandoned source could confirm these two steps.
   it('is left out, with the host deletion, if an operator goes on to the takeover without the unreachable source', () => {
     const builder = buildRequest().approve().start().startTask('move-out').stall({ reason: 'unreachable' });
     builder.chooseRecovery('roll-forward', { isOcpAbandoned: true });
@@ -159,6 +163,7 @@ describe('the host deletion step', () => {
     expect(listSteps(builder)).toEqual(AT_HOST_DELETION);
   });
 
+  // This is an exception to the order, because the current step shows what the migration has stalled on.
   it("is current during a stall on the standby's hosts, although the primary's move-out is still pending", () => {
     const builder = buildRequest(PAYMENTS_WITH_STANDBY).approve().start();
     builder.startTask('move-out', { cluster: REPLICA }).completeTask().stall({ reason: 'hosts-not-deleted' });

@@ -3,6 +3,10 @@
  *
  * An override skips a safeguard. Sending a cluster to one OCP is an override if another OCP may have it and gives no
  * clear answer, because both could end up managing it. `inconclusiveOcps` are those that gave none when last asked.
+ *
+ * Rolling back sends the cluster to the source, and rolling forward to the target. An `unreachable` or
+ * `outcome-unknown` stall means that the OCP of the current operation is silent. `operation-deferred` means that a
+ * call has had no effect. `THREE_MIGRATIONS` continues with `loyalty` and `cards`.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -174,6 +178,7 @@ describe('continuing a stalled migration', () => {
 });
 
 describe('the recommended action', () => {
+  // The recommended action is the green button, which invites a click without much thought.
   it("is never an override in any of the gallery's example requests", () => {
     const examples = listExamples(['single', 'pair']);
 

@@ -4,6 +4,11 @@
  * Its port is unauthenticated, so the tests compare whole entries: no further field may leak. `isAlerting` means that
  * someone should be paged. A problem is `critical` if a cluster is at risk, an `error` if someone must act, and a
  * `warning` while it may end by itself.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `migrate()` ends with a check that
+ * finds the cluster in sh, and leaves one follow-up open, the credential import. After `moveOut()`, the cluster is
+ * unmanaged and awaits its takeover. The location `none` is no OCP, and `other` a third one. A strategy that a check
+ * finds `unsent` is missing in the target.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -153,6 +158,7 @@ describe('the report of an open request', () => {
     ]);
   });
 
+  // The first took four minutes, and two remain at minute 30.
   it('has the estimated end, which allows each remaining migration as long as the first one took', () => {
     const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
@@ -176,6 +182,8 @@ describe('a request that has ended', () => {
     expect(createReport(builder).requests).toEqual([]);
   });
 
+  // Someone must fix Moveout, but no cluster is at risk, so it is an error. It is `delayed`, because no migration is
+  // blocked or stalled.
   it('is reported and pages while it has an internal error, with the last known location of its cluster', () => {
     const builder = buildRequest().approve().atMinute(1).migrate().atMinute(2).closeFollowUps();
     builder.observeRequest({ hasInternalError: true });
@@ -215,6 +223,7 @@ describe('the report of an open follow-up', () => {
     ]);
   });
 
+  // `loyalty` should be in the target, but its last check finds it in no OCP. The most urgent follow-up comes first.
   it('pages only for the cluster whose result was not approved, and not for a routine credential import', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().migrate();
     builder.nextMigration().migrate().check({ ocps: [] });

@@ -9,6 +9,10 @@
  * - `attentionSince` is when the alerts began. It is set only while the request waits for an operator who did not ask
  *   for that wait.
  * - `recommendedAction` is the green button, if one click is both safe and needed.
+ *
+ * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. After `moveOut()`, the cluster is
+ * unmanaged and awaits its takeover. `migrate()` ends with a check that finds the cluster in sh, and leaves one
+ * follow-up open, the credential import.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -97,6 +101,7 @@ describe('a request with a stalled migration', () => {
     });
   });
 
+  // An empty list of observations is not an observation that awaits confirmation.
   it('recommends the retry of a failed move-out even if no migration has been observed yet', () => {
     const builder = buildRequest().approve().start().startTask('move-out').stall({ reason: 'task-failed' });
     builder.observeRequest({ migrations: [] });
@@ -176,6 +181,7 @@ describe('a paused request', () => {
     });
   });
 
+  // Until its first check, a cluster has a follow-up about its unknown location, which is not routine.
   it('has a warning while no check has confirmed where its canary is', () => {
     const builder = buildRequest(BATCH_WITH_CANARY).approve().moveOut().takeOver().end('migrated');
 
@@ -199,6 +205,7 @@ describe('a paused request', () => {
     });
   });
 
+  // A rollback pauses the request too. No one has asked for that pause, so it is the one that alerts.
   it('alerts from the end of a rollback on, even if an operator had already paused it', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut().atMinute(2).pause();
     builder
@@ -215,6 +222,7 @@ describe('a paused request', () => {
     });
   });
 
+  // A hand-off pauses the rest of the batch.
   it('alerts from a hand-off on, and is critical while the cluster that was handed off is unmanaged', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut();
     builder.atMinute(2).end('handed-off').atMinute(3).check({ ocps: [] });
@@ -329,6 +337,7 @@ describe('a request that has ended', () => {
     expect(getLeadingFields(builder)).toEqual({ phase: 'incomplete', severity: 'critical' });
   });
 
+  // Until its first check, a cluster has a follow-up about its unknown location, which is not routine.
   it('is completed with a warning while no check has confirmed where its migrated cluster is', () => {
     const builder = buildRequest().approve().moveOut().takeOver().end('migrated');
 

@@ -3,6 +3,9 @@
  *
  * `startsAt` is set only for a start in the future. The estimate allows each remaining migration as long as the successful
  * ones took, or else a guess of 15 minutes for each cluster. It is a lower bound while the request waits for something.
+ *
+ * `startedAt` is when Moveout started its first migration, and is missing if it has started none.
+ * `PAYMENTS_WITH_STANDBY` migrates `payments` together with its standby `replica`, which moves out first.
  */
 import { describe, expect, it } from 'vitest';
 import { buildCalendar } from '../../../support/domain/calendars.ts';
@@ -48,7 +51,7 @@ describe('a request with a fixed start time', () => {
 });
 
 describe('the pause after the canary', () => {
-  it('is not announced without the canary option', () => {
+  it('is not announced unless the requester asks for it with `pauseAfterFirst`', () => {
     const { status } = buildRequest(THREE_MIGRATIONS).approve();
 
     expect(status.isCanaryPending).toBe(false);
@@ -60,6 +63,7 @@ describe('the pause after the canary', () => {
     expect(status.isCanaryPending).toBe(false);
   });
 
+  // The canary is the first migration that succeeds.
   it('is still ahead if the first migration was given up, so the estimate for the other two is a lower bound', () => {
     const builder = buildRequest({ ...THREE_MIGRATIONS, pauseAfterFirst: true })
       .approve()
@@ -109,6 +113,7 @@ describe('a batch of three in which one migration took four minutes', () => {
     });
   });
 
+  // The first was rolled back, so only the second one, from minute 6 to 10, is timed.
   it('has an ordinary estimate for its last migration once a rollback has ended and the request was resumed', () => {
     const builder = buildRequest(THREE_MIGRATIONS)
       .approve()
