@@ -93,17 +93,18 @@ const APPROVAL_DENIALS = [
   'requester-unknown',
 ] as const;
 
-const DENIALS: readonly (readonly [Denial, ActionKind, ExampleName])[] = [
-  ...APPROVAL_DENIALS.map((denial) => [denial, 'approve', 'awaiting-approval'] as const),
-  ['stale-card', 'approve', 'canceled-after-approval'],
-  ['reason-missing', 'reject', 'awaiting-approval'],
-  ['observation-unconfirmed', 'retry', 'needs-attention'],
-  ['stale-card', 'retry', 'running'],
-  ['action-unavailable', 'reject', 'running'],
-  ['action-unavailable', 'approve', 'canceled-after-approval'],
-  ['action-unavailable', 'approve', 'expired'],
-  ['action-unavailable', 'cancel', 'completed'],
-  ['action-unavailable', 'close-follow-ups', 'completed'],
+/** Why an action is denied, and the state of the request in which a user has tried it. */
+const DENIALS: readonly { denial: Denial; action: ActionKind; example: ExampleName }[] = [
+  ...APPROVAL_DENIALS.map((denial) => ({ denial, action: 'approve', example: 'awaiting-approval' }) as const),
+  { denial: 'stale-card', action: 'approve', example: 'canceled-after-approval' },
+  { denial: 'reason-missing', action: 'reject', example: 'awaiting-approval' },
+  { denial: 'observation-unconfirmed', action: 'retry', example: 'needs-attention' },
+  { denial: 'stale-card', action: 'retry', example: 'running' },
+  { denial: 'action-unavailable', action: 'reject', example: 'running' },
+  { denial: 'action-unavailable', action: 'approve', example: 'canceled-after-approval' },
+  { denial: 'action-unavailable', action: 'approve', example: 'expired' },
+  { denial: 'action-unavailable', action: 'cancel', example: 'completed' },
+  { denial: 'action-unavailable', action: 'close-follow-ups', example: 'completed' },
 ];
 
 function listTaskSamples(): Sample[] {
@@ -145,9 +146,9 @@ export const MODAL_SAMPLES: readonly Sample[] = [
     ])
     .map((sample) => ({ ...sample, isLimitsOnly: !SHOWN.some((part) => sample.name.includes(part)) })),
   ...listTaskSamples(),
-  ...DENIALS.map(([denial, kind, name]) => ({
-    name: `${denial}: ${kind} when ${name}`,
-    content: formatDenial(denial, kind, buildExample(name).view.status, '#oncall'),
+  ...DENIALS.map(({ denial, action, example }) => ({
+    name: `${denial}: ${action} when ${example}`,
+    content: formatDenial(denial, action, buildExample(example).view.status, '#oncall'),
   })),
   ...nameSamples({
     'summary sent as a file': formatSummarySent('MO-3QF0T1-summary.txt'),

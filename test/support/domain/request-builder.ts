@@ -43,6 +43,9 @@ import { deriveRequestStatus } from '../../../src/domain/status/request-status.t
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import { atMinute, buildEvent, EXAMPLE_SPEC, GRACE, REQUEST_ID, UNRESTRICTED_SCHEDULE } from './requests.ts';
 
+/** There are no off-peak hours and no freeze, and an approval is due within a day. */
+export const DEFAULT_STATUS_SETTINGS = { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 24 * HOUR_MS };
+
 /** The fields of one type of migration event. */
 export type EventFields<Type extends MigrationEvent['type']> = Omit<
   Extract<MigrationEvent, { type: Type }>,
@@ -105,7 +108,7 @@ export class RequestBuilder {
 
   /** Like {@link status}, with other settings or at another time. */
   deriveStatus(context: Partial<StatusContext>): RequestStatus {
-    const defaults = { ...UNRESTRICTED_SCHEDULE, now: new Date(this.now), approvalTtlMs: 24 * HOUR_MS };
+    const defaults = { ...DEFAULT_STATUS_SETTINGS, now: new Date(this.now) };
     return deriveRequestStatus(this.request, this.observations, { ...defaults, ...context });
   }
 
@@ -166,6 +169,11 @@ export class RequestBuilder {
 
   pause(): this {
     return this.recordLifecycle({ type: 'paused' }, GRACE);
+  }
+
+  /** Moveout pauses the request by itself, because it was down for a long time or its data was restored. */
+  pauseAfterDowntime(downSince?: string): this {
+    return this.recordLifecycle({ type: 'paused', ...(downSince && { downSince }) });
   }
 
   resume(): this {

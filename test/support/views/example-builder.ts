@@ -2,6 +2,9 @@ import type { ClusterCheck } from '../../../src/domain/cluster/cluster-check.ts'
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import { RequestBuilder } from '../domain/request-builder.ts';
 
+/** The ID of every request that {@link ExampleBuilder} builds. */
+export const EXAMPLE_REQUEST_ID = 'MO-3QF0T1';
+
 /** Builds a request for messages to show. It is made at 21:00 UTC, and each event takes 40 seconds. */
 export class ExampleBuilder extends RequestBuilder {
   readonly #leadCount: number;
@@ -9,7 +12,11 @@ export class ExampleBuilder extends RequestBuilder {
 
   /** @param leadCount How many migrations succeed before the one that the example is about. */
   constructor(spec: RequestSpec, leadCount = 0) {
-    super(spec, { id: 'MO-3QF0T1', requestedAt: new Date('2026-11-02T21:00:00Z'), eventIntervalMs: 40_000 });
+    super(spec, {
+      id: EXAMPLE_REQUEST_ID,
+      requestedAt: new Date('2026-11-02T21:00:00Z'),
+      eventIntervalMs: 40_000,
+    });
     this.#leadCount = leadCount;
   }
 

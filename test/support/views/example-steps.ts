@@ -4,8 +4,10 @@ import type { StrategyState, StrategyStates } from '../../../src/domain/backup/s
 import type { ClusterCheck } from '../../../src/domain/cluster/cluster-check.ts';
 import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import type { ProxySpec } from '../../../src/domain/cluster/proxy.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
+import { buildTask } from '../domain/clusters.ts';
 import { ADA, buildClusterSpec } from '../domain/requests.ts';
 import type { ExampleBuilder } from './example-builder.ts';
 import { askForMoveOut, seeProxiesGone } from './proxy-steps.ts';
@@ -65,13 +67,6 @@ export const BACKUPS_OFF = { backups: { points: { kind: 'unsent' } } } as const;
 export const BACKUPS_ON = { backups: { points: { kind: 'on' } } } as const;
 export const FIRST_BACKUP_NEEDED = { ...BACKUPS_ON, needsFirstBackup: true };
 export const TARGET_TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
-export const RUNNING_TASK_FIELDS = {
-  name: '',
-  status: '',
-  state: 'running',
-  isRollback: false,
-  prohibitRollback: false,
-} as const;
 export const AGENT_SUBTASK = { id: 7, name: 'Install agent' };
 
 export const migrateAll = (builder: ExampleBuilder) => builder.begin().migrateRest();
@@ -92,8 +87,8 @@ export const failSubtask = (
       subtasks: [{ ...AGENT_SUBTASK, host: builder.hostNames[2], ...subtask }],
     },
   });
-export const failTakeoverTask = (builder: ExampleBuilder) =>
-  failSubtask(startTakeover(builder), { detail: 'No space left on device.' });
+const fillDisk = (builder: ExampleBuilder) => failSubtask(builder, { detail: 'No space left on device.' });
+export const failTakeoverTask = (builder: ExampleBuilder) => fillDisk(startTakeover(builder));
 export const failMoveOutTask = (builder: ExampleBuilder) =>
   failSubtask(
     startMoveOut(builder),
@@ -102,23 +97,24 @@ export const failMoveOutTask = (builder: ExampleBuilder) =>
   );
 export const rejectTakeover = (builder: ExampleBuilder, failure: Failure) =>
   builder.begin().moveOut().send('takeover').rejectOperation(failure);
-export const beginRollback = (builder: ExampleBuilder) =>
-  failTakeoverTask(builder)
-    .chooseRecovery('roll-back')
-    .record({ type: 'operation-rolled-back', location: 'none' });
-export const rollBackTakeover = (builder: ExampleBuilder) =>
-  beginRollback(builder)
+const undoFailedTakeover = (builder: ExampleBuilder) =>
+  builder.chooseRecovery('roll-back').record({ type: 'operation-rolled-back', location: 'none' });
+const returnToSource = (builder: ExampleBuilder) =>
+  builder
     .takeOver('source')
     .check({ ocps: ['hz'] })
     .end('rolled-back');
+export const beginRollback = (builder: ExampleBuilder) => undoFailedTakeover(failTakeoverTask(builder));
+export const rollBackTakeover = (builder: ExampleBuilder) => returnToSource(beginRollback(builder));
+/** Rolls back the very first migration, so that no cluster reaches the target. */
+export const rollBackFirstMigration = (builder: ExampleBuilder) =>
+  returnToSource(undoFailedTakeover(fillDisk(builder.approve().moveOut().startTask('takeover'))));
 export const abortMoveOut = (builder: ExampleBuilder) =>
   failMoveOutTask(builder)
     .record({ type: 'operation-rolled-back', location: 'source' })
     .check(STILL_IN_SOURCE)
-    .record({
-      type: 'ended',
-      outcome: 'rolled-back',
-      reason: { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: builder.clusterKeys[0] ?? '' } },
+    .end('rolled-back', {
+      cause: { code: 'move-out-aborted', ocp: 'hz', cluster: builder.clusterKeys[0] ?? '' },
     });
 export const handOffMigration = (builder: ExampleBuilder, finding: Partial<ClusterCheck> = { ocps: [] }) =>
   builder.check(finding).end('handed-off');
@@ -129,6 +125,12 @@ export const stallOnHosts = (builder: ExampleBuilder, stall: { isInventoryUnread
     .begin()
     .moveOut({ deletesHosts: false })
     .stall({ reason: 'hosts-not-deleted', hosts: builder.hostNames.slice(0, 2), ...stall });
+
+/** Sees the current migration's task running, with these subtasks. */
+export function observeRunningTask(builder: ExampleBuilder, subtasks: Task['subtasks']): ExampleBuilder {
+  const id = builder.migration.history.task?.id ?? 0;
+  return builder.observe({ task: buildTask(id, 'running', { subtasks }) });
+}
 
 export function stallOnBackups(builder: ExampleBuilder, states: StrategyStates): ExampleBuilder {
   const [cluster = ''] = builder.begin().moveOut().takeOver().clusterKeys;

@@ -9,7 +9,9 @@ import type { EditResult, Thread } from '../../../src/slack/publisher/thread.ts'
 import { syncThread } from '../../../src/slack/publisher/thread.ts';
 import { planThread } from '../../../src/slack/publisher/thread-plan.ts';
 import type { Reply } from '../../../src/slack/views/thread/reply.ts';
-import { CONSOLES, UNRESTRICTED_SCHEDULE } from '../domain/requests.ts';
+import { DEFAULT_STATUS_SETTINGS } from '../domain/request-builder.ts';
+import { CONSOLES } from '../domain/requests.ts';
+import { EXAMPLE_REQUEST_ID } from './example-builder.ts';
 
 /** The administrator whom reminders mention. */
 export const THREAD_ADMIN = 'U0ADMIN';
@@ -20,7 +22,7 @@ const USER_NAMES = new Map([
 ]);
 
 /** The events and observations of a request at one time. */
-export interface RequestSnapshot {
+interface RequestSnapshot {
   readonly events: readonly RequestEvent[];
   readonly observations: RequestObservations;
   readonly now: string;
@@ -29,8 +31,10 @@ export interface RequestSnapshot {
 /** Returns a request's view at the time of a snapshot. */
 export function createSnapshotView(request: MigrationRequest, snapshot: Omit<RequestSnapshot, 'events'>) {
   const time = new Date(snapshot.now);
-  const context = { now: time, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
-  const status = deriveRequestStatus(request, snapshot.observations, context);
+  const status = deriveRequestStatus(request, snapshot.observations, {
+    ...DEFAULT_STATUS_SETTINGS,
+    now: time,
+  });
   return { now: time, timezone: 'UTC', consoles: CONSOLES, spec: request.spec, status };
 }
 
@@ -67,7 +71,7 @@ export class MemoryThread implements Thread {
   /** Brings the thread up to date, and resolves to the texts with which new replies were posted. */
   async sync(snapshot: RequestSnapshot): Promise<string[]> {
     const { events } = snapshot;
-    const request = foldRequest('MO-3QF0T1', events);
+    const request = foldRequest(EXAMPLE_REQUEST_ID, events);
     const createView = (state: MigrationRequest) => ({
       ...createSnapshotView(state, snapshot),
       userNames: USER_NAMES,

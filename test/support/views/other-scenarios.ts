@@ -1,10 +1,14 @@
-/** Scenarios for the variants and combinations of states that change what a message says. */
+/**
+ * Scenarios for the variants and combinations of states that change what a message says. Their order is that of the
+ * gallery's snapshot, where an excerpt has only the lines that no earlier sample has.
+ */
 
 import { CLUSTER_SCOPE } from '../../../src/domain/backup/backup-scope.ts';
 import type { RequestSpec } from '../../../src/domain/events/events.ts';
 import { buildClusterSpec, GRACE, PAYMENTS } from '../domain/requests.ts';
 import type { ExampleBuilder } from './example-builder.ts';
 import {
+  AGENT_SUBTASK,
   abortMoveOut,
   awaitProxyMoveOut,
   BACKUPS_OFF,
@@ -64,16 +68,21 @@ const UNUSUAL_CLUSTER = buildClusterSpec({
     needsFirstBackup: true,
   },
 });
+
+/** Off-peak hours count minutes from the midnight that begins their weekday. The examples begin on a Monday. */
+const MONDAY_NIGHT = { weekday: 1, from: 22 * 60, to: (24 + 6) * 60 };
+
 const UNUSUAL_SPEC: Partial<RequestSpec> = {
   migrations: [[UNUSUAL_CLUSTER]],
   approvers: [],
   requiredApprovals: 2,
   exportedInConsole: true,
   keepClusterInfo: true,
-  hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_800 }] },
+  hours: { timezone: 'UTC', offPeak: [MONDAY_NIGHT] },
 };
 
 export const OTHER_SCENARIOS = {
+  // OBProxies.
   'obproxy-approval': {
     proxies: [...THREE_PROXIES, { name: 'obproxy_crm', serves: ['crm:1091'] }],
     steps: (builder) => builder,
@@ -108,6 +117,8 @@ export const OTHER_SCENARIOS = {
     spec: NO_TARGET_SPEC,
     steps: (builder) => completeProxyMoveOut(builder).migrateRest().closeFollowUps({ kind: 'unmanaged' }),
   },
+
+  // Backup strategies that are not running in the target.
   'backups-task-running': (builder) => stallOnBackups(builder, { pay: { kind: 'task-running', taskId: 77 } }),
   'backups-task-failed': (builder) =>
     stallOnBackups(builder, { pay: { kind: 'task-failed', taskId: 77, isListed: true } }),
@@ -132,6 +143,8 @@ export const OTHER_SCENARIOS = {
       crm: rejectStorage('crm'),
       [CLUSTER_SCOPE]: { kind: 'held-back' },
     }),
+
+  // Batches after their first migration.
   'canary-without-schedules': {
     ...PAUSE_SCENARIOS['pause-canary'],
     steps: (builder) =>
@@ -149,6 +162,8 @@ export const OTHER_SCENARIOS = {
     needsQueue: true,
     steps: (builder) => rollBackTakeover(builder.willFind(BACKUPS_ON)).resume().nextMigration().migrateRest(),
   },
+
+  // Unusual clusters and hours.
   unusual: { spec: UNUSUAL_SPEC, steps: (builder) => builder },
   'unusual-off-peak': { spec: { ...UNUSUAL_SPEC, start: { kind: 'off-peak' } }, steps: (builder) => builder },
   'unusual-completed': {
@@ -159,7 +174,8 @@ export const OTHER_SCENARIOS = {
     needsQueue: true,
     spec: {
       start: { kind: 'off-peak' },
-      hours: { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_360 }] },
+      // The off-peak hours last only from 22:00 to 22:40.
+      hours: { timezone: 'UTC', offPeak: [{ ...MONDAY_NIGHT, to: MONDAY_NIGHT.from + 40 }] },
     },
     steps: (builder) =>
       builder
@@ -168,6 +184,8 @@ export const OTHER_SCENARIOS = {
         .nextMigration()
         .record({ type: 'scheduled', until: '2026-11-02T22:00:00.000Z' }),
   },
+
+  // Less common turns of a migration, and its pauses.
   'two-blocked': {
     needsQueue: true,
     steps: (builder) =>
@@ -186,17 +204,11 @@ export const OTHER_SCENARIOS = {
         }),
   },
   'step-skipped': (builder) =>
-    failMoveOutTask(builder).record({
-      type: 'recovery-chosen',
-      action: 'skip',
-      skip: [7],
-      locations: {},
-      clusters: builder.clusterKeys,
-    }),
+    failMoveOutTask(builder).chooseRecovery('skip', { skip: [AGENT_SUBTASK.id], locations: {} }),
   'last-move-out-rejected': (builder) =>
     (builder.clusterKeys.length > 1 ? startMoveOut(builder).completeTask() : builder.begin().start())
       .send('move-out', { cluster: `${builder.clusterKeys.at(-1)}` })
-      .record({ type: 'operation-rejected', failure: {} }),
+      .rejectOperation(),
   'source-down-during-rollback': (builder) =>
     beginRollback(builder).stall({ reason: 'unreachable', failure: { ocp: 'hz' } }),
   'managed-twice-while-running': {
@@ -211,15 +223,19 @@ export const OTHER_SCENARIOS = {
     steps: (builder) => builder.approve().migrate(),
     spec: { hasUnwatchedProxy: true, migrations: [[buildClusterSpec({ proxyClusters: ['obproxy_pay'] })]] },
   },
-  'paused-before-canary': {
+  'downtime-pause-before-canary': {
     needsQueue: true,
     spec: { pauseAfterFirst: true },
-    steps: (builder) => builder.approve().stall({ reason: 'blocked' }).recordLifecycle({ type: 'paused' }),
+    steps: (builder) => builder.approve().stall({ reason: 'blocked' }).pauseAfterDowntime(),
   },
   'stalled-with-pause-requested': (builder) => failTakeoverTask(builder).pause(),
+
+  // Requests that end between the approval and the start.
   'canceled-after-approval': (builder) => cancelIfOpen(builder.approve()),
   'expired-after-approval': (builder) =>
     builder.approve().recordLifecycle({ type: 'closed', outcome: 'expired' }),
+
+  // Stalls whose cause has its own wording.
   'ssh-credential-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-ssh-credential' }),
   'proxyro-password-rejected': (builder) => rejectTakeover(builder, { kind: 'wrong-proxyro-password' }),
   'source-emptied': stallOnEmptySource,
@@ -235,6 +251,8 @@ export const OTHER_SCENARIOS = {
         },
       })
       .observe({ locations: builder.locateAll('target') }),
+
+  // Approvals.
   'awaiting-second-approval': {
     spec: {
       requiredApprovals: 2,
@@ -245,6 +263,8 @@ export const OTHER_SCENARIOS = {
     steps: (builder) => builder.approve().recordLifecycle({ type: 'reminded' }),
   },
   'awaiting-approval-without-target': { spec: NO_TARGET_SPEC, steps: (builder) => builder },
+
+  // Running requests, and brief outages.
   'rolling-back': (builder) => beginRollback(builder).startTask('takeover', { ocp: 'source' }),
   'running-with-pause-requested': {
     needsQueue: true,
@@ -261,6 +281,8 @@ export const OTHER_SCENARIOS = {
     }),
   'brief-outage-before-start': (builder) =>
     builder.begin().observe({ delay: { failure: TARGET_TIMEOUT, since: builder.now, isLasting: true } }),
+
+  // Failures and recoveries, alone and combined.
   'blocked-by-password': (builder) =>
     builder.begin().stall({
       reason: 'blocked',
@@ -274,10 +296,9 @@ export const OTHER_SCENARIOS = {
   },
   'all-failed-with-long-errors': (builder) => {
     builder.approve();
-    while (builder.clusters.length > 0)
-      builder
-        .record({ type: 'ended', outcome: 'not-migrated', reason: { detail: '集群状态异常。'.repeat(30) } })
-        .nextMigration();
+    while (builder.clusters.length > 0) {
+      builder.end('not-migrated', { detail: '集群状态异常。'.repeat(30) }).nextMigration();
+    }
     return builder;
   },
   'target-down-after-failed-takeover': (builder) =>
@@ -336,6 +357,8 @@ export const OTHER_SCENARIOS = {
         .nextMigration()
         .stall({ reason: 'moved-externally', locations: builder.locateAll('none') }),
   },
+
+  // Results and follow-ups, and the warnings and stalls that precede some of them.
   'awaiting-approval-with-first-backups': { needsFirstBackup: true, steps: (builder) => builder },
   'move-out-aborted': abortMoveOut,
   'handed-off': (builder) => cancelIfOpen(handOffMigration(failTakeoverTask(builder))),

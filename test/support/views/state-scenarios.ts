@@ -1,8 +1,8 @@
 import type { FollowUp } from '../../../src/domain/follow-up/follow-up.ts';
 import type { ProblemCode } from '../../../src/domain/status/problem.ts';
 import type { Pause, RequestPhase } from '../../../src/domain/status/status.ts';
+import { buildTask } from '../domain/clusters.ts';
 import { GRACE } from '../domain/requests.ts';
-import type { ExampleBuilder } from './example-builder.ts';
 import {
   AGENT_SUBTASK,
   awaitProxyMoveOut,
@@ -22,9 +22,10 @@ import {
   IN_PROXY_FIRST_ORDER,
   migrateAll,
   NO_TARGET_SPEC,
-  RUNNING_TASK_FIELDS,
+  observeRunningTask,
   rejectStorage,
   rejectTakeover,
+  rollBackFirstMigration,
   rollBackTakeover,
   STILL_IN_SOURCE,
   stallOnBackups,
@@ -56,11 +57,7 @@ export const PHASE_SCENARIOS = {
     steps: (builder) =>
       blockOnOtherTask(builder)
         .waitMinutes(120)
-        .record({
-          type: 'ended',
-          outcome: 'not-migrated',
-          reason: buildOtherTaskFailure(builder.clusterKeys[0]),
-        })
+        .end('not-migrated', buildOtherTaskFailure(builder.clusterKeys[0]))
         .nextMigration()
         .migrateRest(),
   },
@@ -70,18 +67,6 @@ export const PHASE_SCENARIOS = {
   canceled: cancelIfOpen,
   expired: (builder) => builder.waitMinutes(24 * 60).recordLifecycle({ type: 'closed', outcome: 'expired' }),
 } as const satisfies Record<RequestPhase, ExampleScenario | ExampleSteps>;
-
-/** Rolls back the very first migration, so that no cluster reaches the target. */
-function rollBackFirstMigration(builder: ExampleBuilder): ExampleBuilder {
-  return failSubtask(builder.approve().moveOut().startTask('takeover'), {
-    detail: 'No space left on device.',
-  })
-    .chooseRecovery('roll-back')
-    .record({ type: 'operation-rolled-back', location: 'none' })
-    .takeOver('source')
-    .check({ ocps: ['hz'] })
-    .end('rolled-back');
-}
 
 /** One scenario per pause reason. */
 export const PAUSE_SCENARIOS = {
@@ -98,7 +83,7 @@ export const PAUSE_SCENARIOS = {
   },
   'pause-downtime': (builder) => {
     const downSince = builder.begin().now;
-    return builder.waitMinutes(12 * 60).recordLifecycle({ type: 'paused', downSince });
+    return builder.waitMinutes(12 * 60).pauseAfterDowntime(downSince);
   },
   'pause-manual-first-backups': (builder) => {
     const pause = { by: 'moveout', at: builder.begin().now, hasManualFirstBackups: true } as const;
@@ -171,16 +156,13 @@ export const PROBLEM_SCENARIOS = {
   'problem-console-task': (builder) =>
     builder
       .begin()
-      .start()
       .moveOut()
       .stall({ reason: 'rejected' })
-      .observe({ consoleTask: { ...RUNNING_TASK_FIELDS, id: 4_100, subtasks: [], ocp: 'sh' } }),
+      .observe({ consoleTask: { ...buildTask(4_100, 'running'), ocp: 'sh' } }),
   'problem-slow-subtask': (builder) => {
-    const id =
-      startTakeover(builder).request.migrations.findLast(({ history }) => history.task)?.history.task?.id ??
-      0;
+    startTakeover(builder).waitMinutes(35);
     const subtasks = [{ ...AGENT_SUBTASK, status: 'RUNNING', host: builder.hostNames[0] }];
-    return builder.waitMinutes(35).observe({ task: { ...RUNNING_TASK_FIELDS, id, subtasks } });
+    return observeRunningTask(builder, subtasks);
   },
   'problem-no-progress': (builder) => {
     const watchedSince = startMoveOut(builder).now;

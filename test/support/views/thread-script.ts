@@ -8,12 +8,13 @@ import type { Failure } from '../../../src/domain/failure/failure.ts';
 import type { Reply } from '../../../src/slack/views/thread/reply.ts';
 import { ExampleBuilder } from './example-builder.ts';
 import { buildExample, type Size } from './example-requests.ts';
+import { observeRunningTask } from './example-steps.ts';
 import { MemoryThread } from './memory-thread.ts';
 
 type ThreadStep = (builder: ExampleBuilder) => unknown;
 
 /** One test of {@link testThreadScripts}. */
-export interface ThreadScriptCase {
+interface ThreadScriptCase {
   readonly title: string;
   /** Defaults to `batch`, which has five migrations of one cluster each. */
   readonly size?: Size;
@@ -39,10 +40,7 @@ function observeTask(builder: ExampleBuilder, steps: (typeof SUBTASK)[], { isSlo
     startTime: builder.now,
     timeoutSeconds: isSlow ? 0 : 86_400,
   }));
-  const id = builder.request.migrations.findLast(({ history }) => history.task)?.history.task?.id ?? 0;
-  builder.observe({
-    task: { ...SUBTASK, id, state: 'running', isRollback: false, prohibitRollback: false, subtasks },
-  });
+  observeRunningTask(builder, subtasks);
 }
 
 const STEPS: Readonly<Record<string, ThreadStep>> = {
@@ -51,7 +49,7 @@ const STEPS: Readonly<Record<string, ThreadStep>> = {
   'Linus approves': (builder) => builder.approve('U0LINUS'),
   'start is postponed': (builder) => builder.record({ type: 'scheduled', until: '2026-11-04T21:00:00Z' }),
   cancel: (builder) => builder.cancel(),
-  'pause after downtime': (builder) => builder.recordLifecycle({ type: 'paused' }),
+  'pause after downtime': (builder) => builder.pauseAfterDowntime(),
   resume: (builder) => builder.resume(),
   retry: (builder) => builder.chooseRecovery('retry'),
   'hand off': (builder) => builder.check({ ocps: ['hz'], hasLeft: false }).end('handed-off'),
