@@ -2,22 +2,31 @@
 import { describe, expect, it } from 'vitest';
 import { SlackError, StorageError, WriteOutcomeUnknownError } from '../../../../src/ports/errors.ts';
 import { formatActionError } from '../../../../src/slack/client/error-reporter.ts';
-import { ACTION_FAILURES, formatNotSaved } from '../../../../src/slack/text/errors.ts';
+import { ACTION_FAILURES } from '../../../../src/slack/text/errors.ts';
 
 describe('the message for a failed action', () => {
   it('says that nothing was saved, and why, if the storage has rejected the write', () => {
-    expect(formatActionError(new StorageError('Full.'))).toBe(formatNotSaved('Full.'));
+    expect(formatActionError(new StorageError('Full.'))).toBe('Nothing was saved. Full. Try again.');
   });
 
   it('says that the action may have been saved if the outcome of the write is unknown', () => {
-    expect(formatActionError(new WriteOutcomeUnknownError(''))).toBe(ACTION_FAILURES['maybe-saved']);
+    const message = formatActionError(new WriteOutcomeUnknownError(''));
+
+    expect(message).toBe(ACTION_FAILURES['maybe-saved']);
+    expect(message).toContain('unclear whether your action was saved');
   });
 
   it('reports a failed call to Slack as an operational failure, not as a bug', () => {
-    expect(formatActionError(new SlackError())).toBe(ACTION_FAILURES.operational);
+    const message = formatActionError(new SlackError());
+
+    expect(message).toBe(ACTION_FAILURES.operational);
+    expect(message).toContain('could not complete your action');
   });
 
   it('reports an unexpected error as an internal one', () => {
-    expect(formatActionError(new TypeError())).toBe(ACTION_FAILURES.internal);
+    const message = formatActionError(new TypeError());
+
+    expect(message).toBe(ACTION_FAILURES.internal);
+    expect(message).toContain('internal error');
   });
 });

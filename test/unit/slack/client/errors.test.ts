@@ -93,7 +93,7 @@ describe('the class of an error', () => {
     'access_denied',
     'accesslimited',
   ])(
-    "is the app's token for %s, which is not permanent, because the same call works once the token does",
+    "is the app's token, and thus its setup, for %s, which is not permanent, because the same call works once the token does",
     (code) => {
       expect(classify(buildRejection(code))).toEqual({
         ...TRANSIENT,
@@ -115,7 +115,7 @@ describe('the class of an error', () => {
   );
 
   it.each(['channel_not_found', 'not_in_channel'])(
-    'is a hidden channel for %s, which no repetition of the call can fix',
+    'is a hidden channel for %s, and permanent, because no repetition of the call can fix that',
     (code) => {
       expect(classify(buildRejection(code))).toEqual({
         ...TRANSIENT,
@@ -126,7 +126,7 @@ describe('the class of an error', () => {
   );
 
   it.each(['invalid_blocks_format', 'invalid_arguments', 'msg_too_long', 'msg_blocks_too_long'])(
-    "is the message's content for %s, which Slack would reject again",
+    "is the message's content for %s, and permanent, because Slack would reject it again",
     (code) => {
       expect(classify(buildRejection(code))).toEqual({
         ...TRANSIENT,
@@ -137,6 +137,7 @@ describe('the class of an error', () => {
   );
 });
 
+// Every error of the Web API client is wrapped, with or without advice. The call was made with SLACK_BOT_TOKEN.
 describe('an error that is wrapped as a SlackError', () => {
   it.each<{ title: string; error: Error; advice: string | RegExp }>([
     {

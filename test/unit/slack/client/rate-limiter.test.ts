@@ -87,7 +87,7 @@ describe('the pace of the queue', () => {
         { text: 'limited', second: 0 },
         { text: 'limited', second: 7 },
         { text: 'limited', second: 7 + 90 },
-        { text: 'next', second: 98.1 },
+        { text: 'next', second: 98.1 }, // The usual 1.1 seconds later.
       ]);
     }));
 });

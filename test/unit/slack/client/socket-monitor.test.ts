@@ -1,6 +1,7 @@
 /**
  * Detects another process that uses the same Slack app. The first message on each socket says how many connections
- * Slack counts. When Slack refreshes a connection, this process briefly has two sockets of its own.
+ * Slack counts. When Slack refreshes a connection, this process briefly has two sockets of its own. Only the first message of
+ * the newest socket decides whether the app counts as shared.
  */
 import { SocketModeReceiver } from '@slack/bolt';
 import { describe, expect, it } from 'vitest';
@@ -31,6 +32,7 @@ describe('the socket monitor', () => {
   it('no longer reports a shared app if the two connections that Slack counts in a refresh are both its own', () => {
     const { receive, close, wasShared } = startMonitor();
     receive(OLD_SOCKET, '{"num_connections": 10}');
+    expect(wasShared()).toBe(true);
 
     receive(NEW_SOCKET, '{"num_connections":2}');
     close(OLD_SOCKET);

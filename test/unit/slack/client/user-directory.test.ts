@@ -2,6 +2,9 @@
  * Role checks against Slack's responses. An approver must be in the channel, be a full member of the workspace T0TEAM,
  * and belong to an approver group. Grace is all of that, unless a test changes a response. A check returns why it denies
  * the role, or `undefined`. A missing required field makes the result `unknown`, which never grants access.
+ *
+ * The approver groups are S0DBA, which a response to `usergroups.users.list` describes, and S0EMPTY, which has no
+ * members. In Slack's terms, a guest `is_restricted`, and a single-channel guest `is_ultra_restricted`.
  */
 import { WebClient } from '@slack/web-api';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -93,7 +96,7 @@ describe('the approver role', () => {
       denial: 'not-full-member',
     },
     {
-      title: 'is denied if the approver group was deleted, which counts as empty',
+      title: "is denied if the user's approver group was deleted, which counts as empty",
       responses: withError('usergroups.users.list', 'no_such_subteam'),
       denial: 'not-on-allowlist',
     },
@@ -282,6 +285,7 @@ describe('the expansion of groups into users', () => {
   it('lists the other users once, is marked as incomplete, and reports the cause if a group cannot be read', async () => {
     const users = createTestDirectory(withError('usergroups.users.list', 'token_revoked'));
 
+    // An ID that starts with S is a group's. The advice for a revoked token names its setting.
     const expanded = await users.expandGroups(['W0ADA', 'S0DBA', 'W0ADA']);
 
     expect(expanded).toEqual({ userIds: ['W0ADA'], isComplete: false });

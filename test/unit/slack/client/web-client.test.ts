@@ -100,6 +100,7 @@ describe('signing in', () => {
 
       await fetchBotIdentity(client, log, new AbortController().signal);
 
+      // The fourth attempt succeeds. The last line is about the certificate, because ECONNRESET was logged before.
       expect(now()).toBe(3 * 5_000);
       expect(write).toHaveBeenCalledTimes(2);
       expect(write.mock.lastCall?.[1].error).toContain('NODE_EXTRA_CA_CERTS');
@@ -107,6 +108,7 @@ describe('signing in', () => {
 
   it('is not tried again once Moveout is shutting down', () =>
     runInVirtualTime(async () => {
+      // Only the first attempt fails, so a second one would succeed.
       const { client, log } = connect('fatal_error');
 
       await expect(fetchBotIdentity(client, log, AbortSignal.abort())).rejects.toThrow();

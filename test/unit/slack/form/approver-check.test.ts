@@ -1,6 +1,7 @@
 /**
  * The approvers of Ada's request, which needs two approvals. The group S0DBA has Ada and the users U0 to U58, in that
- * order. The members of the group S0FAILS cannot be read.
+ * order. The members of the group S0FAILS cannot be read. Ada cannot approve her own request, and a user whose name
+ * Slack does not return is named by ID.
  */
 import { describe, expect, it, vi } from 'vitest';
 import {
@@ -99,6 +100,7 @@ describe('the selected approvers', () => {
     expect((await validate(setup)).error).toContain(error);
   });
 
+  // Only U0 is known to have the role. The check of every other user fails.
   it.each([
     { lookup: 'the selected users', selected: ['U0', 'U1', 'U2'] },
     { lookup: "a group's members", selected: ['S0DBA'] },
@@ -117,7 +119,8 @@ describe('the selected approvers', () => {
   });
 });
 
-// `users` and `groups` are the configured approvers. U0OUTSIDE is not in the channel.
+// `users` and `groups` are the configured approvers. U0OUTSIDE is not in the channel. Without a configured
+// group, the eligible users are preselected even if they are fewer than the two that are needed.
 describe('the preselected approvers', () => {
   it.each<{ title: string; users: string[]; groups: string[]; expected: string[] }>([
     {
@@ -140,7 +143,7 @@ describe('the preselected approvers', () => {
     },
     {
       title:
-        'are no one if the users are too few without a group, because an empty field notifies the groups',
+        'are no one if a group is configured and the users alone are too few, because an empty field notifies the groups',
       users: ['U1'],
       groups: ['S0DBA'],
       expected: [],

@@ -1,7 +1,7 @@
 /**
  * The conversion of a form to a request's spec, and back for New Request. By default, a cluster is `orders:1002` in OCP
  * hz, with the hosts 10.0.0.1 to 10.0.0.3. The second argument of `buildForm` is the target. Without one, the requester
- * takes the clusters over by hand. It is November 2, 2026.
+ * takes the clusters over by hand. It is November 2, 2026. A cluster with another name, such as `crm:1002`, keeps that ID.
  */
 import { assert, describe, expect, it } from 'vitest';
 import {
@@ -76,6 +76,7 @@ describe('the values that an earlier request prefills', () => {
   });
 
   it('leave six clusters their default pause if the earlier form had one cluster, and so did not ask', () => {
+    // By default, several migrations with more than five clusters in all pause after the first (`hasCanary`).
     const earlier = buildForm([[orders]]);
     const prefilled = { ...earlier.values, ...toFormValues(toRequestSpec(earlier), earlier.now) };
 
@@ -132,7 +133,10 @@ describe("the source's record of a cluster's address", () => {
 });
 
 describe('a form from which clusters were excluded after the target had named its needs', () => {
-  /** `orders` has an OBProxy, and `crm` has no known one. `gone:1` and `gone:2` are no longer in the form. */
+  /**
+   * `orders` has an OBProxy, and `crm` has no known one. `gone:1` and `gone:2` are no longer in the form. A proxyro
+   * password was entered for every cluster that is not in `clustersWithoutProxyro`. Only `orders` has hosts.
+   */
   function buildReducedForm(clustersWithoutProxyro: string[] = []): FormModel {
     const { takeoverRequirements } = buildForm(migrations, 'sh');
     assert(takeoverRequirements);
@@ -218,7 +222,7 @@ describe('the spec of a form', () => {
   it('warns about a shared host if its other cluster is not selected', () => {
     const spec = toRequestSpec(buildForm([[sharingWithCrm]]));
 
-    expect(spec.migrations[0]?.[0]?.warnings).toHaveLength(1);
+    expect(spec.migrations[0]?.[0]?.warnings).toEqual([{ code: 'shared-host', neighbor: 'crm:1002' }]);
   });
 
   it('does not warn about a shared host if its other cluster is selected too', () => {
@@ -241,6 +245,7 @@ describe('the spec of a form', () => {
       needsFirstBackup: undefined,
     },
   ])('$title', ({ target, needsFirstBackup }) => {
+    // The cluster has a strategy to recreate. `backupSupport` is what OCP sh reported when it was chosen.
     const cluster = buildClusterFacts({}, { backupStrategies: [{ scope: 'app', isKeyMissing: false }] });
     const backupSupport = { hasTenantStrategyApi: true, needsFirstBackups: true };
 
@@ -252,6 +257,9 @@ describe('the spec of a form', () => {
 
 describe('the blockers of a migration', () => {
   it('include that of a busy cluster, even if it is neither the first nor the last', () => {
-    expect(listBlockers([orders, buildClusterFacts({ status: 'OPERATING' }), orders])).toHaveLength(1);
+    // Nothing blocks `orders`.
+    const blockers = listBlockers([orders, buildClusterFacts({ name: 'crm', status: 'OPERATING' }), orders]);
+
+    expect(blockers).toMatchObject([{ failure: { cause: { cluster: 'crm:1002', status: 'OPERATING' } } }]);
   });
 });

@@ -57,7 +57,10 @@ describe('the limit on wrong passwords', () => {
 });
 
 describe('20 forms that a user submits in parallel', () => {
-  /** Submits them, each with a password for one of its two clusters. `respond` is the OCP's check of that password. */
+  /**
+   * Submits them, each with a password for one of its two clusters. `respond` is the OCP's check of that password, and
+   * `hasGuess` means that it is wrong. A check counts as wrong while it runs, so the sixth form finds the user blocked.
+   */
   async function submitInParallel(respond: () => Promise<{ hasGuess: boolean }>) {
     const checkSecrets = vi.fn(respond);
     const form = buildForm([[buildClusterFacts(), buildClusterFacts({ name: 'crm' })]], 'sh');

@@ -2,7 +2,8 @@
  * The submission and the update of a modal. User U1 has the modal V1 open, and `shown` lists the views that it has had.
  *
  * Slack needs an ack within three seconds. A submission that takes longer is acknowledged with a placeholder, and its
- * result follows as an update. Slack may apply an ack late, when it would overwrite that update.
+ * result follows as an update. Slack may apply an ack late, when it would overwrite that update. A submission that
+ * succeeds is replaced by a confirmation, and its modal's session is deleted.
  */
 import type { ModalView } from '@slack/types';
 import { WebAPIPlatformError } from '@slack/web-api';
@@ -13,7 +14,6 @@ import { renderLoadingView } from '../../../../src/slack/form/view.ts';
 import { handlePickerSubmission } from '../../../../src/slack/listeners/form.ts';
 import { handleModalSubmission, rejectInputs, updateModal } from '../../../../src/slack/modals/lifecycle.ts';
 import type { ModalResponse } from '../../../../src/slack/modals/modal-sessions.ts';
-import { VIEW_REJECTED_MESSAGE } from '../../../../src/slack/text/errors.ts';
 import { failWith } from '../../../support/app/idle-engine.ts';
 import { createIdleSlack } from '../../../support/app/idle-slack.ts';
 import { FIELDS } from '../../../support/slack/ids.ts';
@@ -81,7 +81,9 @@ describe('a submission', () => {
     await handleModalSubmission(slack, args, async () => rejectInputs({ key: 'Short.', hosts: '<!here>' }));
     await vi.advanceTimersByTimeAsync(1);
 
+    // The new notice has the block ID of the old one, so the list of blocks looks the same.
     expect(shown).toMatchObject([{ blocks, notify_on_close: true }]);
+    expect(JSON.stringify(shown)).toContain('Short.');
     expect(JSON.stringify(shown)).toContain('&lt;!here');
   });
 
@@ -92,6 +94,7 @@ describe('a submission', () => {
 
     await Promise.all([handlePickerSubmission(slack, args), vi.advanceTimersByTimeAsync(10_000)]);
 
+    // It does not matter here which view follows the loading view.
     expect(shown).toContainEqual(renderLoadingView());
     expect(shown.at(-1)).not.toEqual(renderLoadingView());
   });
@@ -144,6 +147,7 @@ describe('a submission that is too slow for the ack', () => {
 
   it('shows its rejection at both ends of a form that is long enough to scroll, in place of earlier notices', async () => {
     const { slack, shown, args } = await createSubmission();
+    // A form with more than two inputs is assumed to scroll.
     const inputs = ['key', 'reason', 'phrase'].map((id) => ({ type: 'input', block_id: id }));
     const blocks = [{ block_id: 'top-notice' }, ...inputs, { block_id: 'notice' }];
     Object.assign(args.view, { blocks, submit: { text: 'Send' }, close: { text: 'Close' } });
@@ -207,7 +211,7 @@ describe('the update of a modal', () => {
 
     await updateModal(slack, 'V1', { view: renderLoadingView() });
 
-    expect(JSON.stringify(shown)).toContain(VIEW_REJECTED_MESSAGE);
+    expect(JSON.stringify(shown)).toContain('Slack could not show this dialog.');
   });
 
   it('fails after a timeout, which does not mean that Slack has rejected the view', async () => {

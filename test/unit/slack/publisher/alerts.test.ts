@@ -11,6 +11,7 @@
  * - `start` passes the checks, `move out` also leaves the cluster unmanaged, and `finish` takes it over. `migrate` does
  *   all of that, and goes on to the next migration.
  * - `hz down`, `sh down`, `task fails` and `no response` stall a migration. One that has not started is blocked instead.
+ * - `blocked as …` is a failed check before the start. A `slow subtask` has run past its timeout, which is a warning.
  * - `retry`, `hand off` and `resume` are decisions. In `problem clears` and `give up`, Moveout acts by itself.
  * - `backups off`, `backups unknown`, `managed twice`, `unmanaged` and `fixed` are what a check finds after a migration.
  * - From `watchdog starts` on, two minutes without progress on an unmanaged cluster cause an alert.
@@ -18,11 +19,14 @@
  *
  * A result has these marks for each message:
  * - 🚨 is critical: a cluster may be in no OCP, or in two. ❌ is an error, ⚠️ a warning, ⏸️ a pause, and ✅ an all-clear.
+ *   A failure is an error while its cluster is known to be in the source. The notice of a pause has the icon of the
+ *   request as a whole, which is ⏸️ only if nothing else is wrong.
  * - `@operators` mentions Ada and Grace. `@admin` is added in reminders, and for a result that no one approved.
  * - `#channel`: the message also appears in the channel, as the first critical message of each alert does.
  *
- * The first reminder is due after 15 minutes, and later ones hourly. An all-clear is due once the problem has been gone
- * for a minute. An alert that ends with a decision gets none, because the decision has its own reply.
+ * Only what the request waits for gets reminders. The first is due after 15 minutes, and later ones hourly. An all-clear
+ * is due once the problem has been gone for a minute. An alert that ends with a decision gets none, because the decision
+ * has its own reply.
  */
 import { describe, expect, it } from 'vitest';
 import { renderReply } from '../../../../src/slack/views/thread/reply-blocks.ts';
@@ -92,7 +96,8 @@ describe('a new alert', () => {
                2 min => 🚨 @operators #channel`,
     },
     {
-      // The hand-off pauses the request. Grace has clicked it, so the notice mentions only Ada.
+      // The hand-off pauses the request. Grace has clicked it, so the notice mentions only Ada. It has 🚨
+      // because the cluster that was handed off is unmanaged.
       title:
         'announces the pause after a hand-off once no migration is in progress, but not to the user who clicked',
       script: `start, move-out runs, next migration, moved out by hand => 🚨 @operators #channel
@@ -109,7 +114,8 @@ describe('a new alert', () => {
 describe('a reminder', () => {
   testThreadScripts(listNewAlerts, [
     {
-      // After a decision, the same failure is a new alert. In the next-to-last line, the old alert is still open.
+      // After a decision, the same failure is a new alert. In the next-to-last line, the old alert is still open,
+      // and has already been in the channel.
       title: 'follows a stall after 15 minutes and then hourly, and the count starts over after a decision',
       script: `move out, sh down => 🚨 @operators #channel
                14 min => nothing
@@ -124,6 +130,7 @@ describe('a reminder', () => {
                15 min => 🚨 @operators @admin`,
     },
     {
+      // With no other migration to run, the request waits for the blocked one.
       title: 'is due 15 minutes after the alert was posted, even if the problem began 20 minutes before that',
       size: 'single',
       script: `blocked as busy, 20 min => ❌ @operators
@@ -224,6 +231,7 @@ describe('an all-clear', () => {
 describe('a result that no one approved', () => {
   testThreadScripts(listNewAlerts, [
     {
+      // Backups that are off pause the request, and it stays paused after they are fixed.
       title:
         'shares one alert with the pause that it causes, which gets its own notice once the result is fixed',
       script: `migrate, backups off => ⚠️ @operators @admin
@@ -232,7 +240,8 @@ describe('a result that no one approved', () => {
                1 min => ✅ @operators`,
     },
     {
-      // The second message is the notice of the pause, which the alert about the backups no longer explains.
+      // The second message is the notice of the pause, which the alert about the backups no longer explains. It has
+      // ⚠️ because of the unknown backups.
       title: 'gets no all-clear while backups that were off have only become unknown',
       script: `migrate, backups off => ⚠️ @operators @admin
                backups unknown => ⚠️ @operators
@@ -352,7 +361,8 @@ describe('earlier alerts', () => {
       script: `blocked as busy, next migration, blocked as upgrading => ❌ @operators with buttons`,
     },
     {
-      // The ❌ is about the blockage, and each ⚠️ about the pause.
+      // The ❌ is about the blockage, and each ⚠️ about the pause. Only the pause gets a reminder, because the request
+      // waits for Resume, not for the blocked migration.
       title: "about a pause are closed by its reminder and by Resume, which leave a problem's alert open",
       script: `blocked as busy, pause after downtime => ❌ @operators with buttons, ⚠️ @operators with buttons
                15 min => ❌ @operators with buttons, closed, ⚠️ @operators @admin with buttons

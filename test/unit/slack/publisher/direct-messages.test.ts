@@ -34,7 +34,7 @@ describe('a credential file that Slack rejects', () => {
     const delivery = deliverDespite('user_disabled');
 
     await expect(delivery).rejects.toThrow(PreconditionError);
-    await expect(delivery).rejects.toThrow('Cancel');
+    await expect(delivery).rejects.toThrow('Cancel this request');
   });
 
   it("needs someone to act, and names Slack's code, if the workspace allows no uploads", async () => {
@@ -72,6 +72,7 @@ describe('a credential file that Slack accepts', () => {
     await deliver(second, PAYMENTS_SPEC, FILE, '');
     await deliver(first, PAYMENTS_SPEC, FILE, '');
 
+    // Each request's first file posts the message that starts its thread.
     expect(upload.mock.calls.map(([{ thread_ts }]) => thread_ts)).toEqual([1, 2, 1]);
   });
 

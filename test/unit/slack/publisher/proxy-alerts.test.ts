@@ -18,6 +18,7 @@ import {
 // The replies that mention someone.
 const MOVE_OUT = { topic: 'proxy-move-out', users: [ADA] };
 const WITHDRAWAL = { topic: 'proxy-withdrawal', users: [ADA] };
+/** The alert about an OBProxy that no OCP manages. */
 const ALERT = { topic: 'unapproved-result', users: [ADA, GRACE, THREAD_ADMIN] };
 const ALL_CLEAR = { topic: 'all-clear', users: [ADA, GRACE] };
 
@@ -134,6 +135,7 @@ describe('an OBProxy that is in no OCP', () => {
     const { status } = createSnapshotView(builder.request, builder);
 
     expect(status.severity).toBe('critical');
+    // This is the code of a blocked migration.
     expect(findHeadlineProblem(status)?.code).toBe('preflight-failed');
   });
 
@@ -141,7 +143,7 @@ describe('an OBProxy that is in no OCP', () => {
     { cause: 'the target cannot be read', proxy: PROXY, check: { ...PROXY_IN_NO_OCP, unreadOcps: ['sh'] } },
     { cause: 'no servers were recorded', proxy: { ...PROXY, servers: [] }, check: PROXY_IN_NO_OCP },
   ])(
-    'causes an alert that does not claim as much if $cause, because a takeover could have gone unseen',
+    'causes an alert that does not say "is in no OCP" if $cause, because a takeover could have gone unseen',
     async ({ proxy, check }) => {
       builder = new ExampleBuilder({ ...EXAMPLE_SPEC, proxies: [proxy] }).approve();
       builder.recordLifecycle({ type: 'proxy-checked', proxy: proxy.name, check }).migrate();

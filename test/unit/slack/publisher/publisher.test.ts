@@ -5,6 +5,7 @@
  * Each line of a script is `step, step (condition) => result`. The steps happen, and then the publisher runs once.
  * - `5 min` is a wait, and `0 min` only runs the publisher again. Other steps are what users decide, what happens to the
  *   current migration, or what a check finds after one (`backups unknown`, `unmanaged`, `managed twice`, `fixed`).
+ *   `migrate` completes the current migration and goes on to the next. Unknown backups get a checklist, but no alert.
  * - A condition holds for its line only. `(edit|post: is_archived)` makes Slack reject every edit and every post with
  *   that code. `(status throws)` and `(bug in a reply)` are internal errors in the whole request, or in one reply.
  *
@@ -187,7 +188,8 @@ describe('the card', () => {
 describe('the thread', () => {
   testPublisherScripts([
     {
-      // Neither an outage nor a rejected token is the channel's fault, so there are no direct messages.
+      // Neither an outage nor a rejected token is the channel's fault, so there are no direct messages. A
+      // failed call ends the run, so the replies after it wait for the next one.
       title: 'gets only the missing replies after a transient failure, its alert first',
       shows: /post|DM/,
       script: `approve, blocked as busy (post alert: internal_error) => post card
@@ -219,7 +221,8 @@ describe('the thread', () => {
 describe('a channel that rejects messages for good', () => {
   testPublisherScripts([
     {
-      // In the last three lines, only Grace can be reached.
+      // They go to the requester, the approver and each administrator who is a user, but not to the group ONCALL. In the
+      // last three lines, only Grace can be reached.
       title: 'is replaced by direct messages: once when each outage begins, and then for each update',
       shows: /DM|post/,
       script: `0 min (post: is_archived) => DM to U0ADA, DM to U0ADMIN, DM to U0GRACE
@@ -250,6 +253,7 @@ describe('a channel that rejects messages for good', () => {
 describe('an internal error', () => {
   testPublisherScripts([
     {
+      // Grace is not mentioned, because she has not approved yet. An all-clear does not mention the administrators.
       title:
         'gets an alert as soon as Slack accepts one, a reminder after 15 minutes, and an all-clear a minute after its end',
       shows: /post/,
@@ -299,8 +303,9 @@ describe('an internal error', () => {
 describe('the pace of the publisher', () => {
   testPublisherScripts([
     {
-      // It is five minutes for an idle request, one with an open alert, 3 seconds for a running migration, and 15 for a
-      // stalled one. All requests share Slack's limit, so each of ten gets at most one turn in 10 × 3 seconds.
+      // The pause between two runs is 300 seconds for an idle request, 60 if that has an open alert, 3 for a running
+      // migration, and 15 for a stalled one. All requests share Slack's limit, so each of ten gets at most one turn in
+      // 10 × 3 seconds.
       title: "is as fast as the request can change and Slack's limit allows",
       shows: /again/,
       script: `0 min => again in 300 s

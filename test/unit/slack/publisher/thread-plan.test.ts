@@ -47,13 +47,14 @@ describe('the progress and the checklist', () => {
                migrate the rest => [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓✓], [✓✓✓✓✓✓✓✓✓✓], event`,
     },
     {
-      // The two events are the postponed start and the decision to retry.
+      // The two events are the postponed start and the decision to retry. An alert is posted before other new replies.
       title: 'keeps editing the progress message where it was posted, even after later replies',
       script: `migrate => [✓]
                start is postponed, move out, sh down => [✓🚨], alert, event
                retry => [✓▶️], closed alert, event, event`,
     },
     {
+      // The result still lists the earlier messages, as they last read.
       title: 'posts a new progress message whenever the last one cannot be edited',
       script: `migrate => [✓]
                migrate (locked) => [✓], [✓✓]

@@ -23,7 +23,7 @@ describe('a list of sections', () => {
 
     const lastText = buildSections(lines, { maxBlocks: 2 }).at(-1)?.text?.text ?? '';
 
-    // A section has room for the count and 29 of these lines.
+    // A line has 100 characters with its break. Every section leaves room for the count, and so holds 29 lines.
     expect(lastText).toMatch(new RegExp(` ${1_000 - 2 * 29} more$`));
     expect(lastText.length).toBeLessThanOrEqual(3_000);
   });

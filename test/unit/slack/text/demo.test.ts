@@ -12,13 +12,21 @@ const { view } = buildExample('awaiting-approval', 'single');
 describe('the demo', () => {
   it('leaves out only the warnings about new hosts and an empty target, because its target is already set up', () => {
     const migrations = view.spec.migrations.map((clusters) =>
-      clusters.map((cluster) => ({ ...cluster, addsHosts: true as const })),
+      clusters.map((cluster) => ({
+        ...cluster,
+        addsHosts: true as const,
+        warnings: [{ code: 'arbitration-service' } as const],
+      })),
     );
     const real: RequestView = { ...view, spec: { ...view.spec, isTargetEmpty: true, migrations } };
 
-    const demoWarnings = formatWarnings({ ...real, isDemo: true });
-
-    expect(formatWarnings(real).filter((warning) => !demoWarnings.includes(warning))).toHaveLength(2);
+    const arbitration = expect.stringContaining('arbitration');
+    expect(formatWarnings(real)).toEqual([
+      arbitration,
+      expect.stringContaining('new installation'),
+      expect.stringContaining('Adding hosts'),
+    ]);
+    expect(formatWarnings({ ...real, isDemo: true })).toEqual([arbitration]);
   });
 
   it('leaves out the expected duration, which real OCPs get', () => {

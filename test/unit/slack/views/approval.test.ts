@@ -33,6 +33,7 @@ describe('the warnings of the form', () => {
   const ordinary = buildForm([[buildClusterFacts()]], 'sh');
   const emptyTarget = ordinary.takeoverRequirements && { ...ordinary.takeoverRequirements, isOcpEmpty: true };
 
+  // Each form warns that adding hosts to the target is untested. An empty target looks like a new installation.
   it.each<{ situation: string; form: FormModel; topics: string[] }>([
     {
       situation: 'an empty target',
@@ -78,7 +79,7 @@ describe('a large request', () => {
       ),
     );
 
-    // This is the block limit of a modal with only text.
+    // This is the block limit of a modal with only text. `parseView` checks all of Slack's limits.
     const blocks = buildSections(formatDetails(view), { maxBlocks: 40 });
     const json = JSON.stringify(buildModal({ callbackId: 'details', blocks }));
 

@@ -4,6 +4,7 @@ import { FOLLOW_UP_KINDS } from '../../../../src/domain/events/follow-up-ref.ts'
 import { formatProblem } from '../../../../src/slack/text/problems.ts';
 import { renderClosingInputs } from '../../../../src/slack/views/modals/follow-up-confirmation.ts';
 import { formatSummary } from '../../../../src/slack/views/modals/summary.ts';
+import { formatAlert } from '../../../../src/slack/views/thread/alerts.ts';
 import { formatProgressMessage } from '../../../../src/slack/views/thread/progress-message.ts';
 import { buildExample, type ExampleName } from '../../../support/views/example-requests.ts';
 import { MemoryThread } from '../../../support/views/memory-thread.ts';
@@ -64,15 +65,20 @@ describe('Retry Backups, which only sends the strategies that are missing,', () 
 
 describe('a request with more details than fit', () => {
   it('shows a reason that its alert omits in the progress message and in the summary', () => {
-    // Five strategies have failed. The fourth is that of `crm`, whose storage /obbackup/crm cannot be reached.
+    // Five strategies have failed. The storage of the first, /obbackup/pay, and that of the fourth, /obbackup/crm, cannot
+    // be reached.
     const { view } = buildExample('backups-with-many-reasons');
 
+    const alerts = view.status.problems.map((problem) => formatAlert(view, problem, '').text).join();
+    expect(alerts).toContain('/obbackup/pay');
+    expect(alerts).not.toContain('/obbackup/crm');
     expect(formatProgressMessage(view, [0]).text).toContain('/obbackup/crm');
     expect(formatSummary(view).join('\n')).toContain('/obbackup/crm');
   });
 
   it('gets a checklist even for routine follow-ups if its card has no room for all of them', async () => {
     // One cluster was rolled back and another migrated, so each OCP has a backup check and a credential import.
+    // That makes four entries, and a card has room for three.
     const { events, observations, view } = buildExample('routine-follow-ups-in-both-ocps');
     const thread = new MemoryThread();
     await thread.sync({ events, observations, now: view.now.toISOString() });
@@ -85,6 +91,7 @@ describe('a request with more details than fit', () => {
     const followUps = FOLLOW_UP_KINDS.map((kind) => ({ kind, ocps: [] }));
     const [input] = renderClosingInputs({ ...view, status: { ...view.status, followUps } });
 
+    expect(followUps.length).toBeGreaterThan(10);
     expect(input).toHaveProperty('element.options.length', 10);
   });
 });

@@ -74,6 +74,7 @@ describe("the instructions of an ended request's most urgent follow-up", () => {
 });
 
 describe('the card', () => {
+  // In each size, a takeover is running, so part of the work is done even for a single cluster.
   it.each<Size>(['single', 'pair', 'batch'])(
     'shows a partly filled progress bar while a request of the size %s is running',
     (size) => {

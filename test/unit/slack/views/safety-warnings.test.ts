@@ -1,7 +1,6 @@
 /** A short text may leave its instructions to the thread, but not its warnings. */
 import { describe, expect, it } from 'vitest';
 import { formatFollowUpBriefs, formatFollowUpItems } from '../../../../src/slack/text/follow-ups.ts';
-import { DELETE_WARNING } from '../../../../src/slack/text/next-step.ts';
 import { collectOpenWork, renderAttention } from '../../../../src/slack/views/commands/open-work.ts';
 import { buildExample, type ExampleName, listExamples } from '../../../support/views/example-requests.ts';
 
@@ -24,12 +23,17 @@ describe('a safety warning', () => {
     expect(lost.map(({ title }) => title)).toEqual([]);
   });
 
-  it.each<ExampleName>(['follow-up-unmanaged', 'follow-up-managed-twice'])(
-    'about the Delete button is in the overview entry of a request in the state %s',
-    (name) => {
+  it.each<{ place: string; name: ExampleName }>([
+    { place: 'no OCP', name: 'follow-up-unmanaged' },
+    { place: 'two OCPs', name: 'follow-up-managed-twice' },
+  ])(
+    'about the Delete button is in the overview entry of an ended request whose cluster is in $place',
+    ({ name }) => {
       const work = collectOpenWork([{ ...buildExample(name).view, cardLink: undefined }]);
 
-      expect(JSON.stringify(renderAttention(work))).toContain(DELETE_WARNING);
+      expect(JSON.stringify(renderAttention(work))).toContain(
+        '*Never click Delete on the cluster: it destroys the data.*',
+      );
     },
   );
 });

@@ -37,6 +37,7 @@ const VALID_INPUTS: Readonly<Record<string, InputValue>> = {
   // It may contain parts of the secrets.
   reason: { text: ' Abcdefghijk root-secre ' },
   start: { option: 'off-peak' },
+  // Its case and the spaces around it do not matter.
   phrase: { text: 'Move Out ' },
 };
 
@@ -49,7 +50,8 @@ function submit(changes: Record<string, InputValue>, shown = form) {
 }
 
 describe('a submitted form', () => {
-  it('is split into values and secrets if it is valid, and has its reason trimmed, but no secret', () => {
+  it('is split into values and secrets if it is valid, with the reason trimmed and the secrets as typed', () => {
+    // The box `canary` asks for a pause after the first migration. All hosts are checked, so none is retained.
     expect(submit({ canary: { options: ['yes'] } })).toEqual({
       rejectedIds: [],
       values: {
@@ -102,7 +104,8 @@ describe('a submitted form', () => {
       input: { text: 'Abcdefghij1' },
     },
     {
-      title: 'is rejected if its encryption key ends with a space, which is not trimmed',
+      title:
+        'is rejected if its encryption key ends with a space, which is neither trimmed nor allowed in a key',
       blockId: 'key',
       input: { text: 'Abcdefghijk1 ' },
     },
@@ -163,6 +166,7 @@ describe('a target that lists no SSH credential, and only the host type 1', () =
     submit({ credential: { actionId: 'credential bj', text } }, unlisted);
 
   it("gets the typed number as the credential's ID, and its only host type without asking", () => {
+    // The host type 2 of the valid inputs is ignored, because this form has no such input.
     expect(typeCredential('7').secrets.hosts).toEqual({ bj: { credentialId: 7, hostTypeId: 1 } });
   });
 
@@ -209,7 +213,7 @@ describe('the selected hosts', () => {
   it('are deleted, and the others retained, if up to ten hosts are shown as checkboxes', () => {
     const { retainedHosts } = selectFirstHostOf(10);
 
-    expect(retainedHosts).toHaveLength(9);
+    expect(retainedHosts).toHaveLength(10 - 1);
     expect(retainedHosts).not.toContain('10.0.0.1');
   });
 

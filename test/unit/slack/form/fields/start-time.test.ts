@@ -1,4 +1,7 @@
-/** The form's start time. All times are in UTC, and December 10 and 11, 2026 are a change freeze. */
+/**
+ * The form's start time. All times are in UTC, and December 10 and 11, 2026 are a change freeze. A specific time need
+ * not be in off-peak hours, but no migration starts in their last 30 minutes.
+ */
 import { describe, expect, it } from 'vitest';
 import { applyViewState, validateFields } from '../../../../../src/slack/form/fields/fields.ts';
 import { START_TIME_FIELD } from '../../../../../src/slack/form/fields/start-time.ts';
@@ -66,6 +69,7 @@ describe('a specific start time that is chosen on December 1 at 12:00', () => {
       rejected: '2026-12-11T23:59:59Z',
     },
     {
+      // December 5 is a Saturday. The next off-peak hours after that Sunday begin on Monday at 22:00.
       title:
         'may be at 23:45 on a Saturday whose off-peak hours continue on Sunday, but not on that Sunday, when they end',
       offPeak: 'Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00',

@@ -61,7 +61,7 @@ async function loadReport({
   };
 }
 
-/** It has migrated `payments`, whose first host is 10.0.1.1, from OCP hz to OCP sh. No follow-up is open. */
+/** It has migrated `payments:1001`, whose first host is 10.0.1.1, from OCP hz to OCP sh. No follow-up is open. */
 const COMPLETED = buildExample('completed').request;
 const PAYMENTS_IN_HZ = { ...ORDERS_CLUSTER, name: 'payments', obClusterId: 1001, addresses: ['10.0.1.1'] };
 const PAYMENTS_IN_SH = { ...PAYMENTS_IN_HZ, ocp: 'sh' };
@@ -160,12 +160,14 @@ describe('the verdict on decommissioning OCP hz', () => {
       isCalledSafe: false,
     },
     {
+      // This takes precedence over the verdict for one remaining cluster.
       title: 'asks for a check if two OCPs list a cluster that has left it',
       scenario: { archived: COMPLETED, clusters: [PAYMENTS_IN_HZ], targetClusters: [PAYMENTS_IN_SH] },
       verdict: 'check-clusters',
       isCalledSafe: false,
     },
     {
+      // The request moved `payments` out without a target, and a user has closed its follow-ups.
       title: 'is yes if no OCP lists a former cluster, but a user has confirmed its takeover elsewhere',
       scenario: { archived: buildExample('closed-without-target').request },
       verdict: 'yes',
