@@ -124,6 +124,7 @@ describe('layers', () => {
   });
 
   it('detects a forbidden import', () => {
+    // The engine really imports the domain, which this stricter layer forbids.
     const file = join(SRC, 'engine/migration/reconciler.ts');
     expect(listViolations(file, { name: 'engine', imports: [] })).toContain(
       'engine/migration/reconciler.ts -> ../../domain/planner/planner.ts',
@@ -140,6 +141,7 @@ describe('layers', () => {
     const port = /\b(RequestStore|RecordStore|HeartbeatStore|SecretStore|StorageBackend|OcpClient)\b/;
     const listUsers = (layer: string) =>
       listSourceFiles(join(SRC, layer)).filter((file) => port.test(readFileSync(file, 'utf8')));
+    // The engine uses them, which shows that the search works.
     expect(listUsers('engine')).not.toEqual([]);
     expect(listUsers('slack')).toEqual([]);
   });
@@ -164,6 +166,7 @@ describe('type names', () => {
         filesByName.set(name, [...(filesByName.get(name) ?? []), file]);
       }
     }
+    // This file's own interface shows that the search works.
     expect(filesByName.get('Layer')).toContain(join('test', 'repo', 'architecture.test.ts'));
     expect([...filesByName].filter(([, files]) => files.length > 1)).toEqual([]);
   });

@@ -1,4 +1,7 @@
-/** Checks that docs/deploy matches the code. `.ci/check-deploy` validates the files with their own tools. */
+/**
+ * Checks that the example files in docs/deploy (Docker, Compose, Kubernetes, systemd and Prometheus) agree with each other
+ * and with the code. `.ci/check-deploy` validates the files with their own tools.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SETTING_NAMES } from '../../src/config/config.ts';
@@ -52,6 +55,7 @@ describe('the deployment files', () => {
   });
 
   it('keep the data directory on persistent storage', () => {
+    // All files name one directory. The image creates it, Compose and Kubernetes mount a volume there, and systemd keeps it.
     const [directory, ...others] = requireMatches(/MOVEOUT_DATA_DIR(?:=|: |, value: )([\w/]+)/g, allText);
     expect(others).toEqual([]);
     expect(requireMatches(/^RUN install -d .* (\S+)$/gm, dockerfile)).toEqual([directory]);
@@ -67,6 +71,7 @@ describe('the deployment files', () => {
   });
 
   it('run containers as one numeric user other than root', () => {
+    // The pattern demands `USER n:n` with an n other than 0, and Kubernetes must use the same n.
     const ids = requireMatches(/^USER ([1-9]\d*):\1$/gm, dockerfile);
     expect(requireMatches(/(?:runAsUser|runAsGroup|fsGroup): (\d+)/g, kubernetes)).toEqual(ids);
   });
@@ -76,6 +81,7 @@ describe('the deployment files', () => {
     const copied = requireMatches(/^COPY (?!--from)(.+) \S+$/gm, dockerfile).flatMap((line) =>
       line.split(' '),
     );
+    // The file ignores everything, admits each copied path with `!`, and ignores settings files even inside those.
     expect(requireMatches(/^([^#\n].*)/gm, ignored)).toEqual(
       ['*', '**/.env*', ...copied.map((path) => `!${path}`)].sort(),
     );
@@ -86,6 +92,7 @@ describe('the deployment files', () => {
   });
 
   it('listen on both IPv6 and IPv4 in containers', () => {
+    // The address "::" accepts connections of both kinds.
     expect(requireMatches(/MOVEOUT_METRICS_HOST(?:, value)?: (\S+)/g, allText)).toEqual(['"::"']);
   });
 
@@ -98,7 +105,7 @@ describe('the deployment files', () => {
     }
   });
 
-  it('alert only on jobs that Prometheus has', () => {
+  it('select by job only the Prometheus job that probes Moveout', () => {
     const [probeJob] = requireMatches(/job_name: (\S+)\s+metrics_path: \/probe/g, prometheus);
 
     for (const job of requireMatches(/job=~?"([^"]+)"/g, alerts)) {

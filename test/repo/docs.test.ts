@@ -1,4 +1,7 @@
-/** Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. */
+/**
+ * Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. Most
+ * tests list the offenders, and so expect an empty list.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -77,6 +80,11 @@ function listUnknownMetrics(text: string): string[] {
   );
 }
 
+/**
+ * Lists the bold texts that a page presents as controls, but that neither a message in the gallery nor the demo page has.
+ * A text counts as a control after "click", "choose" or "select", or in a table's column of buttons. Names and numbers
+ * in it are ignored.
+ */
 function listUnknownLabels(text: string): string[] {
   return listBoldLabels(text).filter((label) => !isRealLabel(label) && !SLACK_OWN_LABELS.includes(label));
 }
@@ -100,7 +108,8 @@ describe.each(pages)('$path', ({ path, text }) => {
     expect(listUnknownLabels(text)).toEqual([]);
   });
 
-  it('has no indented code blocks', () => {
+  // The checks of paths and commands read only code in backticks or fences, so indented code would escape them.
+  it('has no code blocks that are indented instead of fenced', () => {
     expect(listIndentedCode(text)).toEqual([]);
   });
 });
@@ -138,6 +147,7 @@ describe('the documentation', () => {
   });
 
   it('describes every setting and no unknown ones', () => {
+    // The table in configuration.md has a row for each setting, and no page names another one.
     const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
     expect(findMatches(/^\| `([^`]+)`/gm, readText('docs/configuration.md'))).toEqual(all.sort());
     expect(
@@ -179,16 +189,19 @@ describe('the checks of the documentation', () => {
       text: 'Click **Finish by Hand**.',
       unknown: ['Finish by Hand'],
     },
+    // Approve is real, and "not" is in a sentence that asks for no click.
     {
       rule: 'find such a button after a line break, next to a real one',
       text: 'Choose **Approve**, and then\n**Send Again**. It is **not** safe.',
       unknown: ['Send Again'],
     },
+    // Only the column with the header "Button" is read.
     {
-      rule: "find such a button in a table's first column",
+      rule: "find such a button in a table's column of buttons",
       text: '| Button | Effect |\n| --- | --- |\n| **Ask Again** | **Nothing** |',
       unknown: ['Ask Again'],
     },
+    // The real ones are "Return billing to OCP hz" and "Resume 9 Clusters".
     {
       rule: 'find labels that only resemble real ones',
       text: 'Select **Back to OCP hz** or **Resume 9 Hosts**.',
@@ -217,12 +230,14 @@ describe('the checks of the documentation', () => {
   });
 
   it('find unknown metrics, missing paths and broken links', () => {
+    // The histogram moveout_call_seconds and src/main.ts exist. CONTRIBUTING.md has no heading "Speed".
     expect(listUnknownMetrics('`moveout_call_seconds_bucket`, `moveout_moves`')).toEqual(['moveout_moves']);
     expect(listMissingPaths('`src/main.ts`, `npx tsx src/verify.ts`')).toEqual(['src/verify.ts']);
     expect(isBrokenLink('README.md', 'docs/CONTRIBUTING.md#speed')).toBe(true);
   });
 
   it('tell indented code from the continuation of a list item', () => {
+    // Code is indented by four more spaces than the text around it: nine in the nested item, and four outside the list.
     const text = '1. Item\n   - Nested\n\n     Continued\n\n         nested code\n\nText\n\n    code\n';
     expect(listIndentedCode(text)).toEqual(['nested code', 'code']);
   });

@@ -1,4 +1,7 @@
-/** Checks that `.env.example` matches the configuration schema. */
+/**
+ * Checks that `.env.example` matches the configuration schema. The file describes one OCP, hz. Its required settings are
+ * empty, the others are commented out, and the line `# Default:` marks a value as the setting's default.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { envSchema, loadConfig, SETTING_NAMES } from '../../src/config/config.ts';
@@ -37,6 +40,7 @@ describe('.env.example', () => {
   });
 
   it('loads without warnings once the empty values are filled in', () => {
+    // The values are those of REQUIRED_VALUES. The quotes preserve the #, and MOVEOUT_PRACTICE stays commented out.
     expect(loadConfig(filledIn)).toMatchObject({
       slack: { botToken: 'xoxb-1' },
       ocps: [{ name: 'hz', login: { password: 'pass#word' } }],
@@ -53,7 +57,7 @@ describe('.env.example', () => {
     expect(marked.sort()).toEqual([...withDefaults, 'OCP_HZ_CREDENTIAL_EXPORT'].sort());
   });
 
-  // Setting a variable to its true default changes nothing.
+  // Setting a variable to its true default changes nothing, except that it may cause a warning.
   it.each(settings.filter(({ isDefault }) => isDefault))(
     'states the true default of $name',
     ({ name, value }) => {

@@ -57,6 +57,7 @@ describe('the names of helpers', () => {
         .map((other) => `${helper.name} is in ${helper.file} and ${other.file}`),
     );
 
+    // A well-known helper shows that the search works.
     expect(exported.map(({ name }) => name)).toContain('buildRequest');
     expect(clashes).toEqual([]);
   });
