@@ -1,4 +1,7 @@
-/** Plants each bug in turn, and expects its situation to violate its invariant. */
+/**
+ * Plants each bug in turn, and expects its situation to violate its invariant. `simulation.test.ts` shows that the same
+ * situation violates none without the bug.
+ */
 import { expect, it } from 'vitest';
 import { PLANTED_BUGS } from './mutations.ts';
 import { SITUATIONS } from './situations.ts';

@@ -1,4 +1,8 @@
-/** Deliberate bugs, at least one for each guarantee, which show that the simulation can fail. */
+/**
+ * Deliberate bugs, at least one for each guarantee, which show that the simulation can fail. Each replaces `search` in a
+ * source file, and runs one scenario of `situations.ts`, in which clusters move from OCP hz to OCP sh. The comment says what
+ * then goes wrong.
+ */
 import type { SourcePatch } from '../../support/process/source-patch.ts';
 import type { INVARIANTS } from './invariants/catalog.ts';
 import type { SITUATIONS } from './situations.ts';
@@ -7,6 +11,7 @@ import type { SITUATIONS } from './situations.ts';
 export interface PlantedBug extends SourcePatch {
   /** What Moveout does wrong. */
   readonly title: string;
+  /** The rule of the specification that this violates. */
   readonly breaks: keyof typeof INVARIANTS;
   readonly situation: keyof typeof SITUATIONS;
   /** The name of the invariant that must fail in that situation. */
@@ -14,6 +19,7 @@ export interface PlantedBug extends SourcePatch {
 }
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [
+  // An unknown outcome counts as a call that was never sent, which is repeated without an operator.
   {
     title: 'sends an operation again after a lost response',
     breaks: 'guarantee 1',
@@ -23,8 +29,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'outcome: error.outcome,',
     replacement: "outcome: error.outcome === 'unknown' ? 'not-sent' : error.outcome,",
   },
+  // The entry in the stale list counts as a new one, as if the cluster had left and been taken over again.
   {
-    title: 'confirms a move-out that the list does not show',
+    title: 'confirms a move-out while the source still lists the cluster',
     breaks: 'guarantee 2',
     situation: 'waits for cluster lists that lag behind their tasks',
     invariant: 'confirmsOnlyFinishedOperations',
@@ -32,6 +39,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'return id === undefined || presence.entry.id === id;',
     replacement: 'return id === undefined;',
   },
+  // Move Out Anyway then ends the migration without hz, which still has the cluster.
   {
     title: 'waives the source of a move-out without a target',
     breaks: 'guarantee 2',
@@ -41,6 +49,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: "action === 'roll-forward' && migration.approvedDestination === 'target'",
     replacement: "action === 'roll-forward'",
   },
+  // The move-out no longer waits for the file.
   {
     title: 'delivers no credentials',
     breaks: 'guarantee 3',
@@ -50,6 +59,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'undelivered !== undefined && !request.spec.exportedInConsole',
     replacement: 'false',
   },
+  // The log then has the key and the passwords from the form.
   {
     title: 'logs the secrets of a new request',
     breaks: 'guarantee 4',
@@ -59,6 +69,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'await addSecrets(',
     replacement: 'engine.log.info(JSON.stringify(secrets)); await addSecrets(',
   },
+  // The file with the secrets outlasts the rejection.
   {
     title: 'keeps the secrets of an ended request',
     breaks: 'guarantee 4',
@@ -68,6 +79,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (hasEnded(request)) return secretStore.delete(id);',
     replacement: 'if (hasEnded(request)) return;',
   },
+  // The full disk's error is ignored, and the takeover goes out.
   {
     title: 'sends an operation whose intent was not stored',
     breaks: 'guarantee 5',
@@ -78,6 +90,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     replacement:
       "const tryStore = (...args) => storeEvents(...args).catch((error) => commands.at(-1)?.kind === 'send' ? pass : Promise.reject(error)); const { request, denial } = await tryStore(",
   },
+  // The reply that fails in the outage is then never posted.
   {
     title: 'notes a reply as posted before posting it',
     breaks: 'guarantee 5',
@@ -87,6 +100,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (reply !== undefined) await',
     replacement: 'await thread.save(cursor); if (reply !== undefined) await',
   },
+  // Nothing wakes the migration after the first restart.
   {
     title: 'forgets the open requests at startup',
     breaks: 'guarantee 6',
@@ -96,6 +110,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'for (const request of active) scheduler.enqueue(request.id);',
     replacement: '',
   },
+  // The first alert is then the stall, over three minutes after the cluster has become unmanaged.
   {
     title: 'has no watchdog',
     breaks: 'guarantee 6',
@@ -105,8 +120,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (idleSince !== undefined) {',
     replacement: 'if (false) {',
   },
+  // The alert leaves out the approvers.
   {
-    title: 'alerts without mentioning anyone',
+    title: 'mentions only the requester in alerts',
     breaks: 'guarantee 6',
     situation: 'alerts and reminds everyone about a failed takeover',
     invariant: 'mentionsEveryoneInAlerts',
@@ -114,6 +130,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'problem, formatOperatorMentions(view, extraUserIds))',
     replacement: 'problem, formatMentions([view.spec.requester]))',
   },
+  // No one learns of the stall while the channel rejects the alert.
   {
     title: 'sends no direct message if the channel rejects a reply',
     breaks: 'guarantee 6',
@@ -123,6 +140,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (texts.length > 0 || isFirstNotice) {',
     replacement: 'if (false) {',
   },
+  // The migration ends during the outage, and sh never gets the strategy.
   {
     title: 'gives up on the backup strategies at once',
     breaks: 'guarantee 7',
@@ -132,6 +150,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: "if (select('wait').length > 0) return planWait(context);",
     replacement: '',
   },
+  // The strategy of billing that cannot be recreated is missing, and nothing says so.
   {
     title: 'shows no follow-up for a lost strategy',
     breaks: 'guarantee 7',
@@ -141,6 +160,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: "kind !== 'done'",
     replacement: 'false',
   },
+  // The recreated strategy of orders gets no follow-up.
   {
     title: 'asks no one to confirm the first backup',
     breaks: 'guarantee 7',
@@ -150,6 +170,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'hasActiveSchedule(backups)',
     replacement: 'false',
   },
+  // A missing strategy of billing counts as routine, so the reminder leaves out the approver and the administrators.
   {
     title: 'reminds only the requester of lost backups',
     breaks: 'guarantee 7',
@@ -159,6 +180,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'followUps.every(isRoutine)',
     replacement: 'true',
   },
+  // Moveout forgets that hz was taking the cluster back, and has sh take it over while hz is down.
   {
     title: 'does not count a takeover in the source as a sighting',
     breaks: 'guarantee 8',
@@ -168,6 +190,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: '!mayHaveCluster(presence) || isRemovedEntry',
     replacement: "!mayHaveCluster(presence) || isRemovedEntry || presence.kind === 'arriving'",
   },
+  // The rejection by hz is ignored, and the irreversible abort is sent to sh.
   {
     title: "aborts a takeover although the source's precheck failed",
     breaks: 'guarantee 8',
@@ -177,6 +200,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (failure !== undefined)',
     replacement: 'if (false)',
   },
+  // Only hz is asked what runs on the hosts, and it does not know of the cluster in sh.
   {
     title: 'deletes a host that another OCP has a cluster on',
     breaks: 'requirements 3 to 5',
@@ -186,6 +210,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'needsOtherOcps && ocp !== source',
     replacement: 'false',
   },
+  // The takeover is sent while hz still has the hosts.
   {
     title: 'believes an empty host list after any deletion request',
     breaks: 'requirements 3 to 5',
@@ -195,6 +220,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (!mayInventoryBeEmpty || !listClustersForHostCheck',
     replacement: 'if (!mayInventoryBeEmpty && !listClustersForHostCheck',
   },
+  // A deactivated requester counts as an active one.
   {
     title: 'accepts an approval although the requester has left',
     breaks: 'requirement 13',
@@ -204,6 +230,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: "status === 'active' ? undefined",
     replacement: "status !== 'unknown' ? undefined",
   },
+  // Its move-out goes unnoticed during the eight minutes before the approval.
   {
     title: 'watches an OBProxy only after the end of its request',
     breaks: 'OBProxies',
@@ -213,6 +240,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'if (watched.length === 0)',
     replacement: 'if (watched.length === 0 || !hasEnded(request))',
   },
+  // The stalled takeover leaves the OBProxy in no OCP, and that still counts as planned.
   {
     title: 'does not page for an OBProxy during a stall',
     breaks: 'OBProxies',
@@ -222,6 +250,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'started.some(({ stallReason }) => stallReason !== undefined)',
     replacement: 'false',
   },
+  // A cluster then leaves V4.3.3 while its OBProxy is still there.
   {
     title: 'moves clusters first although the source cannot retain their addresses',
     breaks: 'OBProxies',
@@ -231,6 +260,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'canRetainAddresses && ',
     replacement: '',
   },
+  // The move-out no longer asks hz to keep the address that the OBProxy needs.
   {
     title: 'retains no address for an OBProxy',
     breaks: 'OBProxies',
@@ -240,6 +270,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'shouldKeepClusterInfo(request.spec, clusterSpec, cluster)',
     replacement: 'false',
   },
+  // The move-out deletes all of the cluster's hosts, including the one with the OBProxy.
   {
     title: 'deletes the host of an OBProxy',
     breaks: 'OBProxies',
@@ -249,6 +280,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'deleteHostIds: deletable.map(',
     replacement: 'deleteHostIds: cluster.hosts.map(',
   },
+  // The OBProxy in sh no longer counts as a use of the host.
   {
     title: 'deletes a host that another OCP has an OBProxy on',
     breaks: 'OBProxies',
@@ -258,6 +290,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: ', ...otherProxies]',
     replacement: ']',
   },
+  // The request still waits for the OBProxy although it is paused.
   {
     title: 'keeps asking for the move-out of an OBProxy during a pause',
     breaks: 'OBProxies',
@@ -267,6 +300,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'isDue && event.type',
     replacement: 'event.type',
   },
+  // Without that follow-up, hz may be shut down while it still has the OBProxy.
   {
     title: 'forgets an OBProxy that its clusters have left behind',
     breaks: 'OBProxies',
@@ -276,6 +310,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: "return 'obproxy-left-behind';",
     replacement: 'return undefined;',
   },
+  // Its follow-up stays open although sh has it and its clusters.
   {
     title: 'overlooks the takeover of an OBProxy',
     breaks: 'OBProxies',
@@ -285,6 +320,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'runsAllServers && hasAllClusters',
     replacement: 'false',
   },
+  // The pause is stored but has no effect, so the second migration starts.
   {
     title: 'starts a migration in a paused request',
     breaks: 'scheduling',
@@ -294,6 +330,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     search: 'return addPause(request, { by: actor, at, downSince: event.downSince });',
     replacement: 'return request;',
   },
+  // The 1,000 seconds of downtime cause no pause, so the second migration starts.
   {
     title: 'starts a migration after downtime',
     breaks: 'scheduling',

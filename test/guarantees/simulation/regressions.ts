@@ -1,10 +1,17 @@
 /**
  * Scenarios that new seeds have found, in their shrunken form. They are kept as steps, because a seed generates another
  * scenario whenever the generator or its situations change.
+ *
+ * They read like those in `situations.ts`: the cluster moves from OCP hz to OCP sh, bj is a third OCP, and each comment names
+ * the invariant that fails unless Moveout does what it says. With `isPermissive`, an OCP takes over a cluster that another
+ * one still has.
  */
 import type { Scenario } from '../../support/world/scenario.ts';
 
 export const REGRESSIONS = {
+  // The move-out fails unseen while hz is down. The user continues without hz, and sh takes the cluster over, so both
+  // have it. The operator resolves that in the consoles: they move it out of sh, and finish the old move-out in hz.
+  // Moveout must then ask before it sends the takeover again (`sendsEachOperationOnce`).
   'sends no second takeover when an abandoned move-out finishes after the cluster has left the target': {
     setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
     steps: [
@@ -17,6 +24,9 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'click', button: 'retry' },
     ],
   },
+
+  // The move-out fails, and someone takes the cluster over in sh while Moveout cannot reach that OCP. The user rolls
+  // back without sh. Once sh is back, Moveout must report that both OCPs have the cluster (`reportsWhatIsMissing`).
   'reports two managers after a rollback without the target, which had taken the cluster over unseen': {
     setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
     steps: [
@@ -26,6 +36,10 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'click', button: 'roll-back' },
     ],
   },
+
+  // Moveout sees the cluster in bj, which then goes down, and the user continues without bj. A full disk keeps the
+  // migration open until nine minutes after bj is back. Moveout must name both sh and bj in that time
+  // (`showsEveryManager`).
   'shows a waived third OCP that comes back with the cluster before the migration has ended': {
     setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
     steps: [
@@ -36,6 +50,9 @@ export const REGRESSIONS = {
       { on: 'takeover-sent', do: 'storage', mode: 'full', seconds: 1_100 },
     ],
   },
+
+  // The disk fills up as soon as Moveout has stored that the OBProxy has left, and before it can store its next check
+  // of that OBProxy. It must still show within three minutes that no OCP has it (`showsUnmanagedProxy`).
   'shows that an OBProxy has moved out while the disk is full': {
     setup: { requests: [{ migrations: ['payments'], isProxied: true, hostsProxy: true }] },
     steps: [{ on: 'proxies-left', do: 'storage', mode: 'full', seconds: 400 }],

@@ -1,7 +1,7 @@
 /**
  * Runs each handwritten scenario against the real Moveout. A scenario has no expectations of its own: every run must
- * keep all the guarantees, which `invariants/catalog.ts` checks against the simulated OCPs' true state. Its title says
- * which behavior its faults put at risk.
+ * keep all the guarantees, which `invariants/catalog.ts` checks against the simulated OCPs' true state. The comment
+ * above it, in `situations.ts` or `regressions.ts`, says what Moveout must do, and which invariant checks that.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { formatTrace } from '../../support/world/trace.ts';
@@ -26,5 +26,6 @@ it.each(Object.entries({ ...SITUATIONS, ...REGRESSIONS }))('%s', TIMEOUT, async 
   const trace = isFailure(result) ? formatTrace(await simulate(scenario)) : undefined;
   expect(result.error, trace).toBeUndefined();
   expect(result.violations, trace).toEqual([]);
+  // A step counts once its time has come, even if it has no effect, such as a click that finds no button.
   expect(result.stepCount, 'Every step must happen, or the run proves nothing.').toBe(scenario.steps.length);
 });

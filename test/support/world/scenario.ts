@@ -15,8 +15,15 @@ export type OcpName = 'hz' | 'sh' | 'bj';
 export const OCP_BY_ROLE = { source: 'hz', target: 'sh' } as const;
 
 /**
- * The cluster keys of each migration that a request can have. `orders` is a standby with its primary, `loyalty`
- * and `coupons` share a host, `billing` has a backup strategy that cannot be recreated, and `ocp_meta` cannot move.
+ * The cluster keys of each migration that a request can have.
+ *
+ * - `payments` has one backup strategy.
+ * - `orders` is a standby with its primary, which has one strategy. Their hosts are new to the target.
+ * - `billing` has three strategies. That of its tenant `ledger` cannot be recreated, because its storage key is masked.
+ * - `loyalty` has a strategy that the target rejects until `repair`, or the end of the faults, mounts its storage.
+ * - `coupons` has no strategy, and shares a host with `loyalty`.
+ * - `logistics` has no strategy. Its hosts are new to the target.
+ * - `ocp_meta` holds the source's own data, and cannot move.
  */
 export const MIGRATIONS = {
   payments: ['payments:1001'],
@@ -45,10 +52,12 @@ export interface RequestSetup {
   /** The clusters move from sh to hz. Only stories use this, because the invariants assume the other direction. */
   readonly isWayBack?: boolean;
   readonly hasNoTarget?: boolean;
+  /** The request pauses after its first migration. */
   readonly hasCanary?: boolean;
   readonly needsTwoApprovals?: boolean;
   /** The source reports the last host of each cluster as offline, so the form leaves it unchecked. */
   readonly hasOfflineHost?: boolean;
+  /** This matters only for hosts that are new to the target. */
   readonly hasWrongSshCredential?: boolean;
   /** An OBProxy serves each primary. By default, all requests share one, which has a host of its own. */
   readonly isProxied?: boolean;
@@ -75,6 +84,7 @@ export interface Setup {
   readonly sourceVersion?: '4.3.3' | '4.2.2' | undefined;
   /** By default, the source is V4.3.5 and the target V4.4.1. V4.3.5 needs manual first backups. */
   readonly targetVersion?: '4.3.5' | '4.3.3' | '4.2.2' | undefined;
+  /** The requester has exported the credentials by hand. By default, Moveout exports them and sends the files. */
   readonly isExportedInConsole?: boolean;
   /** The source has no other cluster or host, so its lists end up empty. */
   readonly isSourceBare?: boolean;
@@ -84,12 +94,16 @@ export interface Setup {
   readonly hasThirdOcp?: boolean;
   /** The third OCP has unrelated clusters with the same names and IDs. */
   readonly hasNamesakes?: boolean;
+  /** Moveout can run a command that prints a cluster's current password. */
   readonly hasPasswordCommand?: boolean;
-  /** No OCP notices that another one manages a cluster, which the specification assumes of real ones. */
+  /** An OCP takes over a cluster that another one still manages, as the specification assumes of real ones. By default, it refuses. */
   readonly isPermissive?: boolean;
 }
 
-/** A kind of stored event. `moved-out` confirms a move-out, `stalled` includes rejections, and `decided` is a recovery action. */
+/**
+ * A kind of stored event. `started` follows the first precheck, and a `-sent` milestone is the intent, right before the call.
+ * `moved-out` confirms a move-out, `stalled` includes blockers and rejections, and `decided` is a recovery action.
+ */
 export type Milestone =
   | 'requested'
   | 'approved'
@@ -141,6 +155,7 @@ export interface OcpFault {
   readonly mode:
     | (typeof OCP_FAILURES)[number]
     | (typeof BLOCKERS)[number]
+    /** Each response takes 12 seconds, which is within the timeout. */
     | 'slow'
     /** Reads show no clusters, hosts or tasks (`empty`), or those from the start of the fault (`stale`). */
     | 'empty'
@@ -150,7 +165,7 @@ export interface OcpFault {
     /** Reads show each running cluster as OPERATING, or the precheck objects to the IDC of its hosts. */
     | 'operating'
     | 'wrong-idc'
-    /** OCP executes the call but does not respond, or executes it after a gateway has given up (`late`). */
+    /** OCP executes the call but does not respond, or executes it 45 seconds after a gateway's error (`late`). */
     | 'lost-response'
     | 'late'
     /** A gateway sends the call twice, and returns the second response. */
@@ -181,9 +196,10 @@ export type Fault =
     }
   /** Each read of a task, or the next write of a thread's cursor, throws an error that Moveout does not expect. */
   | { readonly do: 'bug'; readonly mode: 'engine' | 'publisher'; readonly seconds: number }
+  /** With `unacknowledged`, every write is stored, but three in ten report an unknown outcome. */
   | { readonly do: 'storage'; readonly mode: 'full' | 'down' | 'unacknowledged'; readonly seconds: number };
 
-/** What someone does in an OCP's console. Without `cluster`, it applies to the first one that allows it. */
+/** What someone does in an OCP's console. Without `cluster`, it applies to the first one that allows it, if any. */
 export interface ConsoleUse {
   readonly do: 'console';
   readonly ocp: OcpName;
@@ -226,12 +242,13 @@ export type Action =
   | { readonly do: 'restart'; readonly seconds: number; readonly losesHeartbeat?: boolean }
   /** Kills the process right before or after one of its next calls. `crashPoint` counts both moments of each call. */
   | { readonly do: 'crash'; readonly crashPoint: number }
-  /** Removes an OCP from the settings, and restarts the process. */
+  /** Removes an OCP from the settings, and restarts the process. It returns when the faults end, if it is still needed. */
   | { readonly do: 'remove-ocp'; readonly ocp: OcpName }
   /** The next task in the OCP loses a host, or all takeovers of new hosts fail their clock check. */
   | { readonly do: 'fail-task' | 'fail-clock-check'; readonly ocp: OcpName }
-  /** Undoes `fail-clock-check` and brings the OCP's hosts back. */
+  /** Undoes those two, brings the OCP's hosts back, and mounts the backup storage of `loyalty`. */
   | { readonly do: 'repair'; readonly ocp: OcpName }
+  /** The next subtask in any OCP takes this much longer than its three seconds. */
   | { readonly do: 'slow-subtask'; readonly seconds: number }
   | { readonly do: 'delete-card' }
   /** Deletes the newest progress message, or makes Slack reject its edits. */
@@ -240,9 +257,16 @@ export type Action =
   | { readonly do: 'hourly-check' }
   /** Sets the wall clock forward, or back if `bySeconds` is negative. */
   | { readonly do: 'set-clock'; readonly bySeconds: number }
-  /** Clicks a button of the request that reached the milestone. A number selects among those that it has. */
+  /**
+   * Clicks a button of the request that reached the milestone, and confirms it 2.5 seconds later. A number selects among
+   * those that it has. Nothing happens if it has no such button. The user enters the right passwords if asked, and agrees
+   * to continue without each OCP that the confirmation names as unreachable. `close-follow-ups` closes only the first one.
+   */
   | { readonly do: 'click'; readonly button: ActionKind | number; readonly user?: UserName }
-  /** Keeps the operator from repairing anything for this long. */
+  /**
+   * Keeps the operator away for this long. They come once all steps and faults have ended and Moveout cannot go on, repair
+   * every OCP, and follow the card's advice.
+   */
   | { readonly do: 'wait'; readonly seconds: number };
 
 /** An action and its time. It never happens if the milestone is not reached before the faults end. */
