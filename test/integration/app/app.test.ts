@@ -44,12 +44,13 @@ describe('a running Moveout', () => {
 
     await options.storage.lease.release();
 
-    // Both errors say that Moveout cannot reach its storage, or is no longer the leader.
-    await expect(context.ocps[1]?.listClusters()).rejects.toThrow('storage');
+    // Without the lease, Moveout must assume that another process is the leader.
+    await expect(context.ocps[1]?.listClusters()).rejects.toThrow('cannot reach its storage');
     await expect(
       context.delivery.deliver(buildRequest().request, buildClusterSpec(), file, ''),
-    ).rejects.toThrow('storage');
+    ).rejects.toThrow('cannot reach its storage');
 
+    // This asks Slack about Ada, who may make requests, so there is no denial.
     const denial = await context.users.checkRole(ADA, 'requester');
     expect(denial).toBeUndefined();
   });
@@ -92,6 +93,7 @@ describe('a running Moveout', () => {
 
     await startMoveout({ ...options, timeouts: { ...DEFAULT_TIMEOUTS, monitorCacheMs: 0 } });
 
+    // A healthy standby is `waiting`. The startup has deleted the secret, and a lost lease is fatal.
     expect(healthAsStandby).toMatchObject({ status: 'waiting' });
     expect(await secretStore.listIds()).toEqual([]);
     expect(options.onFatalError).toHaveBeenCalledOnce();

@@ -1,4 +1,8 @@
-/** What Moveout says when a setting or its surroundings keep it from starting, and how it shuts down. */
+/**
+ * What Moveout says when a setting or its surroundings keep it from starting, and how it shuts down.
+ *
+ * Without settings for real OCPs, Moveout simulates them, and keeps their state in `ocp.json` in its data directory.
+ */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';

@@ -1,4 +1,8 @@
-/** How Moveout connects to its storage and loads it as the leader. A key is configured in every test. */
+/**
+ * How Moveout connects to its storage and loads it as the leader. A key is configured in every test.
+ *
+ * The key then encrypts the secrets and marks the lease. Only without one would the bot token do that.
+ */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { connectStorage, createStorage } from '../../../src/app/storage.ts';
 import { createLogger } from '../../../src/observability/logger.ts';

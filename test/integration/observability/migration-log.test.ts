@@ -1,4 +1,9 @@
-/** What the log says about a migration of `payments` from OCP hz to OCP sh. */
+/**
+ * What the log says about a migration of `payments` from OCP hz to OCP sh.
+ *
+ * The cluster's key is `payments:1001`. `waitAndExpect` waits four minutes, and then checks the migration's outcome or
+ * the reason for its stall. `listLogged` returns the fields of each log entry with that message.
+ */
 
 import { describe, expect, it, vi } from 'vitest';
 import { ENCRYPTION_KEY } from '../../support/ocp/example-secrets.ts';
@@ -36,6 +41,7 @@ describe('the log of a migration', () => {
 
   it('warns once about each outage, even if it ends before the migration stalls', () =>
     runStory({}, async (story) => {
+      // Each OCP answers with a gateway's error for 20 seconds, while a stall takes at least two minutes.
       story.on('approved', { ...breakOcp('hz', 'gateway'), seconds: 20 });
       story.on('moved-out', { ...breakOcp('sh', 'gateway', 'precheck'), seconds: 20 });
 
@@ -47,6 +53,7 @@ describe('the log of a migration', () => {
 
   it('warns once about a failed task, and again if its retry fails', () =>
     runStory({}, async (story) => {
+      // The move-out's task fails until someone repairs the cause.
       await story.cause({ do: 'fail-task', ocp: 'hz' });
       const id = await story.request();
       await waitAndExpect(story, ['task-failed']);

@@ -2,7 +2,10 @@
  * `/status`, the gauges in `/metrics`, and `/healthz`, served over HTTP from a real engine. By default, a request migrates
  * `payments` from OCP hz to OCP sh, this process is the leader, and no response is cached.
  *
- * `/healthz` has two critical checks here: `store` for the storage, and `runs` for requests that need an operator.
+ * `/healthz` has two critical checks here: `store` for the storage, and `runs` for requests that need an operator. A
+ * failed critical check makes it respond with 503. The key of `payments` is `payments:1001`, and its undisturbed
+ * migration ends within two minutes. `story.request` submits and approves a request, and `story.submit` only submits
+ * it.
  */
 
 import { connect } from 'node:net';
@@ -81,6 +84,7 @@ async function fetchGauges(): Promise<string[]> {
 
 describe('the monitoring of requests', () => {
   it('reports a stalled, unmanaged cluster in the same way everywhere, without private details', async () => {
+    // The cluster has left hz, and sh has rejected its takeover. No OCP manages it, which makes the stall critical.
     const id = await serveAfter(stallOnRejectedTakeover);
 
     expect(await fetchStatusReport()).toMatchObject({
@@ -116,6 +120,7 @@ describe('the monitoring of requests', () => {
 
   it('stays healthy during the normal minutes between move-out and takeover', async () => {
     await serveAfter(async (story) => {
+      // The takeover's task is still running after two minutes. That is no failure, so the migration does not stall.
       story.on('takeover-sent', { do: 'slow-subtask', seconds: 300 });
       await story.request();
       await story.waitMinutes(2);
@@ -136,6 +141,7 @@ describe('the monitoring of requests', () => {
 
     // Someone must still take the cluster over, set up its backups, and import its credentials.
     const followUp = { cluster: 'payments:1001', request: id, isAlerting: false };
+    // The request has ended, so only its follow-ups are listed. The approvers expected all three.
     expect(await fetchStatusReport()).toEqual({
       hasSkippedRecords: false,
       requests: [],
@@ -195,6 +201,7 @@ describe('the monitoring of requests', () => {
 describe('a standby process', () => {
   it('serves neither the gauges nor /status, unlike the leader', async () => {
     await serveAfter();
+    // The leader serves this gauge even without any request.
     expect(await fetchText('/metrics')).toContain('\nmoveout_status_incomplete 0');
 
     isLeader = false;
@@ -232,6 +239,7 @@ describe('a health check that is not critical', () => {
   it('fails the status if it has a bug, which is not quoted, even if a minor failure follows', async () => {
     await serveAfter();
     monitor.checks.push(
+      // A TypeError is a bug, unlike a storage error, and its message could hold a secret.
       { name: 'bug', isCritical: false, run: () => Promise.reject(new TypeError('hunter')) },
       { name: 'minor', isCritical: false, run: () => Promise.reject(STORAGE_OUTAGE) },
     );
@@ -273,6 +281,7 @@ describe('the load on the storage', () => {
     await serveAfter(undefined, { cacheMs: Number.POSITIVE_INFINITY });
     const spies = spyOnStorage();
     for (const spy of spies) spy.mockRejectedValue(STORAGE_OUTAGE);
+    // The two reports cannot be loaded, and the `store` check fails. `/livez` never reads the storage.
     const codes = { '/metrics': 500, '/status': 500, '/healthz': 503, '/livez': 200, '/other': 404 };
     expect(await fetchStatusCodes()).toEqual(codes);
     for (const spy of spies) spy.mockClear();

@@ -73,6 +73,7 @@ describe('the client and the OCP simulator', () => {
 
     const decrypter = new Decrypter();
     decrypter.addPassphrase('Correct-Horse-7');
+    // This is the password of every example cluster.
     expect(await decrypter.decrypt(file.bytes, 'text')).toContain(EXAMPLE_PASSWORD);
   });
 
@@ -148,6 +149,8 @@ describe('the client and the OCP simulator', () => {
     const outcome = await hz.createBackupStrategy(analytics.id, strategy);
 
     expect(outcome).toMatchObject({ kind: 'accepted' });
+    // OCP would refuse to register that storage again, so the client must have sent its ID, which is part of
+    // `strategy`.
     expect(await hz.fetchBackups(analytics.id)).toMatchObject({ strategies: [strategy] });
   });
 });

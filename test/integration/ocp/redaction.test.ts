@@ -1,6 +1,9 @@
 /**
  * OCP's text may contain secrets that Moveout has never seen, such as the password of OCP's monitoring user. They are
  * recognized by the label before them. Every secret in this file begins with "Example".
+ *
+ * A subtask's log with such a label is not quoted at all. In any other text, everything after the label is masked, as
+ * are the passwords that Moveout has sent. OBE19999 is an error code without any special meaning.
  */
 import { describe, expect, it } from 'vitest';
 import { captureOcpError, replyWithData, replyWithError, stubOcp } from '../../support/ocp/stub-server.ts';
@@ -32,11 +35,14 @@ describe.each([
   { place: 'an sshpass command', text: 'sshpass -p Example-22 ssh' },
   { place: "a URL's login", text: 'http://monitor:Example-22@10.0.0.1' },
   { place: 'a private key', text: '-----BEGIN RSA PRIVATE KEY-----\nExample-22' },
+  // The root password itself has the label `pwd=`, so this also works for a log, whose reader is not told that
+  // password.
   { place: 'a sentence that quotes the root password', text: `Cannot use ${TAKEOVER.rootSysPassword}` },
 ])('a secret in $place', ({ text }) => {
   it("keeps a subtask's log from being quoted at all", async () => {
     const { ocp } = await stubOcp(replyWithData({ log: text }));
 
+    // Masking this known password first would hide the label `passwd`.
     const failure = await ocp.fetchSubtaskFailure(1, 2, [TAKEOVER.proxyroPassword]);
 
     expect(failure?.detail).toBeUndefined();

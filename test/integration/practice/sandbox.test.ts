@@ -1,6 +1,10 @@
 /**
  * A practice sandbox is an in-memory copy of a real OCP, which is only ever read. A stub server plays the real OCP hz.
  * It has the clusters `crm`, `shop` (ID 6) and the moved-out `old` (ID 5), and one host.
+ *
+ * The startup copies the clusters, hosts and OBProxies. Other data is read from the real OCP only when it is needed.
+ * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
+ * `replyInTurn` gives each reply once, and then repeats the last.
  */
 
 import assert from 'node:assert';
@@ -93,6 +97,7 @@ describe('a read in the sandbox', () => {
 
     // A third request would be denied again, so all three of these reads use the second.
     await Promise.all([ocp.fetchCluster(SHOP.id), ocp.fetchCluster(SHOP.id)]);
+    // Only the server `a` names a host, which is the OCP's only one.
     expect(await ocp.fetchCluster(SHOP.id)).toMatchObject({ ...SHOP, hosts: [{ address: 'a', zone: 'z2' }] });
   });
 
@@ -145,6 +150,7 @@ describe('a read in the sandbox', () => {
     const { ocp, requests } = await openSandbox();
     const requestsAtStartup = [...requests];
 
+    // For any other cluster, this would read the real OCP's tenant list.
     await Promise.allSettled([ocp.listTenantNames(5)]);
 
     expect(requests).toEqual(requestsAtStartup);
@@ -159,6 +165,7 @@ describe('a write in the sandbox', () => {
     await ocp.exportCredentials(SHOP, 'Correct-horse-7');
 
     expect(requests).toEqual(requestsAtStartup);
+    // The entry shows what the real OCP would have got: a call to its configured export path, with the key as `secret`.
     expect(log.info).toHaveBeenCalledExactlyOnceWith(expect.any(String), {
       ocp: 'hz',
       call: 'POST /own',

@@ -34,6 +34,7 @@ describe('the command', () => {
   });
 
   it("gets the environment without Moveout's settings", async () => {
+    // Moveout's settings begin with SLACK_, OCP_ or MOVEOUT_.
     vi.stubEnv('VAULT_ADDR', 'vault').stubEnv('SLACK_BOT_TOKEN', 'xoxb-1');
     const { read } = await createCommand('echo "address=$VAULT_ADDR token=$SLACK_BOT_TOKEN"');
 
@@ -117,6 +118,7 @@ describe('the error', () => {
       script: 'echo secret; echo secret >&2; exit 3',
       reason: 'code 3',
     },
+    // Moveout kills a command once it has printed more than 65,536 characters.
     { behavior: 'is killed for printing without end', script: 'yes secret', reason: 'SIGKILL' },
   ])(
     'names the account and the reason, but not the output, if the command $behavior',
@@ -168,6 +170,7 @@ describe('a prefetched password', () => {
   });
 
   it('is fetched again if the command has failed', async () => {
+    // `grep` removes the first run's output, and then exits with code 1.
     const { read } = await createCommand(`${COUNT_RUNS} | grep -vx "run 1"`);
     await expect(read('hz', PAY, 'root@sys', AS_PREFETCH)).rejects.toThrow('code 1');
 

@@ -34,7 +34,7 @@ describe('the password command on any system', () => {
     await expect.poll(readPid).toBeGreaterThan(0);
     await expireTimeout();
 
-    expect(await result).toContain('PreconditionError');
+    expect(await result).toMatch(/^PreconditionError.*took longer than 123 s/);
     // Signal 0 only probes a process, and fails with ESRCH once that is gone.
     await expect
       .poll(() =>

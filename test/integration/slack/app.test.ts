@@ -34,6 +34,7 @@ function connect(status: number, body = {}, options = {}) {
 describe('the connection to Slack', () => {
   it('is attempted at least every 30 seconds throughout an outage', () =>
     runInVirtualTime(async () => {
+      // The wait between attempts starts short, and grows to 30 seconds at most.
       const { fetch } = connect(503);
 
       await sleep(HOUR);

@@ -1,6 +1,9 @@
 /**
  * How the data of Moveout 4.0.0, in format 4, is converted to format 5 in any storage backend. Opening the request store
  * converts it. The `version` file says `4` before that, `4 to 5` meanwhile, and `5` afterward.
+ *
+ * The old data is the `version` file, the heartbeat, three requests, and the secrets of two. A signed record has its
+ * signature in a second line. `conversion.test.ts` and `backends/mysql.long.test.ts` run these tests.
  */
 
 import { readFileSync } from 'node:fs';
@@ -82,6 +85,7 @@ export function describeConversionContract(createLocation: () => Promise<string>
       const texts = Object.values(await loadFiles(raw));
       const changedTexts = texts.filter((text) => !Object.values(original).includes(text));
       const convertedRequest = expect.stringMatching(/^{"format":5,/);
+      // The first changed file is `version`. The heartbeat and the secrets keep their bytes.
       expect(changedTexts).toEqual(['5', ...REQUEST_IDS.map(() => convertedRequest)]);
     });
 
@@ -106,6 +110,7 @@ export function describeConversionContract(createLocation: () => Promise<string>
 
     it('can be verified without the lease, but not converted', async () => {
       const { location, raw, original } = await createOldStorage(key);
+      // This second process has no lease, so it may read but not write.
       const standby = await openTestStorage(location);
       const backend = withSignatures(standby.backend, key);
 
@@ -131,7 +136,7 @@ export function describeConversionContract(createLocation: () => Promise<string>
       },
     );
 
-    it('completes on unsigned data although one file cannot be read', async () => {
+    it('completes on unsigned data although one file cannot be read, because that file is skipped', async () => {
       const { raw } = await createOldStorage(undefined);
       const read: StorageBackend['read'] = (path) =>
         path === STALLED_PATH ? Promise.reject(new Error('permission denied')) : raw.read(path);
@@ -153,10 +158,12 @@ export function describeConversionContract(createLocation: () => Promise<string>
     });
 
     it.each<{ flaw: string; key: string | undefined; damage(text: string): string }>([
+      // U0GRACE has approved the request, and the signature no longer matches the edited text.
       { flaw: 'has a forged approver', key: KEY, damage: (text) => text.replaceAll('U0GRACE', 'U0LINUS') },
       { flaw: 'has lost its signature line', key: KEY, damage: (text) => text.replace(/\n.*/, '') },
       { flaw: 'is cut off', key: undefined, damage: (text) => text.slice(0, 100) },
       {
+        // `backups-off` is the state of a strategy in the stall's event, and `other` is not a state.
         flaw: 'has an invalid value',
         key: undefined,
         damage: (text) => text.replace('backups-off', 'other'),

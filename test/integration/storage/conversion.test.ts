@@ -1,4 +1,4 @@
-/** Runs the conversion contract, which has the tests, in a data directory. */
+/** Converts the data of Moveout 4.0.0 in a data directory. All tests are in `./conversion-contract.ts`. */
 import { describe } from 'vitest';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 import { describeConversionContract } from './conversion-contract.ts';

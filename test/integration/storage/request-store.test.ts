@@ -3,6 +3,9 @@
  *
  * Every test starts with two requests. A, for `payments`, was made at minute 0 and is active. B, for `orders`, was made at
  * minute 1, canceled at minute 2, and archived. C and D are unused IDs. A request's `seq` is the number of its events.
+ *
+ * `disk` holds the files. The store reads them at every call, and `restart` opens it anew. A cursor records how far a
+ * request's events have been posted to Slack. Canceling appends one `closed` event.
  */
 import { assert, beforeEach, describe, expect, it, vi } from 'vitest';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
@@ -113,7 +116,7 @@ describe('a new request', () => {
   });
 
   it('cannot reuse the ID of an archived one', async () => {
-    await expect(open(B, 'search')).rejects.toThrow(B);
+    await expect(open(B, 'search')).rejects.toThrow(`${B} is already in use`);
   });
 });
 
@@ -134,6 +137,7 @@ describe('a read', () => {
     await cancel(A);
     await open(C, 'cart', { minute: 1 });
 
+    // During the cancellation, A still has one event. While C is opened, A has two, and C is not listed yet.
     const [duringCancel, duringOpen] = seenDuringWrites;
     expect(seenDuringWrites).toHaveLength(2);
     expect(duringCancel).toEqual([{ id: A, seq: 1 }]);
@@ -155,6 +159,7 @@ describe('a change', () => {
   it('survives a simultaneous cursor update, and wins over a later change to the same version', async () => {
     const request = await readRequest(A);
 
+    // These run in call order. The cancellation expects the version before the approval, so it conflicts.
     await Promise.all([
       store.append(request, [buildApprovedEvent()]),
       store.saveCursor(A, { postedSeq: 1 }),
@@ -247,10 +252,12 @@ describe('a write that fails', () => {
   });
 });
 
+// After such an error, the file is read back to find out whether the write has happened.
 describe('a write with an unknown outcome', () => {
   it('fails with its cause if the file turns out not to exist', async () => {
     disk.write = () => Promise.reject(UNKNOWN_OUTCOME_ERROR);
 
+    // Nothing was written, so the outcome is no longer unknown, and only the outage remains.
     await expect(open(C, 'cart')).rejects.toBe(UNKNOWN_OUTCOME_ERROR.cause);
   });
 
@@ -303,6 +310,7 @@ describe('a file that cannot be read', () => {
   it('is only left out of the list if a permission is missing, which concerns a single file', async () => {
     disk.read = () => Promise.reject(PERMISSION_ERROR);
 
+    // A's is the only active file.
     expect(await store.listActive()).toEqual([]);
   });
 
@@ -351,6 +359,7 @@ describe('a request that a crash or a restored backup has left both active and a
     },
   );
 
+  // An empty active file would be removed as damaged, but one that cannot be read may have newer events.
   it('keeps its active copy, and stops the startup, if a permission for that copy is missing', async () => {
     await disk.write(ACTIVE_FILE_OF_B, '');
     const { read } = disk;
@@ -361,6 +370,7 @@ describe('a request that a crash or a restored backup has left both active and a
     expect(await disk.list('active')).toEqual([`${A}.json`, `${B}.json`]);
   });
 
+  // An active copy is removed only once the archived one has been read.
   it('keeps even an empty active copy if a permission for the archived one is missing', async () => {
     await disk.write(ACTIVE_FILE_OF_B, '');
     const { read } = disk;
@@ -380,7 +390,7 @@ describe('a damaged file', () => {
     reason: string;
   }
 
-  // The current format is 5, and format 4 would be converted.
+  // The current format is 5, and format 4 would be converted. A record with any other, or none, is another version's.
   it.each<StoredRecordCase>([
     {
       flaw: 'is cut off',
@@ -388,6 +398,7 @@ describe('a damaged file', () => {
       reason: 'not valid JSON.*Restore it from a backup',
     },
     { flaw: 'is empty', damage: () => '', reason: 'not valid JSON' },
+    // This is valid JSON, but a record must be an object.
     { flaw: 'holds only null', damage: () => 'null', reason: 'expected object' },
     {
       flaw: "has another request's ID",
@@ -397,6 +408,7 @@ describe('a damaged file', () => {
     {
       flaw: 'has an unknown event',
       damage: (text) => text.replace('"requested"', '"of tomorrow"'),
+      // The report names the invalid field.
       reason: 'events',
     },
     {
@@ -424,7 +436,8 @@ describe('a damaged file', () => {
       await disk.write(FILE_OF_B, damage(await readText(FILE_OF_B)));
       const matchReport = (path: string) => expect.stringMatching(new RegExp(`${path}.*${reason}`, 's'));
 
-      // A new request can take neither A's ID nor its cluster.
+      // Nobody knows which clusters an unreadable active request has, so no new request is accepted at all.
+      // In particular, one can take neither A's ID nor its cluster.
       await expect(open(A, 'search')).rejects.toThrow(FILE_OF_A);
       await expect(open(D, 'payments')).rejects.toThrow(StorageError);
 
@@ -444,7 +457,8 @@ describe('a damaged file', () => {
   it.each([
     { path: FILE_OF_A, flag: 'hasSkippedActive' },
     { path: FILE_OF_B, flag: 'hasSkippedArchived' },
-  ] as const)('sets $flag when it is listed, until it is removed', async ({ path, flag }) => {
+  ] as const)('at $path sets $flag when it is listed, until it is removed', async ({ path, flag }) => {
+    // Listing the ended requests reads both the active and the archived files.
     await disk.write(path, '{');
     await store.listEnded(HIGH_LIMIT);
     expect(store[flag]()).toBe(true);
@@ -460,11 +474,13 @@ describe('the version file', () => {
     expect(await readText('version')).toBe('5');
   });
 
+  // Only the current format and the previous one, 4, can be read.
   it.each([
     { content: 'format 1', version: '1', message: 'an earlier version' },
     { content: 'format 3 and a line break', version: '3\n', message: 'an earlier version' },
     { content: 'format 6', version: '6', message: 'a newer version' },
-    { content: 'nothing', version: '', message: 'version' },
+    // Any content but a known format counts as a newer version's.
+    { content: 'nothing', version: '', message: 'a newer version' },
   ])(
     'makes the store refuse the data, and write nothing, if it has $content',
     async ({ version, message }) => {

@@ -1,6 +1,8 @@
 /**
  * The contract that every storage backend must satisfy. Several processes may open one storage, but only the leader,
  * which holds the lease, may write. The others stand by.
+ *
+ * `filesystem.test.ts` and `mysql.long.test.ts` in `test/integration/storage/backends` run these tests.
  */
 import { spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -104,6 +106,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
     it('rejects a process with a different bot token or key only while a leader is running', async () => {
       const location = await createLocation();
       // A standby knows that the leader runs once it has seen a renewal, which a short lease makes frequent.
+      // `secret` is the process's key, or its bot token if it has no key.
       const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
       const second = await openTestStorage(location, { secret: 'second' });
       await expect(second.lease.acquire(CALLBACKS)).rejects.toThrow(/SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/);

@@ -1,5 +1,6 @@
 /**
  * How Moveout classifies OCP's errors: by the code first, then by the HTTP status, and only then by a guess from the text.
+ * The one exception is HTTP 401, which is a rejected login whatever the code.
  *
  * The codes come from OCP's official error table (oceanbase/ocp-doc), and their meanings are paraphrased. A code is a
  * number up to V4.2.1, and has a prefix from V4.2.2 on. The kind selects the advice that users get. Two kinds may also be
@@ -76,6 +77,7 @@ describe('an error code with exactly one meaning', () => {
       kind: 'idc-mismatch',
     },
     {
+      // One kind covers both IDCs and their regions.
       meaning: 'Host and server disagree about the region',
       codes: ['7009', 'CMP07009'],
       kind: 'idc-mismatch',
@@ -87,6 +89,7 @@ describe('an error code with exactly one meaning', () => {
     },
     { meaning: "A zone's IDC is in another region here", codes: ['11037', 'OBE11037'], kind: 'idc-mismatch' },
     { meaning: 'Bad login for proxyro', codes: ['OBE11406'], kind: 'wrong-proxyro-password' },
+    // The only stored credential that Moveout ever names by its ID is the SSH credential for new hosts.
     { meaning: 'No stored password has that ID', codes: ['3013', 'CRD08001'], kind: 'wrong-ssh-credential' },
     {
       meaning: 'The credential did not pass its test',
@@ -101,6 +104,7 @@ describe('an error code with exactly one meaning', () => {
     { meaning: 'The private key has an unusable format', codes: ['8104'], kind: 'wrong-ssh-credential' },
     { meaning: 'The clocks disagree', codes: ['CMP07021'], kind: 'clock-skew' },
     { meaning: 'An encrypted field is unreadable', codes: ['COM30000'], kind: 'decryption-failed' },
+    // In both cases, the cluster or tenant has no strategy that could be lost.
     { meaning: 'Nothing schedules backups of it', codes: ['20106', 'BAK21006'], kind: 'no-backup-strategy' },
     {
       meaning: 'The database is too old to back up single tenants',
@@ -114,6 +118,8 @@ describe('an error code with exactly one meaning', () => {
   });
 });
 
+// `wrong-password` is about the cluster's root@sys, `wrong-proxyro-password` about the user with which OBProxies log in
+// to it, and `wrong-ssh-credential` about OCP's access to its hosts.
 describe('an error code for which a wrong secret is one of several possible causes', () => {
   it.each<DocumentedError & { kind: FailureKind }>([
     {
@@ -165,7 +171,8 @@ describe('an error code for which a wrong secret is one of several possible caus
   });
 });
 
-// A guess from the text would tell users to correct the cluster's password, the SSH credential or the IDC, in vain.
+// These codes are known, so the text is not used. A guess from it would tell users to correct the cluster's password,
+// the SSH credential or the IDC, in vain.
 describe("an error that mentions passwords, SSH or regions, but is not about a takeover's input", () => {
   it.each<DocumentedError>([
     { meaning: "An OCP user's new password is too weak", codes: ['3009', 'IAM10009'] },
@@ -226,6 +233,7 @@ describe('an error for which Moveout has no special advice or handling', () => {
       meaning: "The cluster's state or an open task forbids it",
       codes: ['11007', '11008', '11020', 'OBE11007', 'OBE11008', 'OBE11020'],
     },
+    // This refuses a move-out. `primary-first` is only about the order of takeovers.
     { meaning: 'The primary has a standby, which must go first', codes: ['11015', 'OBE11015'] },
     {
       meaning: 'The primary is missing or ambiguous, or a standby is unmanaged',
@@ -261,6 +269,9 @@ describe('an error for which Moveout has no special advice or handling', () => {
 });
 
 describe('the HTTP status', () => {
+  /** What OCP sends if an error has no code. */
+  const NO_CODE = '0';
+
   it('401 is a rejected login, even with the code for a missing permission', () => {
     expect(classifyError({ status: 401, code: 'IAM11000', messages: [] })?.kind).toBe('login-rejected');
   });
@@ -268,7 +279,7 @@ describe('the HTTP status', () => {
   it('403 without a code is a missing permission, even if the text mentions a password', () => {
     const messages = ['You may not read this password.'];
 
-    expect(classifyError({ status: 403, code: '0', messages })?.kind).toBe('permission-denied');
+    expect(classifyError({ status: 403, code: NO_CODE, messages })?.kind).toBe('permission-denied');
   });
 
   it('403 is a missing permission with a code that would otherwise stay unclassified', () => {
@@ -278,10 +289,12 @@ describe('the HTTP status', () => {
   it('404 yields to the code for a missing backup strategy, however many messages there are', () => {
     const messages = ['None.', 'Really.'];
 
+    // A 404 alone would be `not-found`. A second message only matters to the two kinds that may be waived.
     expect(classifyError({ status: 404, code: 'BAK21006', messages })?.kind).toBe('no-backup-strategy');
   });
 
   it('404 yields even to a code that only probably means a wrong password', () => {
+    // This code means that OCP cannot connect to the cluster. A 404 alone would be `not-found`.
     expect(classifyError({ status: 404, code: 'OBE11101', messages: [] })?.kind).toBe('wrong-password');
   });
 
@@ -327,6 +340,7 @@ describe('an objection that may be waived, in a response with several messages',
 });
 
 describe('the guess from the text, if the code says nothing', () => {
+  /** COM10001 is OCP's general code for an illegal argument. A guess is never more than probable. */
   function guessFrom(text: string): FailureClassification | undefined {
     return classifyError({ status: 400, code: 'COM10001', messages: [text] });
   }

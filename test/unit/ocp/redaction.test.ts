@@ -12,6 +12,7 @@ describe("masking OCP's text", () => {
   it.each([
     { label: 'an abbreviated label in escaped JSON', text: String.raw`{\"rootPass\":\"735912\"}` },
     { label: 'an abbreviated label in a map', text: 'stringMap={pass=735912}' },
+    // A cluster key such as `secrets:1001` is not masked, but after a label that ends in "key", a number is.
     { label: 'a label that makes it look like a cluster key', text: 'secretKey:735912' },
   ])('hides an unknown secret after $label', ({ text }) => {
     expect(mask(text)).not.toContain('735912');

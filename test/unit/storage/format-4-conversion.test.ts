@@ -4,6 +4,9 @@
  * 4.0.0 started first backups itself, and tracked them for each tenant. Now a user starts them, and a cluster has one
  * `first-backup` follow-up. 4.0.0 also did not watch OBProxies, so a user confirms their takeover. Every migrated cluster
  * has a `credential-import` follow-up until a user closes it.
+ *
+ * Follow-ups are listed in a fixed order of their kinds. A test's title or comment says what has happened in its
+ * example. `test/support/storage/format-4-data.ts` describes all of them.
  */
 import { describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
@@ -104,6 +107,8 @@ describe('a request with an OBProxy', () => {
   ])(
     "keeps its choice, and asks a user to confirm the OBProxy's takeover even after a cancellation, with $situation",
     async ({ id, keepClusterInfo }) => {
+      // The example awaits approval. Its cluster never moves, so there is no `credential-import`. But such an OBProxy
+      // moves out before its clusters, so it may be in no OCP.
       const canceled = { at: LATER, actor: 'U0ADA', action: 'cancel', type: 'closed', outcome: 'canceled' };
 
       const { request } = await convert(id, { laterEvents: [APPROVAL_EVENT, canceled] });
@@ -117,6 +122,7 @@ describe('a request with an OBProxy', () => {
 
 describe('the follow-ups after the conversion, none of which alerts anyone', () => {
   it.each<{ title: string; id: string; kinds: string[] }>([
+    // 4.0.0 archived a request only once nothing was left to do, so the new rules must not reopen it.
     { title: 'stay closed for an archived migration', id: BACKUP_REQUESTS.archived, kinds: [] },
     {
       title: 'stay closed for an archived move-out without a target',
@@ -140,6 +146,7 @@ describe('the follow-ups after the conversion, none of which alerts anyone', () 
     },
     {
       title: 'include each of the two strategies without which an operator continued',
+      // The target has rejected the strategies of the tenants `app` and `reports`.
       id: BACKUP_REQUESTS.waived,
       kinds: ['backups-off', 'backups-off', 'credential-import'],
     },
@@ -187,6 +194,8 @@ describe("a cluster's first-backup follow-up", () => {
   });
 
   it('is open if the only overdue backup is that of a tenant without a strategy of its own', async () => {
+    // The first backup of `app`, which had failed, has now succeeded. The tenant `inheriting` uses its cluster's
+    // strategy.
     const check = buildOldCheck({ backups: { app: 'on', inheriting: 'backup-overdue' } });
 
     const { request } = await convert(BACKUP_REQUESTS.failed, { laterEvents: [check] });
@@ -214,6 +223,7 @@ describe('the pauses of a request whose first backup had failed', () => {
     {
       title:
         "include none for the loss of that tenant's strategy, if an operator had resumed after its failure",
+      // 4.0.0 paused only for a new problem, and the operator already knew that this tenant's backups did not work.
       laterEvents: [RESUME_EVENT, buildOldCheck({ backups: { app: 'backups-off' } })],
       pauses: [UPGRADE_PAUSE],
     },
@@ -229,6 +239,7 @@ describe('the pauses of a request whose first backup had failed', () => {
     },
     {
       title: 'are none if the request had left its first backups to the users all along',
+      // The approvers then knew that the first backup would be missing, and the upgrade changes nothing for them.
       spec: { startsFirstBackups: undefined },
       pauses: [],
     },
@@ -236,6 +247,7 @@ describe('the pauses of a request whose first backup had failed', () => {
     const { request } = await convert(BACKUP_REQUESTS.failed, change);
 
     expect(request.paused ?? []).toMatchObject(pauses);
+    // None of these may be mistaken for the pause that Moveout makes after it has been down.
     expect(isPausedAfterDowntime(request)).toBe(false);
   });
 });
@@ -245,6 +257,7 @@ describe('a request that asked Moveout to start first backups, and awaits approv
     const { request } = await convert(BACKUP_REQUESTS.unapproved);
 
     expect(request.paused).toBeUndefined();
+    // This flag puts the warning on the card.
     expect(request.spec.migrations).toMatchObject([[{ backups: { needsFirstBackup: true } }]]);
   });
 
@@ -271,6 +284,7 @@ describe("a migration that stalled because the target rejected the strategy of s
         state: { kind: 'rejected', reason: expect.stringContaining('/unmounted/') },
       },
     ]);
+    // The cursor holds the open alerts.
     expect(cursor).toEqual(record.cursor);
   });
 
@@ -296,6 +310,7 @@ describe("a migration that stalled because the target rejected the strategy of s
       state: { kind: 'manual', obstacle: 'ocp-too-old' },
     },
   ])('$title', async ({ updates, state }) => {
+    // With each such event, 4.0.0 recorded what it then knew about its attempt to create the strategy.
     const event = {
       at: LATER,
       actor: 'moveout',

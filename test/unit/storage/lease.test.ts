@@ -107,6 +107,7 @@ describe('a standby', () => {
     ]);
   });
 
+  // This leader never renews after second 0, and only a renewal would show that it is alive.
   it('replaces a dead leader with another key', async () => {
     const events = await traceLease({ readHolder: simulateLeader({ diesAt: 0, mark: 'other' }) });
 
@@ -163,6 +164,7 @@ describe('a standby', () => {
   it('checks the data before each attempt, and gives up once that check fails', async () => {
     const events = await traceLease({
       readHolder: simulateLeader({ diesAt: 0, mark: undefined }),
+      // This is no outage, so it is final. It comes before the dead leader's lease expires at second 20.
       beforeAttempt: failFrom10To30(new Error('The data has a newer format.'), undefined),
     });
 
@@ -180,6 +182,7 @@ describe('the leader', () => {
   ])(
     'stops relying on its lease before that expires during $fault, and renews it afterward',
     async ({ error }) => {
+      // The renewals at seconds 10 to 25 fail, and the one at 30 succeeds.
       const lastRenewalSecond = 5;
 
       const events = await traceLease({ renew: failFrom10To30(error, true) });
@@ -204,6 +207,7 @@ describe('the leader', () => {
   });
 
   it('counts its lease from the start of a renewal, so that one which takes 19 seconds never restores it', async () => {
+    // The lease from second 0 is reliable until 18. Each renewal returns 19 seconds after its start, a second too late.
     const events = await traceLease({ renew: () => waitSeconds(19).then(() => true) });
 
     expect(events).toEqual([HELD_FROM_THE_START, { event: 'not held', second: RELIABLE_SECONDS }]);
@@ -221,6 +225,7 @@ describe('the leader', () => {
 
   it('reports no loss if a renewal fails only after it has released the lease', async () => {
     // The renewal runs from second 5 to 65, and the lease is released at second 60.
+    // No renewal succeeds, so the lease from second 0 is reliable only until 18.
     const events = await traceLease({ renew: () => waitSeconds(60).then(() => false) });
 
     expect(events).toEqual([HELD_FROM_THE_START, { event: 'not held', second: RELIABLE_SECONDS }]);

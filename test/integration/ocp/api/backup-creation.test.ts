@@ -3,6 +3,10 @@
  *
  * OCP refuses to register a storage twice. Moveout then looks for a strategy that uses the same storage, and sends its
  * own once more with that storage's ID. It repeats the call for no other reason.
+ *
+ * After a failed call, Moveout reads the tenant's strategy again, and is done if there is one. A route that begins with
+ * POST is for the call, and the plain path is for that read. A cluster with a higher ID is newer.
+ * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
  */
 import { describe, expect, it } from 'vitest';
 import { buildSettings, parseStrategy, S3_KEY } from '../../../support/ocp/ocp-strategy.ts';
@@ -30,7 +34,7 @@ const BODY_WITH_SHARED_STORAGE = { ...SHARED_SETTINGS, obBackupObjectList: OWNER
 /** Builds the data of a response with HTTP 200, which may still be a rejection. */
 const buildResponse = (result: object) => ({ backupObjectOpsResultList: [result] });
 const SUCCESS = buildResponse({ beSuccessful: true });
-/** Its hint echoes every key of the storage. */
+/** OCP's code for a storage that it already has. Its hint echoes every key of the storage. */
 const STORAGE_EXISTS = buildResponse({
   beSuccessful: false,
   errorCode: 29023,
@@ -99,6 +103,7 @@ describe('a strategy', () => {
 
 describe('a call that fails is not repeated, and the strategy', () => {
   it('is rejected after a server error with a reason', async () => {
+    // An unknown code might mean that the storage exists, but here no strategy uses the same one.
     const { result, requestBodies } = await createStrategy({
       [CREATE]: replyWithError(500, 'COM99999', JSON.stringify(S3_KEY)),
     });
@@ -108,6 +113,7 @@ describe('a call that fails is not repeated, and the strategy', () => {
   });
 
   it('is rejected after a malformed response, although a shared storage could be tried', async () => {
+    // The response is not a list of results, and it echoes the storage's keys.
     const { result, requestBodies } = await createStrategy({ [CREATE]: S3_KEY, ...routeOtherClusters(1) });
 
     expect(result).toEqual(ANY_REJECTION);
@@ -216,6 +222,7 @@ describe('a storage that OCP already has', () => {
     await ocp.createBackupStrategy(5, SOURCE_STRATEGY);
     await ocp.createBackupStrategy(5, SOURCE_STRATEGY);
 
+    // A cluster whose strategies were read is left out of searches for an hour, and the clock stands still here.
     expect(requests.filter((request) => request.includes('/clusters/100/backup'))).toHaveLength(1);
   });
 
@@ -226,6 +233,8 @@ describe('a storage that OCP already has', () => {
       [PATHS.clusterStrategy]: replyInTurn(SHARED_SETTINGS, moved),
       [CLUSTER_LIST]: [],
     });
+    // This sees the storage in the cluster's strategy. Moveout reads that again before sharing it, and then gets
+    // `moved`.
     await ocp.fetchBackups(5);
 
     expect(await ocp.createBackupStrategy(5, SOURCE_STRATEGY)).toEqual(ANY_REJECTION);

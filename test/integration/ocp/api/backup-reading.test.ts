@@ -3,6 +3,11 @@
  * read must be reported as unreadable, never as "no strategy", because a move-out would delete it unnoticed.
  *
  * By default, OCP is V4.3.5, the cluster has the tenants `sys` and `pay`, and only `pay` has a strategy.
+ *
+ * A strategy's scope is its tenant's name, or "the cluster". `coversAllTenants` says that there are tenants that can
+ * have a strategy of their own, and that each one's was read. `parseError` is the first reason for an unreadable
+ * strategy. In the stub's replies, an array is a list's only page, and a plain object is the data of a successful
+ * response.
  */
 import { describe, expect, it } from 'vitest';
 import { buildSettings } from '../../../support/ocp/ocp-strategy.ts';
@@ -19,6 +24,7 @@ import {
 } from '../../../support/ocp/stub-server.ts';
 import { BACKUP_PATHS as PATHS, PAY_TENANT, replyWithNoStrategy, stubBackupOcp } from './backup-routes.ts';
 
+/** The complete settings of a weekly backup. */
 const SETTINGS = buildSettings();
 const failWithReason = replyWithError(500, 'COM99999', 'Out of memory.');
 
@@ -88,6 +94,7 @@ describe('a tenant without a strategy of its own', () => {
       [PATHS.payStrategy]: reply,
     });
 
+    // `pay` has no entry in either list.
     expect(report).toMatchObject({ strategies: [{ scope: 'the cluster' }], unreadable: [] });
   });
 });
@@ -163,6 +170,7 @@ describe('a read without a response', () => {
   ])('of $subject fails the whole report, because trying again may help', async ({ path }) => {
     const error = await captureOcpError(fetchBackups({ [path]: dropConnection }));
 
+    // Unlike `rejected`, this outcome lets the caller try again.
     expect(error.outcome).toBe('unknown');
   });
 });

@@ -3,6 +3,10 @@
  * preflight check could pass by mistake.
  *
  * By default, the stub OCP has the cluster `shop` with the ID 5, and no servers, hosts or OBProxies.
+ *
+ * `listClusters` reads only the cluster list, and `fetchCluster` also the servers, hosts and OBProxies. A failed read
+ * has the outcome `unknown` if it may work next time. In the stub's replies, an array is a list's only page, and a
+ * plain object is the data of a successful response.
  */
 import { describe, expect, it } from 'vitest';
 import {
@@ -23,8 +27,10 @@ const HOSTS = '/api/v2/compute/hosts';
 const PROXIES = '/api/v2/obproxy/clusters';
 const ARBITRATION = '/api/v2/arbitration/services';
 
+/** STOPPED is a stable status like RUNNING: no task is changing the cluster. */
 const SHOP = { id: 5, name: 'shop', obClusterId: 1001, type: 'PRIMARY', status: 'STOPPED' };
 const CRM = { ...SHOP, id: 6, name: 'crm' };
+/** What OCP keeps of a cluster that has moved out. */
 const RETAINED_RECORD = {
   id: 7,
   name: 'old',
@@ -68,6 +74,7 @@ describe('the cluster list', () => {
   });
 
   it('has each address of the readable zones and the root servers once, without ports', async () => {
+    // The first zone is unreadable, because its server has no address.
     const zones = [{ servers: [{}] }, { servers: [{ ip: 'a' }, { ip: 'b' }] }];
     const rootServers = [{ address: 'b:2882' }, { address: '[2001:db8::1]:2882' }];
 
@@ -130,11 +137,13 @@ describe('an incomplete cluster', () => {
     },
     {
       flaw: 'has a second standby with only a name',
+      // A standby needs either OCP's own ID, or both its name and its OceanBase ID.
       routes: listShopWith({ standbyClusters: [CRM, { name: 'shop' }] }),
       culprit: 'standbyClusters',
     },
     {
       flaw: 'has a standby with only an OceanBase ID',
+      // That identifies a cluster only together with its name.
       routes: listShopWith({ standbyClusters: [{ obClusterId: 2 }] }),
       culprit: 'standbyClusters',
     },
@@ -185,6 +194,7 @@ describe('a cluster that is not there', () => {
 
   it('is not found if it has gone between the list and the read of its servers', async () => {
     expect(
+      // This is OCP's code for a cluster that does not exist.
       await fetchShop({ [SERVERS]: replyWithError(400, 'OBE11001', 'No such cluster.') }),
     ).toBeUndefined();
   });
@@ -200,6 +210,7 @@ describe("a cluster's hosts", () => {
       ],
     });
 
+    // A host without a service list may run anything, which shows as one unknown service.
     expect(shop?.hosts).toMatchObject([
       { id: 2, zone: 'z1', sqlPort: 3881, sshPort: 2222, services: [{ type: 'UNKNOWN' }] },
     ]);
@@ -214,6 +225,7 @@ describe("a cluster's hosts", () => {
       [HOSTS]: [{ id: 3, innerIpAddress: 'b', sshPort: '', name: '', services: [SHOP_SERVICE] }],
     });
 
+    // The zone is that of the server with the same address. The host has reported no status.
     expect(shop?.hosts).toMatchObject([
       { name: 'b', zone: 'z2', sqlPort: 2881, sshPort: 22, status: 'UNKNOWN' },
     ]);
@@ -230,6 +242,7 @@ describe("a cluster's hosts", () => {
       [HOSTS]: [{ id: 4, innerIpAddress: 'c', services: similarServices }, { id: 5 }],
     });
 
+    // A host belongs to the cluster only if a server names its ID, or if it lists exactly SHOP_SERVICE.
     expect(shop?.hosts).toEqual([]);
   });
 });
@@ -380,6 +393,7 @@ describe('the cached lists', () => {
     { purpose: 'the decommissioning verdict', method: 'fetchResources' },
     { purpose: 'a takeover', method: 'fetchHostOptions' },
   ] as const)('are not used for $purpose, which reads the hosts afresh', async ({ method }) => {
+    // The first read of the hosts fills the cache. Only a second one is denied.
     const { ocp } = await connect({ [HOSTS]: replyInTurn([], denyAccess), '/api/v2/compute/hostTypes': [] });
     await ocp.recent?.listHosts();
 
@@ -443,6 +457,7 @@ describe("an OCP's remaining resources", () => {
   });
 
   it('leave the arbitration services unknown if OCP refuses that list with a reason', async () => {
+    // Unlike the OBProxies and the hosts, this list is optional.
     const resources = await fetchResources({ [ARBITRATION]: replyWithError(500, 1, 'No.') });
 
     expect(resources).toHaveProperty('arbitration', undefined);
@@ -455,6 +470,7 @@ describe("an OCP's remaining resources", () => {
   });
 
   it.each([PROXIES, ARBITRATION])('are not reported if %s fails without a reason', async (path) => {
+    // The code 0 and an empty message are no reason, so this may be a passing fault.
     const error = await captureOcpError(fetchResources({ [path]: replyWithError(500, 0, '') }));
 
     expect(error.outcome).toBe('unknown');

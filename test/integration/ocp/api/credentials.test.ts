@@ -34,6 +34,7 @@ describe('an export through the configured endpoint', () => {
     // Only a `<` at the beginning would make it a web page.
     const { ocp } = await stubOcp(replyWithText(200, 'cipher<'), { credentialExport });
 
+    // The name has the cluster's name, with `_` for each unsafe character, and its OceanBase ID.
     expect(await ocp.exportCredentials(SHOP, KEY)).toEqual({
       name: 'shop_a_b-1001-credentials.osf',
       bytes: Buffer.from('cipher<'),
@@ -51,22 +52,27 @@ describe('an export through the configured endpoint', () => {
 describe('an export that returns no encrypted file', () => {
   it.each<{ response: string; reply: StubHandler; outcome: OcpError['outcome'] }>([
     {
+      // Despite HTTP 500, this is OCP's own answer, unlike the gateway's page below.
       response: "OCP's error that echoes the key",
       reply: replyWithError(500, KEY, KEY),
       outcome: 'rejected',
     },
+    // These responses are complete, but an encrypted file is not JSON, not empty and not HTML.
     { response: 'a JSON envelope', reply: replyWithData({}), outcome: 'rejected' },
     { response: 'JSON null', reply: replyWithJson(200, null), outcome: 'rejected' },
     { response: 'an empty body', reply: replyWithText(200, ''), outcome: 'rejected' },
-    { response: 'a web page', reply: replyWithText(200), outcome: 'rejected' },
+    { response: 'a web page', reply: replyWithText(200, '\n<html></html>'), outcome: 'rejected' },
     {
+      // Anyone could open such a file.
       response: 'a file that contains the key',
       reply: replyWithText(200, `secret=${KEY}`),
       outcome: 'rejected',
     },
+    // Only HTTP 200 can bring a file, and redirects are not followed.
     { response: 'a redirect', reply: replyWithText(302, 'Found'), outcome: 'rejected' },
     { response: "a gateway's error page", reply: replyWithText(500), outcome: 'unknown' },
     { response: 'a dropped connection', reply: dropConnection, outcome: 'unknown' },
+    // OCP refuses such a call before it does anything.
     { response: 'a rate limit', reply: replyWithError(429, 0, KEY), outcome: 'not-sent' },
   ])(
     'fails as $outcome after $response, without retrying or revealing the key',

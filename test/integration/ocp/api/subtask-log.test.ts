@@ -1,6 +1,10 @@
 /**
  * Which part of a subtask's log is quoted as the reason for its failure. OCP writes a Java log, with a section for each
  * run. Each entry begins with a timestamp, and may end with a stack trace.
+ *
+ * The reason comes from the last run's entry that reports the failure, or else from its last entry. It is that entry's
+ * `failedMessage`, or else its last line, without the entry's prefix and the exception's class. Stack frames, blank
+ * lines, and the lines that only announce a run or a state change are ignored.
  */
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../../src/domain/failure/failure.ts';
@@ -34,6 +38,7 @@ describe('the reason for a failed subtask', () => {
   it.each<{ title: string; lines: string[]; detail: string | undefined }>([
     { title: 'the root cause of a stack trace', lines: [FAILED, ...TRACE], detail: 'No route to host' },
     {
+      // An indented exception happened during the cleanup after the real one.
       title: 'the root cause instead of a suppressed exception',
       lines: [...TRACE, '\tSuppressed: java.io.IOException: Closed', '\tCaused by: Reset', '\t\t... 3 more'],
       detail: 'No route to host',
@@ -44,6 +49,7 @@ describe('the reason for a failed subtask', () => {
       detail: 'java.lang.NullPointerException: null',
     },
     {
+      // The lines are joined with a space.
       title: "all lines of OCP's own message instead of the stack trace",
       lines: [`${FAILED}, failedMessage=The agent is down.\r`, 'Start it.', ...TRACE, `${PREFIX}Cleaned up`],
       detail: 'The agent is down. Start it.',
@@ -96,7 +102,8 @@ describe('the reason for a failed subtask', () => {
       detail: 'No route to host',
     },
     {
-      // The password begins four characters before the limit, so cutting first would leave "firs".
+      // The password begins four characters before the limit, so cutting first would leave "firs". Masked first, it
+      // becomes three characters, and one space still fits.
       title: 'no part of a known password that crosses the limit of 300 characters',
       lines: [`${'x'.repeat(296)}${KNOWN_PASSWORD} and more`],
       detail: `${'x'.repeat(296)}*** `,
@@ -126,6 +133,7 @@ describe('the cause of a failed subtask', () => {
   it('is guessed from the reason, not from earlier lines', async () => {
     const failure = await fetchFailure(['Checked the clock diff', 'ssh failed']);
 
+    // The reason is the last line, which mentions SSH. The first one would suggest a clock skew.
     expect(failure).toMatchObject({ kind: 'wrong-ssh-credential' });
   });
 

@@ -1,4 +1,9 @@
-/** The takeover and precheck requests, and the parsing of their responses, which can contain passwords. */
+/**
+ * The takeover and precheck requests, and the parsing of their responses, which can contain passwords.
+ *
+ * A failed call's outcome is `rejected` if OCP has certainly refused it, and `unknown` if it may have been executed.
+ * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
+ */
 import { describe, expect, it } from 'vitest';
 import type { FailureKind } from '../../../../src/domain/failure/failure.ts';
 import type { OcpError } from '../../../../src/ports/ocp-client.ts';
@@ -82,6 +87,7 @@ describe("a precheck's objections", () => {
     });
 
     expect(objections).toEqual([
+      // A kind that is guessed from the text, without an error code, is only probable.
       { detail: 'Wrong *** for 10.0.0.1', kind: 'wrong-password', certainty: 'probable' },
     ]);
   });
@@ -97,6 +103,7 @@ describe("a precheck's objections", () => {
       ],
     });
 
+    // The overall result's messages come first. Those of server b count although it has passed.
     expect(objections).toEqual([{ detail: 'Disk full' }, { detail: '***' }, { detail: 'Slow' }]);
   });
 
@@ -129,6 +136,7 @@ describe("a precheck's unknown hosts", () => {
 });
 
 describe('a takeover', () => {
+  // Every takeover connects directly, and switches the cluster's config URL to the new OCP.
   const commonBody = { connectionMode: 'direct', switchConfigUrl: true, ...PARAMS };
 
   it('is sent without SSH details if OCP knows all hosts', async () => {
@@ -144,6 +152,7 @@ describe('a takeover', () => {
 
     await ocp.takeOver({ ...PARAMS, newHosts: { typeId: 1, credentialId: 9, sshPort: 2222 } });
 
+    // Moveout always sends this kind of host.
     const hostInfo = { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId: 1, credentialId: 9, sshPort: 2222 };
     expect(requestBodies).toEqual([{ ...commonBody, hostInfo }]);
   });
@@ -171,6 +180,7 @@ describe.each(['precheckTakeover', 'takeOver'] as const)('a failed call of %s', 
       kind: 'wrong-proxyro-password',
     },
     {
+      // A precheck that has passed must list the servers, and a takeover must return its task.
       title: 'has an unknown outcome if a success has neither servers nor a numeric task ID',
       reply: replyWithData({ id: PARAMS.rootSysPassword, result: PASSED }),
       outcome: 'unknown',
@@ -184,6 +194,7 @@ describe.each(['precheckTakeover', 'takeOver'] as const)('a failed call of %s', 
     expect(error.outcome).toBe(outcome);
     expect(error.failure.kind).toBe(kind);
     expect(requests).toHaveLength(1);
+    // Every encoding of the root password begins with this word.
     expect(JSON.stringify([error, error.stack, String(error.cause), loggedCalls])).not.toContain('Root');
   });
 });
@@ -191,6 +202,7 @@ describe.each(['precheckTakeover', 'takeOver'] as const)('a failed call of %s', 
 describe('the options for new hosts', () => {
   const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
   const hostType = { id: 1, name: 'default' };
+  /** It has no ID. */
   const unreadableRecord = {};
 
   function connect(routes: StubRoutes) {
@@ -202,6 +214,7 @@ describe('the options for new hosts', () => {
   }
 
   it('are the known addresses, even offline ones, and the readable host types and SSH credentials', async () => {
+    // The query asks for the credentials of hosts, so one without a `targetType` counts as such.
     const sshCredential = { id: 2, name: 'deploy' };
     const databaseCredential = { id: 9, targetType: 'OB' };
     const { ocp, requests } = await connect({

@@ -1,4 +1,9 @@
-/** Reading and controlling tasks, and what each version of OCP is sent. A stub server plays the OCP. */
+/**
+ * Reading and controlling tasks, and what each version of OCP is sent. A stub server plays the OCP.
+ *
+ * A client reads OCP's version before the first call that depends on it. `replyInTurn` gives each reply once, and then
+ * repeats the last. `requestBodies` has only the bodies of writes.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../../../src/domain/cluster/task.ts';
 import {
@@ -71,6 +76,7 @@ describe("a task's state", () => {
       expected: { state: 'succeeded', isRollback: false },
     },
     {
+      // A task that has really succeeded has run its subtasks, so only a rollback explains this.
       title:
         'is rolled back, whatever the operation says, if subtasks are pending again and none has succeeded',
       reported: { status: 'SUCCESSFUL', operation: 'EXECUTE', subtasks: ['DISREGARDED', 'PENDING'] },
@@ -122,6 +128,7 @@ describe("a task's subtasks", () => {
       { id: 4 },
     ]);
 
+    // Subtasks 3 and 4 depend on nothing, and keep their order.
     expect(subtasks).toMatchObject([{ id: 3 }, { id: 4 }, { id: 2 }, { id: 1 }]);
   });
 
@@ -175,6 +182,7 @@ describe("a task's subtasks", () => {
       { id: 2, name: 'Pre check for create host', status: 'DISREGARDED' },
     ]);
 
+    // This is OCP's name for the subtask that checks a new host. DISREGARDED means skipped.
     expect(subtasks).toMatchObject([{ failureKind: 'host-check-failed' }, { failureKind: undefined }]);
   });
 
@@ -206,11 +214,13 @@ describe('the task list of cluster 5', () => {
       replyWithPage([ofUnknownCluster, ofOtherCluster, ofThisCluster, taggedWithOtherCluster]),
     );
 
+    // A higher ID is newer. A task whose cluster is unknown stays, because it may be this one's.
     expect(await ocp.listTasks(5)).toMatchObject([{ id: ofThisCluster.id }, { id: ofUnknownCluster.id }]);
   });
 });
 
 describe("an OCP's version", () => {
+  // Every move-out says `deleteHost: false`. V4.3.5 added the lists of hosts and `retainClusterInfo`, by default false.
   const hostOptions = { deleteHostIds: [1], skipHostIds: [2] };
 
   function connectToVersion(buildVersion: string) {
@@ -271,6 +281,7 @@ describe("an OCP's version", () => {
       replyInTurn({ buildVersion: '4' }, { buildVersion: '4.3.5' }),
     );
 
+    // A bare "4" is not a version, so this fails. The next read gets 4.3.5, which has the move-out options.
     await captureOcpError(ocp.moveOut(5, hostOptions));
 
     expect(requestBodies).toEqual([]);
@@ -278,6 +289,7 @@ describe("an OCP's version", () => {
   });
 
   it('is cached for five minutes, after which an upgrade is noticed', async () => {
+    // The move-out options came with V4.3.5.
     const { ocp, clock } = await stubOcp(replyInTurn({ buildVersion: '4.3.4' }, { buildVersion: '4.3.5' }));
     expect(await ocp.hasMoveOutOptions()).toBe(false);
 

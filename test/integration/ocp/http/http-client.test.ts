@@ -1,4 +1,8 @@
-/** The HTTP client's backoffs and its log. A stub server plays OCP hz, and the client's clock is `clock.nowMs`. */
+/**
+ * The HTTP client's backoffs and its log. A stub server plays OCP hz, and the client's clock is `clock.nowMs`.
+ *
+ * In the stub's replies, an array is a list's only page, and a plain object is the data of a successful response.
+ */
 import { describe, expect, it } from 'vitest';
 import type { OcpCallLogEntry } from '../../../../src/ocp/http/call-log.ts';
 import {
@@ -73,7 +77,8 @@ describe('a backoff', () => {
   });
 });
 
-// Moveout polls, so a read that keeps failing in the same way must not flood the log.
+// Moveout polls, so a read that keeps failing in the same way must not flood the log. A rejection is first logged as
+// info, and a response that does not parse as an error. Their repetitions, and successful reads, are debug.
 describe("the level of a call's log entry", () => {
   const emptyList: StubReply = [];
   const listLevels = (calls: readonly OcpCallLogEntry[]) => calls.map(({ level }) => level);
@@ -176,10 +181,12 @@ describe('the one log entry of a failed precheck, whose request has the password
   it('has the masked objection that came with HTTP 200', async () => {
     const entries = await logPrecheck({ result: { valid: false, messages: ['Not Hunter-22'] } });
 
+    // Each reason is logged as a sentence, with a period.
     expect(entries).toEqual([{ ...commonFields, level: 'info', status: 200, error: 'Not ***.' }]);
   });
 
   it('names each field that does not parse once, with the type that came but without the value', async () => {
+    // `result` must be an object, and each server an object with an `ip`. The two empty servers have the same flaw.
     const entries = await logPrecheck({ result: ['Hunter-22'], servers: [{}, {}, 'Hunter-22'] });
 
     expect(entries).toEqual([

@@ -3,6 +3,9 @@
  *
  * The outcome is `rejected` if OCP has certainly refused the call, and `unknown` if it may have been executed or may work
  * next time. `fetchTask` stands for any read, and `retryTask` for any write.
+ *
+ * The client logs in with an access key, unless a test gives it a password. `replyWithError` sends OCP's envelope with
+ * an HTTP status, a code and a message, and `replyWithJson` sends exactly the given JSON.
  */
 import { describe, expect, it } from 'vitest';
 import type { OcpConnection } from '../../../../src/ocp/http/connection.ts';
@@ -139,6 +142,7 @@ describe('a web page instead of API data', () => {
   it('is blamed on the URL setting if the same endpoint has worked for another ID', async () => {
     const ocp = await connectAfterSuccess(replyWithWebPage(200));
 
+    // The advice says that the URL must not include the path of a console page.
     await expect(ocp.fetchTask(18)).rejects.toThrow(/OCP_HZ_URL.*console/);
   });
 
@@ -149,6 +153,7 @@ describe('a web page instead of API data', () => {
     const sameEndpointError = await captureOcpError(ocp.fetchSubtaskFailure(3, 4));
     const otherEndpointError = await captureOcpError(ocp.fetchTask(1));
 
+    // The endpoint that has answered exists, so its page proves nothing. The other one counts as missing in this OCP.
     expect(sameEndpointError.outcome).toBe('unknown');
     expect(otherEndpointError.outcome).toBe('rejected');
   });
@@ -178,7 +183,8 @@ describe('a rejection', () => {
       subErrors: [{ message: 'Host  h3 has\n no IDC。 ' }, null, { message: 'No.' }],
     });
 
-    // The kind is a guess from the word "IDC".
+    // The code is a general one, so the kind is a guess from the word "IDC".
+    // Each reason ends as a sentence, in English or Chinese, so "No" and "No." are the same.
     expect(failure).toEqual({
       ocp: 'hz',
       code: 'COM10001',
@@ -191,7 +197,7 @@ describe('a rejection', () => {
   it('is quoted up to the last whole character within 400 UTF-16 units', async () => {
     const failure = await fetchFailure({ message: `x${'😀'.repeat(300)}` });
 
-    // An emoji has two units, so the 200th would be cut in half.
+    // An emoji has two units, so after the x the 200th would be cut in half. An ellipsis and a period mark the cut.
     expect(failure).toEqual({ ocp: 'hz', detail: `x${'😀'.repeat(199)}….` });
   });
 
@@ -212,7 +218,8 @@ describe('the message for a rejection by OCP eu-west-1, which always quotes its 
     advice: RegExp;
   }
 
-  // IAM10000, IAM10003 and IAM10004 are all codes for a rejected login.
+  // IAM10000, IAM10003 and IAM10004 are all codes for a rejected login, after which only a password has a backoff of
+  // 5 minutes. Quotes around a password may be left over from an env file, but only if they match.
   it.each<ResponseBodyCase>([
     {
       title: 'names the setting, the lockout and the backoff for a password, but not its unmatched quotes',
@@ -239,6 +246,7 @@ describe('the message for a rejection by OCP eu-west-1, which always quotes its 
       advice: /USERNAME.*ACCESS_KEY_ID/,
     },
     {
+      // The only advice for this code is to use a username, so there is none to add.
       title: 'ends with that reason if OCP cannot decrypt a request although a username is used',
       code: 'COM30000',
       login: PASSWORD_LOGIN,
@@ -279,6 +287,8 @@ describe('a login that OCP echoes', () => {
 
       const { failure } = await captureOcpError(ocp.retryTask(7));
 
+      // Both messages become `***`, and are quoted once, as a sentence. The failure drops a code that is not a plain
+      // word.
       expect(failure).toEqual({ ocp: 'hz', detail: '***.' });
       expect(loggedCalls).toMatchObject([{ code: '***', traceId: '***' }]);
     },

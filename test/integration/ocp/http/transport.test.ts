@@ -49,6 +49,7 @@ describe('a passing fault', () => {
   ])('such as $fault gets a read three attempts, but a write only one', async ({ reply }) => {
     const { ocp, requests } = await stubOcp(reply);
 
+    // Only a call that was certainly not sent says when to repeat it.
     await expect(ocp.fetchTask(7)).rejects.toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
     await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
 
@@ -100,6 +101,7 @@ describe('a write', () => {
   });
 
   it('has an unknown outcome if the client closes while it is pending, and is not sent after that', async () => {
+    // The server closes the client as soon as the first write has arrived, and never responds.
     const { ocp, close } = await stubOcp((): unknown => close());
 
     await expect(ocp.retryTask(7)).rejects.toMatchObject({ outcome: 'unknown' });
@@ -124,6 +126,7 @@ describe('a write', () => {
 
   it('is not sent if it cannot be signed, and the error has the cause and blames Moveout', async () => {
     const { ocp } = await stubOcp({});
+    // The signature includes the MD5 hash of the body.
     const cause = new Error('MD5 is disabled for FIPS');
     replaceBuiltin(crypto, 'createHash', vi.fn().mockThrow(cause));
 
@@ -178,8 +181,10 @@ describe('a connection that fails', () => {
   });
 
   it.each([
+    // The certificate's issuer is not trusted.
     { code: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE', suspect: 'CA_FILE' },
     { code: 'SELF_SIGNED_CERT_IN_CHAIN', suspect: 'CA_FILE' },
+    // The TLS handshake has failed, as it does on a port without TLS.
     { code: 'ERR_SSL_WRONG_VERSION_NUMBER', suspect: 'plain http' },
     { code: 'EPROTO', suspect: 'plain http' },
     { code: 'ENOTFOUND', suspect: 'DNS' },

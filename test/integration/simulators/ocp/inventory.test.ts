@@ -20,6 +20,7 @@ describe('the error for an unusable file', () => {
 
   it.each([
     {
+      // The problem with a field is reported in a line that ends with the field's name.
       flaw: 'a password that is a number',
       content: `{"clusters":[],"hosts":[],"credentials":[{"password":${VALUE}}]}`,
       problem: /password$/m,
@@ -29,6 +30,7 @@ describe('the error for an unusable file', () => {
       content: `{"clusters":[{"id":${VALUE},"name":"shop"}]}`,
       problem: /obClusterId$/m,
     },
+    // A version needs dots, as in 4.3.5.
     { flaw: 'an incomplete version', content: `{"clusters":[],"version":"${VALUE}"}`, problem: /version$/m },
     { flaw: 'truncated JSON', content: `{"credentials":[{"password":"${VALUE}"`, problem: /not valid JSON/ },
   ])('names the file and the problem, but no value, for $flaw', async ({ content, problem }) => {

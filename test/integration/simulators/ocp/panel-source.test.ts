@@ -10,6 +10,7 @@ import { createDemoPanelFactory } from '../../../../src/simulators/ocp/factory.t
 import { findHostByAddress, withCluster } from '../../../../src/simulators/ocp/state/state.ts';
 import { openInProcessOcps } from '../../../support/ocp/ocp-harness.ts';
 
+/** The ID of `payments:1001`, the first cluster that the panel lists for hz. */
 const PAYMENTS_ID = 2;
 const HOST_IDS = { 'payments-a1': 4_000, 'payments-b1': 4_001, 'logistics-a1': 4_400 };
 /** The example has a stopped cluster, one with a running task, and one with a host in the wrong IDC. */
@@ -61,6 +62,7 @@ describe('the actions for clusters', () => {
 
     expect(await panel.runAction(`${fix}/hz/payments:1001`)).toBe(true);
 
+    // `payments` needs no action anymore, while the example's own cluster with that status still does.
     expect(await listActions()).toEqual(INITIAL_ACTIONS);
   });
 
@@ -102,6 +104,7 @@ describe('an action', () => {
     await panel.runAction('move-proxy-out/hz/obproxy_orders');
 
     expect(checkFollowUps).toHaveBeenCalledOnce();
+    // By then, only the other OBProxy is left in hz.
     expect(proxiesAtCheck).toMatchObject([{ name: 'obproxy_history' }]);
   });
 });
@@ -115,6 +118,7 @@ describe('an OBProxy', () => {
       await sh.updateState((state) => ({ ...state, clusters }));
       await panel.runAction('move-proxy-out/hz/obproxy_orders');
 
+      // An OBProxy can be taken over only by an OCP that manages its clusters, which sh does not yet, or no longer.
       expect(await panel.runAction('take-over-proxy/sh/obproxy_orders')).toBe(false);
 
       expect((await panel.loadSnapshot()).unmanagedProxies).toMatchObject([
@@ -172,6 +176,7 @@ describe('an OBProxy', () => {
     await panel.runAction('move-proxy-out/hz/obproxy_orders');
     await panel.runAction('take-over-proxy/sh/obproxy_orders');
 
+    // This is the address of the OBProxy's only server.
     expect(sh.state().proxyClusters).toMatchObject([{ id: 9, obproxies: [{ ip: '10.20.99.11' }] }]);
   });
 

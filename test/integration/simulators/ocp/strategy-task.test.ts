@@ -40,6 +40,7 @@ describe('a simulated OCP', () => {
 
     const outcome = await ocp.createBackupStrategy(CLUSTER_ID, { ...parseStrategy(), scope: 'app' });
 
+    // The outcome has no `taskId`.
     expect(outcome).toEqual({ kind: 'accepted' });
   });
 });

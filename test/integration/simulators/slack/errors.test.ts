@@ -1,6 +1,9 @@
 /**
  * The simulator's Web API must reject invalid calls with the same error codes as Slack. The bot, U0MOVEOUT, is a member of
  * the channel C0ONCALL and the private G0DBA.
+ *
+ * The example workspace also has the public channel C0GENERAL without the bot, the deactivated user U0GONE, the user
+ * group S0DBA, and the disabled one S0OLD.
  */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';

@@ -27,6 +27,7 @@ describe('a trigger ID', () => {
     const args = { trigger_id: await harness.createTrigger(), view: buildModal() };
 
     expect(await harness.call('views.open', args)).toMatchObject({ ok: true });
+    // This is Slack's error for a trigger ID that has been used.
     expect(await harness.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
   });
 

@@ -85,7 +85,7 @@ describe('the event for opening the App Home', () => {
 
 describe('the payload of a submission', () => {
   it('includes every field, with null or [] for an empty one', async () => {
-    // Each element has the action ID `a`.
+    // Each input is optional, and its element has the action ID `a`. Only the menu has a value, its initial option "1".
     const blocks: JsonObject[] = [
       buildInput('text', buildTextInput()),
       buildInput('boxes', buildChoices('checkboxes')),
@@ -122,6 +122,7 @@ describe('a slash command', () => {
     onTestFinished(stop);
     bot.ackPayload = undefined;
 
+    // Without an `ackPayload`, the bot sends no acknowledgment, and the simulator waits only `ackMs` for one.
     expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
   });
 

@@ -60,6 +60,7 @@ describe('a file that is in use', () => {
     await backend.write('a', 'old');
     const successor = createFilesystemLeaseStore(directory, '');
     onTestFinished(successor.release);
+    // The successor takes the lease and deletes the staged file, so the next attempt has nothing to rename.
     const rename = vi.fn(fs.rename).mockImplementationOnce(async () => {
       await successor.readHolder();
       await successor.tryAcquire();

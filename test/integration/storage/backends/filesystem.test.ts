@@ -3,6 +3,9 @@
  *
  * A file is written to the folder `unfinished`, and then renamed. The lease is the file `lease-<n>` with the highest
  * number, and each new leader creates the next one. The leader keeps its file locked with `flock`.
+ *
+ * The tests under "the filesystem backend" are in `test/support/storage/backend-contract.ts`. `openAsLeader` opens the
+ * directory and acquires its lease. `createFilesystemBackend` takes a function that says whether the lease is held.
  */
 import childProcess from 'node:child_process';
 import fs, { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
@@ -49,6 +52,7 @@ describe('the data directory', () => {
   });
 
   it('may contain unrelated files and folders, which are neither requests nor secrets', async () => {
+    // Only files count, so not even a folder with a request's name does. A request's file name ends in `MO-<ID>.json`.
     for (const folder of ['', 'active', 'archive', 'sealed']) {
       await mkdir(join(directory, folder, '@eaDir', 'MO-AAAAAA.json'), { recursive: true });
     }
@@ -99,6 +103,7 @@ describe('a write', () => {
   });
 
   it("never stores what a former leader writes between this write's staging and its rename", async () => {
+    // The former leader stages its own file, but its lease check then keeps it from renaming that.
     const former = createFilesystemBackend(directory, () => false);
     // The lease is checked at exactly that moment.
     const leader = createFilesystemBackend(directory, async () => {
@@ -127,6 +132,7 @@ describe('a disk error', () => {
 
   it('in the rename leaves the outcome unknown if the file cannot be read back either', async () => {
     const { backend } = await openAsLeader(directory);
+    // A file cannot be renamed onto a folder, and a folder cannot be read as a file.
     await mkdir(`${directory}/folder`);
 
     await expect(backend.write('folder', '')).rejects.toHaveProperty('code', 'write-outcome-unknown');

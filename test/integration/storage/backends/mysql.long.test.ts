@@ -1,4 +1,12 @@
-/** The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong. */
+/**
+ * The MySQL backend against real servers: the contracts of every backend, and what only a database can get wrong.
+ *
+ * Two files have the contracts' tests:
+ * - `test/support/storage/backend-contract.ts` has those under "the MySQL backend".
+ * - `../conversion-contract.ts` has those under "signed data of 4.0.0", "unsigned data of 4.0.0" and "the conversion".
+ *
+ * `openTestStorage` only connects. `openAsLeader` also acquires the lease, which creates the tables.
+ */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   describeStorageContract,
@@ -16,6 +24,8 @@ describeDatabase(MARIADB, (getServer) => {
   // One engine is enough for these, and MariaDB creates a user and grants its privileges in one statement.
   describe('a user who lacks one privilege', () => {
     const PRIVILEGES = ['create', 'select', 'insert', 'update', 'delete'];
+    /** The advice is the same whichever privilege is missing. */
+    const GRANT_ADVICE = 'grant its user CREATE, SELECT, INSERT, UPDATE and DELETE';
 
     async function createUrlWithout(privilege: string, { hasTables }: { hasTables: boolean }) {
       const url = await getServer().createDatabase();
@@ -27,18 +37,21 @@ describeDatabase(MARIADB, (getServer) => {
       return url.replace('root', `${name}:secret`);
     }
 
-    it.each(PRIVILEGES)('is told that %s is missing in an empty database', async (privilege) => {
-      const { backend } = await openTestStorage(await createUrlWithout(privilege, { hasTables: false }));
+    it.each(PRIVILEGES)(
+      'is told to grant all five if %s is missing in an empty database',
+      async (privilege) => {
+        const { backend } = await openTestStorage(await createUrlWithout(privilege, { hasTables: false }));
 
-      await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
-    });
+        await expect(backend.assertPrivileges?.()).rejects.toThrow(GRANT_ADVICE);
+      },
+    );
 
     it.each(['select', 'insert', 'update', 'delete'])(
-      'is told that %s is missing once the tables exist',
+      'is told to grant all five if %s is missing once the tables exist',
       async (privilege) => {
         const { backend } = await openTestStorage(await createUrlWithout(privilege, { hasTables: true }));
 
-        await expect(backend.assertPrivileges?.()).rejects.toThrow('grant its user');
+        await expect(backend.assertPrivileges?.()).rejects.toThrow(GRANT_ADVICE);
       },
     );
 
@@ -74,6 +87,8 @@ function testEveryEngine(getServer: () => DatabaseServer): void {
   describeStorageContract('the MySQL backend', createDatabase);
   describeConversionContract(createDatabase);
 
+  // If a commit gets no response, the backend reconnects, waits for that transaction to end, and reads the file back.
+  // After a deadlock, it repeats the transaction.
   describe('a write whose commit is disturbed', () => {
     async function openBehindProxy() {
       const proxy = await startDatabaseProxy(await createDatabase());

@@ -2,7 +2,8 @@
  * What the backend sends to a database, and what it makes of the replies. A stub plays the server here, and
  * mysql.long.test.ts uses real ones.
  *
- * Each write is a transaction that first locks the lease's row. After any error, the backend opens a new connection.
+ * Each write is a transaction that first locks the lease's row. After any error, the backend opens a new connection,
+ * which begins with `set up session`. A write that was certainly not stored fails with the code `storage-failed`.
  */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { StorageError } from '../../../../src/ports/errors.ts';
@@ -86,7 +87,7 @@ describe('the connection', () => {
     const url = await startDatabaseStub(() => ONE_ROW_CHANGED);
     const { backend } = await openTestStorage(`${url}?ssl={"key":"hidden"}`);
 
-    await expect(backend.read('a')).rejects.toThrow('ssl option');
+    await expect(backend.read('a')).rejects.toThrow('check the ssl option in MOVEOUT_DATABASE_URL');
   });
 
   it("overrides the server's defaults, and has the server close it after a lease's duration without traffic", async () => {
@@ -98,7 +99,7 @@ describe('the connection', () => {
   });
 
   it('is closed if its session cannot be set up', async () => {
-    // The stub cannot stop while a connection is open, which fails this test.
+    // Error 1227 denies access. The stub cannot stop while a connection is open, which would fail this test.
     const { backend } = await openTestStorage(await startDatabaseStub(() => encodeError(1227, '42000')));
 
     await expect(backend.read('a')).rejects.toThrow('denied');
@@ -117,6 +118,7 @@ describe('the connection', () => {
     await expect.poll(() => received).toEqual(['set up session', 'begin', 'lock lease', 'delete file']);
     await expireTimeout();
 
+    // The removal never reached its commit. The read then runs on a new connection, and finds no row.
     expect(await removal).toHaveProperty('code', 'storage-failed');
     expect(await read).toBeUndefined();
   });
@@ -128,17 +130,20 @@ describe("a server's error", () => {
     /** The server's number for the error, and its SQLSTATE. */
     errno: number;
     sqlState: string;
+    /** A part of the message. Without any special advice, that has the driver's name for the error. */
     advice: RegExp;
   }
 
-  /** Returns the error with which the first read of the storage fails. */
+  /** Returns the error with which the first read of the storage fails. Ten errors outlast its five retries. */
   async function captureError({ errno, sqlState }: DatabaseErrorCase) {
     const { backend } = await openScripted({ 'read file': Array(10).fill(encodeError(errno, sqlState)) });
     return hasData(backend).catch((error: unknown) => error);
   }
 
   it.each<DatabaseErrorCase>([
+    // This gets the general advice to check that the server is running, and its host and port.
     { cause: 'a shutdown', errno: 1053, sqlState: '08S01', advice: /host and port/ },
+    // A server is read-only for a while during a failover.
     { cause: 'the read-only option', errno: 1290, sqlState: 'HY000', advice: /read-only/ },
     { cause: 'read-only mode', errno: 1836, sqlState: 'HY000', advice: /read-only/ },
     { cause: 'a deadlock at every attempt', errno: 1213, sqlState: '40001', advice: /DEADLOCK/ },
@@ -162,7 +167,7 @@ describe("a server's error", () => {
       advice: /user name and password/,
     },
     { cause: 'a missing database', errno: 1049, sqlState: '42000', advice: /Create it/ },
-    { cause: 'a missing privilege', errno: 1044, sqlState: '42000', advice: /grant/ },
+    { cause: 'a missing privilege', errno: 1044, sqlState: '42000', advice: /grant its user/ },
     { cause: 'a locked account on MySQL', errno: 3118, sqlState: 'HY000', advice: /Unlock/ },
     { cause: 'a locked account on MariaDB', errno: 4151, sqlState: 'HY000', advice: /Unlock/ },
     { cause: 'a password that must be changed', errno: 1820, sqlState: 'HY000', advice: /expired/ },
@@ -267,6 +272,7 @@ describe('a write', () => {
   it('has an unknown outcome if the wait for its unanswered commit fails too, and the next read waits again', async () => {
     const { backend, received } = await openScripted({
       commit: [HANG_UP],
+      // The write's own lock succeeds, and the one that waits for the commit breaks.
       'lock lease': [LEASE_ROW, HANG_UP],
     });
 
@@ -279,6 +285,8 @@ describe('a write', () => {
 });
 
 describe('the lease', () => {
+  // The first attempt probes both tables, creates any that is missing, and inserts the lease's row unless that exists.
+  // An empty holder means that the lease is free.
   const PROBES: Statement[] = ['set up session', 'probe file table', 'probe lease table'];
   const ACQUISITION: Statement[] = ['read lease', 'take lease'];
 
@@ -314,6 +322,7 @@ describe('the lease', () => {
 
     await lease.acquire(CALLBACKS);
 
+    // The mark is the fingerprint. The condition repeats the holder and the renewal that were read.
     expect(lastSql['take lease']).toMatch(
       /mark = '\w{32}', renewal = renewal \+ 1 where id = 1 and holder = '' and renewal = 3$/,
     );
@@ -336,6 +345,7 @@ describe('the lease', () => {
 
   it('fails with a setup error if another process wins it, and renews it with a different key', async () => {
     const { lease } = await openScripted({
+      // The lease is free at first. A renewal then shows that its winner is alive, and its mark that the key differs.
       'read lease': [
         encodeRow({ holder: '', renewal: '0', mark: '' }),
         encodeRow({ holder: 'other', renewal: '1', mark: 'their key' }),
@@ -369,7 +379,8 @@ describe('a database without tables', () => {
 
     await expect(backend.assertPrivileges?.()).rejects.toThrow('grant');
 
-    // These are only prepared, not run.
+    // The check prepares, without running them, the statements that set up the tables, renew the lease and write a
+    // file.
     expect(received.slice(-5)).toEqual([
       'create file table',
       'create lease table',

@@ -1,6 +1,9 @@
 /**
  * How backup strategies are summarized and compared. By default, a strategy makes a full backup every Tuesday at
  * 02:15 +08:00, to the S3 bucket `bucket` with the access key `S3_KEY`.
+ *
+ * A summary lists the days, the time, any logs and retention, the storage's type and location, and any pause. OCP masks
+ * a key with asterisks. A storage's location is its type, its whole URL, and its key's endpoint and app ID.
  */
 import { describe, expect, it } from 'vitest';
 import type { BackupStrategy } from '../../../../src/domain/backup/backup-strategy.ts';
@@ -10,6 +13,7 @@ import { parseStrategy, S3_KEY } from '../../../support/ocp/ocp-strategy.ts';
 describe("a strategy's summary", () => {
   it.each<{ title: string; schedule: object; summary: string }>([
     {
+      // Only `cleanEnabled` enforces the retention.
       title: 'leaves out the seconds, logs that are not archived, and a retention that is not enforced',
       schedule: {
         backupScheduleTime: '02:15:30+08:00',
@@ -63,6 +67,7 @@ describe("a strategy's summary", () => {
 
     expect(parseStrategy({ config: { logBackupStorageBaseInfo } })).toMatchObject({
       hasSeparateLogStorage: true,
+      // The last word is that storage's URL, without its query.
       summary: expect.stringMatching(/separate log storage logs$/),
     });
   });

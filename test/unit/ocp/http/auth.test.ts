@@ -32,6 +32,7 @@ describe('the signature of a request', () => {
     const body = Buffer.from('{"name":"test01","description":"test","regionId":1}');
     const md5OfBody = '186974DB33A090A16D3E2CA35F547B56';
     const { contentType, date, host, pathAndQuery } = CLIENT_EXAMPLE;
+    // This line is for `x-ocp-` headers, of which the request has none.
     const ocpHeaders = '';
 
     const lines = buildStringToSign({ ...CLIENT_EXAMPLE, method: 'POST', body }).split('\n');
