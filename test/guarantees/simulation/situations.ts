@@ -136,14 +136,11 @@ export const SITUATIONS = {
   },
 
   // The takeover of the primary succeeds, but sh shows it as OPERATING for longer than the two minutes after which
-  // Moveout stalls. The card has no Retry for a takeover that sh lists, so the click finds no button. Moveout must
-  // confirm it, and go on to the standby, only once the primary is RUNNING (`confirmsOnlyFinishedOperations`).
+  // Moveout stalls.
+  // It must confirm the takeover, and go on to the standby, only once the primary is RUNNING (`confirmsOnlyFinishedOperations`).
   'confirms no takeover while the target shows the cluster as busy': {
     setup: { requests: [{ migrations: ['orders'] }] },
-    steps: [
-      { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 },
-      { on: 'stalled', after: 5, do: 'click', button: 'retry' },
-    ],
+    steps: [{ on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 }],
   },
 
   // The move-out's task is unreadable until long after the migration. Moveout goes by the cluster list instead, and may

@@ -18,7 +18,7 @@ export const SCENARIO_TIMEOUT_MS = 300_000;
 export interface Result {
   readonly input: number | Scenario;
   readonly violations: readonly Violation[];
-  /** How many of the scenario's steps happened. */
+  /** How many of the scenario's steps had an effect. */
   readonly stepCount?: number;
   readonly error?: string;
 }
