@@ -159,7 +159,8 @@ it('The target takes a cluster over only after its online hosts were deleted fro
   // The source still has all three hosts, so no takeover was sent. The card is critical, because the cluster
   // is unmanaged.
   await app.waitForStatus(card, isAtRest);
-  expect([app.listHostNames('payments').length, countTakeovers()]).toEqual([3, 0]);
+  expect(countTakeovers(), 'takeovers').toBe(0);
+  expect(app.listHostNames('payments')).toHaveLength(3);
   await waitForCardIcon(ada, SEVERITY_ICONS.critical, card);
 
   // An operator overrides the wait.

@@ -60,7 +60,7 @@ export const MUTATIONS: readonly Mutation[] = [
     search: '(hosts === undefined || getRemainingHosts(input).some(isBlockingHost))',
     replacement: 'false',
     // The source still has 3 hosts, and yet 1 takeover was sent.
-    failure: /expected \[ 3, 1 \] to deeply equal/,
+    failure: /takeovers: expected 1 to be/,
   },
   {
     title:

@@ -67,7 +67,8 @@ it('After a kill at any of these steps and a restart, the migration continues an
 
   // The migration ends, and each OCP has exactly one task: the source's move-out and the target's takeover.
   await waitForCardAction(ada, 'summary', card);
-  expect([hz, sh].map(({ state }) => state().tasks.length)).toEqual([1, 1]);
+  expect(hz.state().tasks).toHaveLength(1);
+  expect(sh.state().tasks).toHaveLength(1);
 });
 
 it('An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess', async () => {

@@ -25,11 +25,12 @@ const { ada, grace } = app;
 /** The host archive-2024-b1, which the move-out of archive_2024 deletes. */
 const HOST_ID = 4301;
 
-const runCommand = (text: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
+const runMoveoutCommand = (text: string) =>
+  captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
 
 describe('the cache of OCP responses', () => {
   it('serves the list and the form, but not an action, a follow-up or the verdict on an OCP', async () => {
-    await runCommand('list');
+    await runMoveoutCommand('list');
     expect(onCachedRead).toHaveBeenCalled();
 
     onCachedRead.mockClear();
@@ -46,7 +47,7 @@ describe('the cache of OCP responses', () => {
     await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'hand-off');
     await waitForCardAction(ada, 'summary', card);
     // This command says whether OCP hz can be shut down, and also checks the follow-ups.
-    await runCommand('status hz');
+    await runMoveoutCommand('status hz');
     expect(onCachedRead).not.toHaveBeenCalled();
   });
 });

@@ -33,7 +33,7 @@ import type { ModalDriver } from '../support/slack/modal-driver.ts';
 const CLOSE = 'close-follow-ups';
 
 /** Migrates clusters to OCP sh, and returns the card once it offers Close Follow-Ups. */
-async function migrate(app: AppHarness, clusters: string) {
+async function migrateUntilFollowUps(app: AppHarness, clusters: string) {
   await openForm(app.ada, clusters);
   await submitMigrationForm(app.ada);
   return approveAndFinish(app, await waitForCardAction(app.ada, 'approve', 'OCP sh'));
@@ -47,7 +47,7 @@ async function approveAndFinish({ ada, grace, reconcile }: AppHarness, card: Mes
 }
 
 /** Returns the reply that Ada receives. */
-async function runSubcommand({ ada }: AppHarness, text: string) {
+async function fetchReply({ ada }: AppHarness, text: string) {
   await captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
   return ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
 }
@@ -67,13 +67,13 @@ describe('Close Follow-Ups', () => {
     // OCP masks the storage key of the tenant `ledger` of billing, so its missing backups are a third
     // follow-up.
     const app = await startApp();
-    const card = await migrate(app, 'billing');
+    const card = await migrateUntilFollowUps(app, 'billing');
     await app.restart();
 
     for (const command of ['status billing', 'status hz', 'status sh', `status ${getRequestId(card)}`]) {
-      expect(offersClosing(await runSubcommand(app, command)), command).toBe(true);
+      expect(offersClosing(await fetchReply(app, command)), command).toBe(true);
     }
-    const status = await runSubcommand(app, 'status');
+    const status = await fetchReply(app, 'status');
 
     // Someone sets up the missing backups in the console. Only the check that the click starts can notice
     // that, and it leaves the two routine follow-ups.
@@ -86,14 +86,14 @@ describe('Close Follow-Ups', () => {
 
     // The request is archived. A new status has no button, and that of the earlier status is denied.
     await expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
-    expect(offersClosing(await runSubcommand(app, 'status'))).toBe(false);
+    expect(offersClosing(await fetchReply(app, 'status'))).toBe(false);
     await clickAndReadDenial(app.ada, status, CLOSE);
   });
 
   it('is denied to a guest in App Home, and disappears from there once a member has closed everything', async () => {
     const app = await startApp();
     const { ada, guest } = app;
-    await migrate(app, 'payments');
+    await migrateUntilFollowUps(app, 'payments');
 
     await (await guest.openHome()).click(BUTTONS.closeFollowUps);
     await expect.poll(app.log).toMatch(/denied.*U0GUEST.*close-follow-ups/);

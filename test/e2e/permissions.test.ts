@@ -22,7 +22,7 @@ const { ada, linus, guest, olga, controls } = app;
 const card = await submitMoveOutForm(ada, 'payments');
 
 /** Runs `/moveout` with the text, and returns the reply that only this user sees. */
-const runSubcommand = (user: UserDriver, text: string, channel = CHANNEL) =>
+const runSubcommandAs = (user: UserDriver, text: string, channel = CHANNEL) =>
   captureEphemeralReply(user, () => user.runCommand(`/moveout ${text}`, channel), channel);
 
 describe('Moveout', () => {
@@ -50,32 +50,32 @@ describe('Moveout', () => {
     // The form and the list only name the channel, and App Home omits the request.
     await olga.runCommand('/moveout payments', 'C0GENERAL');
     await (await olga.waitForView(/#C0ONCALL/)).close();
-    expect(await runSubcommand(olga, 'list', 'C0GENERAL')).toContain('#C0ONCALL');
+    expect(await runSubcommandAs(olga, 'list', 'C0GENERAL')).toContain('#C0ONCALL');
     expect((await olga.openHome()).text()).not.toContain('payments');
 
     // Doctor checks only Slack for her, so that it does not reveal storage locations or OCPs.
-    const partialReport = await runSubcommand(olga, 'doctor', 'C0GENERAL');
+    const partialReport = await runSubcommandAs(olga, 'doctor', 'C0GENERAL');
     expect(partialReport).not.toContain('OCP sh');
     expect(partialReport).toMatch(/Not checked.*Everything outside Slack.*#C0ONCALL/);
 
     await controls.join(CHANNEL, olga.id);
-    await expect.poll(() => runSubcommand(olga, 'list', 'C0GENERAL')).toContain('payments');
-    expect(await runSubcommand(olga, 'doctor')).toContain('OCP sh');
+    await expect.poll(() => runSubcommandAs(olga, 'list', 'C0GENERAL')).toContain('payments');
+    expect(await runSubcommandAs(olga, 'doctor')).toContain('OCP sh');
   });
 
   it('shows the OCPs and the settings in doctor to a full member of the channel', async () => {
-    const report = await runSubcommand(ada, 'doctor');
+    const report = await runSubcommandAs(ada, 'doctor');
 
     expect(report).toContain('OCP sh');
     expect(report).toContain('MOVEOUT_APPROVERS');
   });
 
   it('hides the OCPs in doctor from a guest, even in the channel', async () => {
-    expect(await runSubcommand(guest, 'doctor')).not.toContain('OCP sh');
+    expect(await runSubcommandAs(guest, 'doctor')).not.toContain('OCP sh');
   });
 
   it('offers Cancel on the private card of `status`, but not Approve, so that nothing is approved out of sight', async () => {
-    await runSubcommand(ada, 'status payments');
+    await runSubcommandAs(ada, 'status payments');
     const ephemeralCard = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
     expect(listCardActions(ephemeralCard)).not.toContain('approve');
 

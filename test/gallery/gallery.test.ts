@@ -8,7 +8,7 @@ import { GALLERY } from './index.ts';
 import { formatSample, type Sample, toPayload } from './sample.ts';
 
 /** Lists what Slack would reject in a sample, and any value that was formatted by mistake, such as `undefined`. */
-function listViolations(sample: Sample): string[] {
+function listSlackViolations(sample: Sample): string[] {
   const payload = toPayload(sample);
   const { type, text = '', blocks = [] } = payload;
   const result = type === 'modal' || type === 'home' ? parseView(payload, type) : parseMessageBlocks(blocks);
@@ -49,7 +49,7 @@ it('words everything that users can read as in the reviewed snapshot, gallery.sn
 
 describe.each(Object.entries(GALLERY))('the gallery area %j', (_, samples) => {
   it("stays within Slack's limits, and shows no unformatted value", () => {
-    expect(samples.flatMap(listViolations)).toEqual([]);
+    expect(samples.flatMap(listSlackViolations)).toEqual([]);
   });
 
   it('has no links or date tokens in the text of a notification, which may show them as raw markup', () => {

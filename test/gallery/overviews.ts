@@ -46,7 +46,7 @@ function buildPart({ state, prefix, count }: JobPart): ExampleRequest {
   return buildExample(state, 'single', { migrations, reason: `Change 4812: move the ${prefix} clusters` });
 }
 
-function toListed({ view }: ExampleRequest, index: number): ListedRequest {
+function toNumberedRequest({ view }: ExampleRequest, index: number): ListedRequest {
   return { ...view, status: { ...view.status, id: `MO-7K2M${index + 10}` }, cardLink: CARD_LINK };
 }
 
@@ -67,7 +67,7 @@ function listClustersIn(ocp: 'hz' | 'sh', { spec, status }: ListedRequest): Clus
 function renderJob(title: string, parts: readonly JobPart[], unrequested: readonly ClusterSpec[]): Sample[] {
   const examples = parts.map(buildPart);
   const stored = examples.map(({ request }) => request);
-  const requests = examples.map(toListed);
+  const requests = examples.map(toNumberedRequest);
   const finished = requests.filter(({ status }) => status.endedAt !== undefined);
 
   const inSource = [
@@ -139,7 +139,7 @@ export const LARGE_JOB_SAMPLES: readonly Sample[] = renderJob(
 );
 
 const OUTAGE = 'OCP hz did not respond.';
-const DELAYED_REQUESTS = [buildExample('problem-ocp-unreachable')].map(toListed);
+const DELAYED_REQUESTS = [buildExample('problem-ocp-unreachable')].map(toNumberedRequest);
 
 export const OVERVIEW_SAMPLES: readonly Sample[] = [
   ...renderJob('half done', HALF_DONE, buildClusters('crm', 2)),

@@ -31,22 +31,22 @@ export function formatSample(sample: Sample): string {
   const { type, text, blocks, title, close, submit } = toPayload(sample);
   const body = filterObjects(blocks).map(formatBlock);
   if (type === 'modal')
-    return joinLines([
+    return joinNonEmptyLines([
       `== ${getText(title)} ==`,
       ...body,
       `[${getText(close)}]${submit ? ` [[${getText(submit)}]]` : ''}`,
     ]);
   if (body.length === 0) return String(text);
-  return joinLines([text === undefined ? '' : `(notification) ${text}`, ...body]);
+  return joinNonEmptyLines([text === undefined ? '' : `(notification) ${text}`, ...body]);
 }
 
-const joinLines = (lines: readonly string[]) => lines.filter((line) => line !== '').join('\n');
+const joinNonEmptyLines = (lines: readonly string[]) => lines.filter((line) => line !== '').join('\n');
 const getText = (text: Json | undefined) => (isObject(text) ? String(text.text) : '');
 
 function formatBlock(block: JsonObject): string {
   switch (String(block.type)) {
     case 'section':
-      return joinLines([
+      return joinNonEmptyLines([
         getText(block.text),
         ...filterObjects(block.fields).map((field) => `| ${getText(field).replaceAll('\n', '\n|   ')}`),
         formatElement(block.accessory),
@@ -56,7 +56,7 @@ function formatBlock(block: JsonObject): string {
     case 'actions':
       return filterObjects(block.elements).map(formatElement).join(' ');
     case 'input':
-      return joinLines([
+      return joinNonEmptyLines([
         `${getText(block.label)}${block.optional ? ' (optional)' : ''}:`,
         `  ${formatElement(block.element)}`,
         block.hint === undefined ? '' : `  (hint) ${getText(block.hint)}`,

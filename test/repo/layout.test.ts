@@ -40,25 +40,36 @@ describe('the folders of test', () => {
 });
 
 describe('the names of helpers', () => {
-  const DECLARATION = /^(export )?(?:async )?(?:function\*?|const) (\w+)/gm;
-  const helpers = files.flatMap((file) =>
-    [...readFileSync(file, 'utf8').matchAll(DECLARATION)].map(([, exported, name]) => ({
-      name,
-      file,
-      isExported: exported !== undefined,
-    })),
-  );
+  const FUNCTION = /^(?:export )?(?:(?:async )?function\*? (\w+)|const (\w+) =\s+(?:async )?[(<])/gm;
+  const CONSTANT = /^(?:export )?const (\w+)/gm;
+  const EXPORTED_CONSTANT = /^export const (\w+)/gm;
 
-  it('gives the name of an exported helper to no other, so that a search finds one meaning', () => {
-    const exported = helpers.filter(({ isExported }) => isExported);
-    const clashes = exported.flatMap((helper) =>
-      helpers
-        .filter((other) => other !== helper && other.name === helper.name)
-        .map((other) => `${helper.name} is in ${helper.file} and ${other.file}`),
+  /** Lists the files that declare each name at their top level. */
+  function listDeclarations(pattern: RegExp): Map<string, string[]> {
+    const filesByName = new Map<string, string[]>();
+    for (const file of files) {
+      for (const match of readFileSync(file, 'utf8').matchAll(pattern)) {
+        const name = match[1] ?? match[2] ?? '';
+        filesByName.set(name, [...(filesByName.get(name) ?? []), file]);
+      }
+    }
+    return filesByName;
+  }
+
+  it('gives no two functions the same name, so that a search finds one meaning', () => {
+    const functions = listDeclarations(FUNCTION);
+
+    expect([...functions.keys()]).toEqual(expect.arrayContaining(['buildRequest', 'atMinute']));
+    expect([...functions].filter(([, declaringFiles]) => declaringFiles.length > 1)).toEqual([]);
+  });
+
+  it('gives the name of a shared constant to no other', () => {
+    const shared = listDeclarations(EXPORTED_CONSTANT);
+    const repeated = [...listDeclarations(CONSTANT)].filter(
+      ([, declaringFiles]) => declaringFiles.length > 1,
     );
 
-    // A well-known helper shows that the search works.
-    expect(exported.map(({ name }) => name)).toContain('buildRequest');
-    expect(clashes).toEqual([]);
+    expect([...shared.keys()]).toContain('PAYMENTS');
+    expect(repeated.filter(([name]) => shared.has(name))).toEqual([]);
   });
 });

@@ -40,7 +40,7 @@ import {
   takeOverProxy,
 } from './proxy-steps.ts';
 
-function runWithProxy(script: (story: StoryDriver) => Promise<void>): Promise<void> {
+function runWithProxyOnOwnHosts(script: (story: StoryDriver) => Promise<void>): Promise<void> {
   return runStory(TWO_CLUSTERS, async (story) => {
     await addProxy(story);
     await script(story);
@@ -63,7 +63,7 @@ async function moveProxyOut(story: StoryDriver): Promise<void> {
 
 describe('an OBProxy that stays in the source', () => {
   it('lets its clusters migrate unattended, and its takeover under another name archives the request', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await migrateClusters(story);
       // The source keeps both addresses for the OBProxy, and so cannot be shut down. That pages no one.
       expect(listRetainedClusters(story)).toEqual([COUPONS, LOGISTICS]);
@@ -80,7 +80,7 @@ describe('an OBProxy that stays in the source', () => {
     }));
 
   it('names the cluster that a second request must move, and its takeover closes the follow-ups of both', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       const first = await story.request({ migrations: ['coupons'] });
       await waitAndExpect(story, ['migrated']);
       expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
@@ -100,7 +100,7 @@ describe('an OBProxy that stays in the source', () => {
 
   // A rollback pauses the request, so `logistics` stays in the source too.
   it('has no follow-up once the only cluster that had left is rolled back', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await stallOnRejectedTakeover(story);
 
       await story.click('roll-back');
@@ -110,7 +110,7 @@ describe('an OBProxy that stays in the source', () => {
     }));
 
   it('keeps its last result if the source is shut down, until a user closes the follow-up', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await migrateClusters(story);
       await story.cause(breakOcp('hz', 'refused'));
       await story.waitHours(2);
@@ -137,7 +137,7 @@ describe('an OBProxy that stays in the source', () => {
 
 describe('an OBProxy that is in no OCP', () => {
   it('pages across a restart, is reported to everyone in the morning, and locks no cluster', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await migrateClusters(story);
       await moveProxyOut(story);
       await story.restart();
@@ -157,7 +157,7 @@ describe('an OBProxy that is in no OCP', () => {
     }));
 
   it('pages during a stall, until the migration continues', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await stallOnRejectedTakeover(story);
       expect(listProxyFollowUps(story)).toEqual(['obproxy-left-behind']);
 
@@ -170,7 +170,7 @@ describe('an OBProxy that is in no OCP', () => {
     }));
 
   it('is seen to reach the target, even after the source was shut down', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await migrateClusters(story);
       await moveProxyOut(story);
       await story.cause(breakOcp('hz', 'refused'));
@@ -184,7 +184,7 @@ describe('an OBProxy that is in no OCP', () => {
 
 describe('the final check of the OBProxy, when a request ends', () => {
   it('notices a move-out just before an unapproved request was canceled', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await story.submit();
       await story.waitMinutes(1);
       await story.hz.moveProxiesOut([PROXY_NAME]);
@@ -198,7 +198,7 @@ describe('the final check of the OBProxy, when a request ends', () => {
     }));
 
   it('is repeated if it could not read the source, and a cluster had moved', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await stallOnRejectedTakeover(story);
       await story.click('roll-back');
       await waitAndExpect(story, ['rolled-back', 'open']);
@@ -215,7 +215,7 @@ describe('the final check of the OBProxy, when a request ends', () => {
     }));
 
   it('is repeated if the read that should confirm a move-out has failed', () =>
-    runWithProxy(async (story) => {
+    runWithProxyOnOwnHosts(async (story) => {
       await story.submit();
       await story.waitMinutes(1);
       await story.hz.moveProxiesOut([PROXY_NAME]);

@@ -49,7 +49,7 @@ function readOutline(modal: ModalDriver): Outline {
 }
 
 describe('the command', () => {
-  it('opens the form, the picker or a notice, depending on the names', () =>
+  it('opens the form for clear names, the picker for missing or ambiguous ones, and a notice for an unknown one', () =>
     runTrial({ requests, hasThirdOcp: true }, async ({ openForm }) => {
       async function expectModal(typed: string, expected: Outline): Promise<void> {
         expect.soft(readOutline(await openForm(typed)), typed).toEqual(expected);

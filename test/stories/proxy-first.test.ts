@@ -9,7 +9,7 @@
  * migration is tried again every ten minutes, and also ends after two hours. The OBProxy's follow-up is
  * `obproxy-requested` until it leaves, and then `obproxy-out`. That becomes `obproxy-unmanaged`, which pages, once a
  * request with a target has stalled or ended.
- * `runWithProxy` puts the OBProxy on a host of `coupons`, and the source is V4.3.5 by default. Without a target, only a
+ * `runWithProxyOnSharedHost` puts the OBProxy on a host of `coupons`, and the source is V4.3.5 by default. Without a target, only a
  * V4.3.3 source needs this order.
  *
  * `takeOverProxy` takes the OBProxy over in a console, and waits two minutes. `ONE_OF_EACH` is a move-out and a
@@ -45,7 +45,10 @@ import {
 const THREE_CLUSTERS: StorySetup = { clusters: ['coupons', 'payments', 'logistics'], sourceVersion: '4.3.3' };
 
 /** Runs a script with an OBProxy that serves `coupons` and `logistics`, and shares a host with the first. */
-function runWithProxy(setup: StorySetup, script: (story: StoryDriver) => Promise<void>): Promise<void> {
+function runWithProxyOnSharedHost(
+  setup: StorySetup,
+  script: (story: StoryDriver) => Promise<void>,
+): Promise<void> {
   return runStory({ ...TWO_CLUSTERS, ...setup }, async (story) => {
     await addProxy(story, { onHostOf: COUPONS });
     await script(story);
@@ -87,7 +90,7 @@ describe('a group', () => {
     { version: 'V4.3.5', setup: {} },
     { version: 'V4.3.3', setup: { sourceVersion: '4.3.3' } },
   ])('continues once the OBProxy has left $version, deletes its host, and sees its takeover', ({ setup }) =>
-    runWithProxy(setup, async (story) => {
+    runWithProxyOnSharedHost(setup, async (story) => {
       await requestAndWait(story);
       expect(story.listOperations()).toEqual([]);
 
@@ -113,7 +116,7 @@ describe('a group', () => {
 
 describe('the request for the move-out', () => {
   it('comes only after the approval and the start time', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await story.submit({ startsInMinutes: 10 });
       await story.waitMinutes(4);
       await story.click('approve');
@@ -125,7 +128,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('does not come while a later cluster has a wrong password, whose precheck is not repeated', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await story.submit();
       await story.cause({ do: 'change', change: 'password', cluster: LOGISTICS });
       await story.click('approve');
@@ -143,7 +146,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('never comes if one migration of the group stays blocked, so that only the cluster outside it migrates', () =>
-    runWithProxy(THREE_CLUSTERS, async (story) => {
+    runWithProxyOnSharedHost(THREE_CLUSTERS, async (story) => {
       await story.submit();
       await story.cause({ do: 'change', change: 'password', cluster: COUPONS });
       await story.click('approve');
@@ -154,7 +157,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('comes without a click once the blocker has gone', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await story.submit();
       // The source reports its clusters as busy, which blocks their move-out.
       await story.cause(breakOcp('hz', 'busy'));
@@ -168,7 +171,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('does not come after a pause during the checks', () =>
-    runWithProxy({ durations: { precheckMs: 40_000 } }, async (story) => {
+    runWithProxyOnSharedHost({ durations: { precheckMs: 40_000 } }, async (story) => {
       // The two prechecks take 80 seconds, so the click comes during the second.
       await story.request();
       await story.waitMinutes(1);
@@ -179,7 +182,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('names one group at a time, whose migrations run consecutively', () =>
-    runWithProxy(THREE_CLUSTERS, async (story) => {
+    runWithProxyOnSharedHost(THREE_CLUSTERS, async (story) => {
       await addProxy(story, { name: 'second', serves: ['payments'] });
       await requestAndWait(story);
 
@@ -193,7 +196,7 @@ describe('the request for the move-out', () => {
     }));
 
   it('does not name a second group while the first is blocked with its OBProxy out', () =>
-    runWithProxy(THREE_CLUSTERS, async (story) => {
+    runWithProxyOnSharedHost(THREE_CLUSTERS, async (story) => {
       await addProxy(story, { name: 'second', serves: ['payments'] });
       await requestAndWait(story);
 
@@ -212,7 +215,7 @@ describe('the request for the move-out', () => {
 
 describe('the wait for the move-out', () => {
   it('runs no precheck, does not page, and keeps its deadline across a restart', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       const { proxyWait } = story.getStatus();
       const precheckCount = story.countWrites('takeOverPreCheck');
@@ -228,7 +231,7 @@ describe('the wait for the move-out', () => {
   it.each([{ list: 'proxies' }, { list: 'hosts' }] as const)(
     'does not take an unreadable list of $list for a move-out',
     ({ list }) =>
-      runWithProxy({}, async (story) => {
+      runWithProxyOnSharedHost({}, async (story) => {
         await requestAndWait(story);
         await story.cause(breakOcp('hz', 'error-500', list));
         await story.hz.moveProxiesOut([PROXY_NAME]);
@@ -242,7 +245,7 @@ describe('the wait for the move-out', () => {
   );
 
   it('begins again after an outage of the source', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.cause(breakOcp('hz', 'refused'));
 
@@ -256,7 +259,7 @@ describe('the wait for the move-out', () => {
     }));
 
   it('ends only its group at the deadline, and leaves a follow-up for a user to confirm', () =>
-    runWithProxy(THREE_CLUSTERS, async (story) => {
+    runWithProxyOnSharedHost(THREE_CLUSTERS, async (story) => {
       await requestAndWait(story);
 
       await waitAndExpect(story, ['not-migrated', 'migrated', 'not-migrated'], { minutes: 125 });
@@ -274,7 +277,7 @@ describe('the wait for the move-out', () => {
     }));
 
   it('accepts a move-out in time that Moveout sees only after the deadline', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
 
       // The OBProxy leaves two minutes before the deadline, and Moveout is down until two minutes after it.
@@ -286,7 +289,7 @@ describe('the wait for the move-out', () => {
     }));
 
   it('ends with the off-peak hours, and begins again the next night', () =>
-    runWithProxy({ calendar: 'off-peak-ends' }, async (story) => {
+    runWithProxyOnSharedHost({ calendar: 'off-peak-ends' }, async (story) => {
       // The off-peak hours are 22:00 to 00:30, and no migration starts in their last 30 minutes.
       await story.request();
       await story.waitMinutes(0.5);
@@ -302,7 +305,7 @@ describe('the wait for the move-out', () => {
     }));
 
   it('ends with a pause, and begins again after Resume', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.click('pause');
       await story.waitHours(3);
@@ -314,7 +317,7 @@ describe('the wait for the move-out', () => {
     }));
 
   it('ends with a cancellation, after which a late move-out pages', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.click('cancel');
       await story.waitMinutes(5);
@@ -328,7 +331,7 @@ describe('the wait for the move-out', () => {
 
 describe('while the OBProxy is out', () => {
   it('a stall pages for it, and Retry continues the group', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await stallWhileOut(story);
       expect(isProxyPaging(story)).toBe(true);
       expect(story.getStatus().proxies).toMatchObject([{ clustersInSource: [LOGISTICS] }]);
@@ -338,7 +341,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('a rollback keeps the follow-up until the source has it again', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await stallWhileOut(story);
       await story.click('roll-back');
       await waitAndExpect(story, ['rolled-back', 'open']);
@@ -355,7 +358,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('a cancellation pages, and a takeover ahead of a cluster does not close the follow-up', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story, { hasCanary: true });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'open']);
@@ -371,7 +374,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('a restart repeats no operation, and keeps the follow-up', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       story.on('moved-out', { do: 'restart', seconds: 60 });
       await story.hz.moveProxiesOut([PROXY_NAME]);
@@ -382,7 +385,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('a second request moves its other cluster without waiting', () =>
-    runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
+    runWithProxyOnSharedHost({ sourceVersion: '4.3.3' }, async (story) => {
       const first = await requestAndWait(story, { migrations: ['coupons'] });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated']);
@@ -400,7 +403,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('the source can be removed from the settings before the takeover', () =>
-    runWithProxy({}, async (story) => {
+    runWithProxyOnSharedHost({}, async (story) => {
       await requestAndWait(story);
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['migrated', 'migrated']);
@@ -413,7 +416,7 @@ describe('while the OBProxy is out', () => {
     }));
 
   it('nothing pages without a target, and a user confirms the takeover', () =>
-    runWithProxy({ sourceVersion: '4.3.3' }, async (story) => {
+    runWithProxyOnSharedHost({ sourceVersion: '4.3.3' }, async (story) => {
       await requestAndWait(story, { hasNoTarget: true });
       await story.hz.moveProxiesOut([PROXY_NAME]);
       await waitAndExpect(story, ['moved-out', 'moved-out']);

@@ -113,7 +113,7 @@ async function runSeeds(options: {
       totals.done += 1;
       if (!isFailure(result)) return undefined;
       totals.failed += 1;
-      console.log(`Seed ${result.input} failed: ${listCauses(result).join(', ')}`);
+      console.log(`Seed ${result.input} failed: ${listFailureCauses(result).join(', ')}`);
       return options.bail && 'stop';
     },
   }).finally(() => clearInterval(progress));
@@ -128,7 +128,7 @@ async function runSeeds(options: {
   console.log(`To see what happened, run: npm run simulate -- trace ${failure.input}`);
 }
 
-function listCauses({ violations, error }: Result): string[] {
+function listFailureCauses({ violations, error }: Result): string[] {
   const names = violations.map(({ invariant }) => invariant);
   return error === undefined ? [...new Set(names)] : [error];
 }

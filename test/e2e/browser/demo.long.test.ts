@@ -23,7 +23,7 @@ import { spawnBot } from '../../support/process/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 
 /** Has Ada request the migration of a cluster and Grace approve it, without the browser. Returns the card. */
-async function startMigration({ ada, grace }: AppHarness, cluster: string) {
+async function startMigrationWithoutBrowser({ ada, grace }: AppHarness, cluster: string) {
   await ada.runCommand(`/moveout ${cluster}`);
   expect((await submitMigrationForm(ada)).errors).toEqual({});
   const card = await waitForCardAction(ada, 'approve', cluster);
@@ -134,7 +134,7 @@ describe('the demo', () => {
     app.faults.inject('sh.takeOver', { kind: 'preceded', action: () => takeoverAllowed });
 
     // The failed move-out is in view on both devices, and its button repairs the host.
-    const card = await startMigration(app, 'bank-49');
+    const card = await startMigrationWithoutBrowser(app, 'bank-49');
     await expectInView(laptop, 'OCP hz', 'Task failed');
     await expectInView(phone, 'OCP hz', 'Task failed');
     const hostButton = locateCluster(phone, 'OCP hz', key).getByRole('button', {
@@ -165,7 +165,7 @@ describe('the demo', () => {
     const app = await startApp();
     // The target rejects the takeover, and any repetition of it.
     app.faults.inject('sh.takeOver', buildRejectionFault('There is no space left on the device.'), 9);
-    const card = await startMigration(app, 'payments');
+    const card = await startMigrationWithoutBrowser(app, 'payments');
     const { ts } = await app.ada.waitForReply(card, ({ broadcast }) => broadcast === true);
 
     // The alert fits on the screen, and its button is in view.
@@ -244,7 +244,7 @@ describe('practice mode', () => {
     await page.getByText('Simulate a failure').click();
     await page.getByRole('button', { name: 'Fail a Host: OCP practice-east' }).click();
     await page.getByRole('button', { name: /^Undo/ }).waitFor();
-    await waitForCardAction(app.ada, 'retry', await startMigration(app, 'crm'));
+    await waitForCardAction(app.ada, 'retry', await startMigrationWithoutBrowser(app, 'crm'));
 
     const hostButton = page.getByRole('button', { name: /^Bring crm-a\d Online/ });
     await hostButton.click();

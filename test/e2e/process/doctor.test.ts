@@ -31,7 +31,7 @@ async function startSlack(): Promise<SlackSimulator> {
  * Returns a working setup with the OCPs hz and sh. Its data directory, inside `parent`, does not exist yet. Slack knows
  * the user U0ADA and the group S0DBA.
  */
-async function createSetup() {
+async function createWorkingSetup() {
   const slack = await startSlack();
   const parent = await createTempDir();
   const env = {
@@ -49,7 +49,7 @@ async function createSetup() {
 
 describe('doctor with a working setup', () => {
   it('passes every check that only reads, skips the others, and creates nothing for a new installation', async () => {
-    const { env, parent } = await createSetup();
+    const { env, parent } = await createWorkingSetup();
 
     const report = await runDoctorInProcess(env);
 
@@ -89,7 +89,7 @@ describe('doctor with a working setup', () => {
   it.each(['docs/installation.md', 'docs/operations.md'])(
     'passes with the arguments of each doctor command that %s shows',
     async (page) => {
-      const { env, parent } = await createSetup();
+      const { env, parent } = await createWorkingSetup();
       const envFile = join(parent, 'moveout.env');
       await writeFile(
         envFile,
@@ -130,7 +130,7 @@ describe('doctor with a working setup', () => {
     // Both processes print the headers of their HTTP requests, which reveals a WebSocket handshake.
     const logRequests = `import { subscribe } from 'node:diagnostics_channel';
     subscribe('undici:client:sendHeaders', ({ headers }) => console.error(headers));`;
-    const env = { ...(await createSetup()).env, ...preload(logRequests) };
+    const env = { ...(await createWorkingSetup()).env, ...preload(logRequests) };
     const websocketHandshake = /upgrade: websocket/i;
     const bot = await startCommand('start', env);
     await bot.waitForOutput(/"message":"ready"/);
@@ -160,7 +160,7 @@ describe('doctor with a working setup', () => {
   });
 
   it('lists all skipped checks of a healthy setup in one line, right before the summary', async () => {
-    const { output } = await runDoctorInProcess((await createSetup()).env);
+    const { output } = await runDoctorInProcess((await createWorkingSetup()).env);
 
     expect(output.match(/^skipped/gm)).toHaveLength(1);
     expect(output).toMatch(/^skipped .*\n\nChecks:/m);
@@ -168,7 +168,7 @@ describe('doctor with a working setup', () => {
 
   it('skips the storage in practice mode, which keeps no data, and warns that MOVEOUT_DATA_DIR is ignored', async () => {
     const report = await runDoctorInProcess({
-      ...(await createSetup()).env,
+      ...(await createWorkingSetup()).env,
       MOVEOUT_PRACTICE: 'yes',
     });
 
@@ -183,7 +183,7 @@ describe('doctor with a working setup', () => {
 
 describe('doctor with a faulty setup', () => {
   it('fails the storage check for a record without a signature if a key is set, names it, and leaves it alone', async () => {
-    const { env } = await createSetup();
+    const { env } = await createWorkingSetup();
     const directory = env.MOVEOUT_DATA_DIR;
     await mkdir(join(directory, 'active'), { recursive: true });
     await writeFile(join(directory, 'version'), String(FORMAT_VERSION));
@@ -198,7 +198,7 @@ describe('doctor with a faulty setup', () => {
   });
 
   it('reports several mistakes at once, each with its setting and without secrets', async () => {
-    const { env, parent } = await createSetup();
+    const { env, parent } = await createWorkingSetup();
     // The name of this file looks like a Slack token, so the report must mask it.
     await writeFile(join(parent, 'xoxb-1-file'), 'A file is in the way.');
     const mistakes = {
@@ -226,7 +226,7 @@ describe('doctor with a faulty setup', () => {
   ])(
     "names the fix, without OpenSSL's text, if $setting uses https for an http port",
     async ({ setting, check }) => {
-      const { env } = await createSetup();
+      const { env } = await createWorkingSetup();
       const wrongUrl = `https://localhost:${new URL(env.SLACK_API_URL).port}`;
 
       const report = await runDoctorInProcess({ ...env, [setting]: wrongUrl });
@@ -248,7 +248,7 @@ describe('doctor with a faulty setup', () => {
     // IDs of users begin with U, and those of groups with S. The groups of all settings are checked before the users.
     const lists = { MOVEOUT_REQUESTERS: 'U0ADA,U0TYPO', MOVEOUT_ADMINS: 'U0ADA,S0DBA,S0OLD' };
 
-    const report = await runDoctorInProcess({ ...(await createSetup()).env, ...lists });
+    const report = await runDoctorInProcess({ ...(await createWorkingSetup()).env, ...lists });
 
     expect(report).toMatchObject({
       failed: ['User groups in MOVEOUT_ADMINS', 'Users in MOVEOUT_REQUESTERS'],

@@ -15,7 +15,7 @@ const REFUSAL = /an earlier version.*Finish any open requests with the previous 
 const EARLIER_LEADERS_LEASE = JSON.stringify({ holder: 'earlier', machine: 'another', mark: '' });
 
 /** Creates a data directory with these files. With simulated OCPs, it is a subdirectory of MOVEOUT_DATA_DIR. */
-async function createSetup(files: Readonly<Record<string, string>>) {
+async function writeEarlierData(files: Readonly<Record<string, string>>) {
   const parent = await createTempDir();
   const directory = join(parent, 'example');
   for (const folder of ['active', 'unfinished']) await mkdir(join(directory, folder), { recursive: true });
@@ -39,7 +39,7 @@ describe('with the data of an earlier version', () => {
     'moveout $command refuses the data of version 3.0.0, exits with $code, and changes no file',
     async ({ command, code }) => {
       // A normal start would take the free lease, and remove the unfinished write.
-      const { env, directory } = await createSetup({ 'lease-7': 'free', 'unfinished/write': '{' });
+      const { env, directory } = await writeEarlierData({ 'lease-7': 'free', 'unfinished/write': '{' });
       await cp(join(RELEASE_DATA.directory, '3.0.0'), directory, { recursive: true });
       const before = await snapshotDirectory(directory);
 
@@ -59,7 +59,7 @@ describe('with the data of an earlier version', () => {
   ])(
     'moveout $command accepts the data of version 4.0.0, but changes no file while that version is the leader',
     async ({ command, output }) => {
-      const { env, directory } = await createSetup({ 'lease-1': EARLIER_LEADERS_LEASE });
+      const { env, directory } = await writeEarlierData({ 'lease-1': EARLIER_LEADERS_LEASE });
       await cp(join(RELEASE_DATA.directory, '4.0.0'), directory, { recursive: true });
       const before = await snapshotDirectory(directory);
 
@@ -71,7 +71,7 @@ describe('with the data of an earlier version', () => {
   );
 
   it('stops a standby without taking the lease once an earlier version has become the leader', async () => {
-    const { env, directory } = await createSetup({ 'lease-1': EARLIER_LEADERS_LEASE });
+    const { env, directory } = await writeEarlierData({ 'lease-1': EARLIER_LEADERS_LEASE });
     const standby = await startCommand('start', env);
     await standby.waitForOutput(/waiting for the leader lease/);
 

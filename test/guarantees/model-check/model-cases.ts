@@ -20,7 +20,7 @@ export interface ModelCase {
   readonly situation: string;
   readonly clusters: readonly string[];
   readonly destination: 'target' | 'none';
-  /** Each number says how often that fault may occur. */
+  /** A number says how often that fault may occur. A role, such as `source`, says which OCP has it. */
   readonly faults: ModelFaults;
   /** Every way in which the migration can end, in alphabetical order. */
   readonly outcomes: readonly MigrationOutcome[];

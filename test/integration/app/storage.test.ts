@@ -11,14 +11,14 @@ import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesy
 import { CALLBACKS } from '../../support/storage/backend-contract.ts';
 import { createTempDir } from '../../support/system/temp-directory.ts';
 
-async function connect(location: string, botToken = 'xoxb-1') {
+async function connectAsProcess(location: string, botToken = 'xoxb-1') {
   const connection = await connectStorage(location, 'key', botToken);
   onTestFinished(connection.close);
   return connection;
 }
 
 /** Acquires the lease and loads the stores. `logLines` gets each warning and error. */
-async function load(connection: Awaited<ReturnType<typeof connect>>) {
+async function load(connection: Awaited<ReturnType<typeof connectAsProcess>>) {
   const logLines: string[] = [];
   const log = createLogger('warn', (line) => logLines.push(line));
   const { stores } = await createStorage(connection, log, vi.fn());
@@ -27,7 +27,7 @@ async function load(connection: Awaited<ReturnType<typeof connect>>) {
 
 describe('the log', () => {
   it('has one error for a damaged file, however often that is skipped', async () => {
-    const connection = await connect(await createTempDir());
+    const connection = await connectAsProcess(await createTempDir());
     const { requestStore, logLines } = await load(connection);
     await connection.backend.write('active/MO-AAAAAA.json', '{');
 
@@ -38,7 +38,7 @@ describe('the log', () => {
   });
 
   it('has a warning with the reason while the lease waits for the end of an outage', async () => {
-    const connection = await connect(await createTempDir());
+    const connection = await connectAsProcess(await createTempDir());
     const { acquire } = connection.lease;
     connection.lease.acquire = (callbacks) => {
       const isOutage = true;
@@ -55,10 +55,10 @@ describe('the log', () => {
 describe('a new bot token, with the same key,', () => {
   it('still decrypts the stored secrets', async () => {
     const directory = await createTempDir();
-    const { secretStore } = await load(await connect(directory, 'xoxb-old'));
+    const { secretStore } = await load(await connectAsProcess(directory, 'xoxb-old'));
     await secretStore.put('A', 'secret');
 
-    const withNewToken = await connect(directory, 'xoxb-new');
+    const withNewToken = await connectAsProcess(directory, 'xoxb-new');
 
     expect(await withNewToken.secretStore.get('A')).toBe('secret');
   });
@@ -66,12 +66,12 @@ describe('a new bot token, with the same key,', () => {
   it("does not change the lease's mark, by which processes recognize that they share a key", async () => {
     const directory = await createTempDir();
     const { readHolder } = createFilesystemLeaseStore(directory, '');
-    const withOldToken = await connect(directory, 'xoxb-old');
+    const withOldToken = await connectAsProcess(directory, 'xoxb-old');
     await withOldToken.lease.acquire(CALLBACKS);
     const oldHolder = await readHolder();
     await withOldToken.close();
 
-    const withNewToken = await connect(directory, 'xoxb-new');
+    const withNewToken = await connectAsProcess(directory, 'xoxb-new');
     await withNewToken.lease.acquire(CALLBACKS);
 
     expect(await readHolder()).toHaveProperty('mark', oldHolder?.mark);
@@ -80,7 +80,7 @@ describe('a new bot token, with the same key,', () => {
 
 describe('a storage error at startup', () => {
   async function loadWithError(location: string) {
-    const connection = await connect(location);
+    const connection = await connectAsProcess(location);
     connection.lease.acquire = () => Promise.reject(new StorageError('Failed.'));
     return load(connection);
   }

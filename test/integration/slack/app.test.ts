@@ -11,7 +11,7 @@ import { toResponse } from '../../support/world/slack.ts';
  * Starts an app that always gets this response when it asks Slack for a connection. `fetch` has a call for each attempt,
  * `warn` gets everything that is logged above debug level, and `started` resolves to the startup's error, if any.
  */
-function connect(status: number, body = {}, options = {}) {
+function connectToStubSlack(status: number, body = {}, options = {}) {
   const start = vi.spyOn(SocketModeReceiver.prototype, 'start');
   const fetch = vi.fn(async () => toResponse(status, body));
   const warn = vi.fn();
@@ -35,7 +35,7 @@ describe('the connection to Slack', () => {
   it('is attempted at least every 30 seconds throughout an outage', () =>
     runInVirtualTime(async () => {
       // The wait between attempts starts short, and grows to 30 seconds at most.
-      const { fetch } = connect(503);
+      const { fetch } = connectToStubSlack(503);
 
       await sleep(HOUR);
 
@@ -44,7 +44,7 @@ describe('the connection to Slack', () => {
 
   it('is not retried if Slack refuses it at startup, and the error names the token', () =>
     runInVirtualTime(async () => {
-      const { started, fetch, warn } = connect(200, { error: 'invalid_auth' });
+      const { started, fetch, warn } = connectToStubSlack(200, { error: 'invalid_auth' });
 
       expect(await started).toContain('SLACK_APP_TOKEN');
       expect(fetch).toHaveBeenCalledOnce();
@@ -53,7 +53,7 @@ describe('the connection to Slack', () => {
 
   it('is retried every ten seconds if Slack refuses it later, until the shutdown', () =>
     runInVirtualTime(async () => {
-      const { client, started, fetch, warn } = connect(200, { error: 'invalid_auth' });
+      const { client, started, fetch, warn } = connectToStubSlack(200, { error: 'invalid_auth' });
       await started;
       fetch.mockClear();
 
@@ -77,7 +77,7 @@ describe('the connection to Slack', () => {
     const { url, stop, tunnels } = await startHttpProxy('refuse');
     onTestFinished(stop);
 
-    const { client, warn } = connect(
+    const { client, warn } = connectToStubSlack(
       200,
       { ok: true, url: 'wss://slack.test' },
       { proxy: { url: url.href } },

@@ -71,7 +71,7 @@ async function readRequest(id: string) {
 }
 
 const toIds = (requests: readonly { id: string }[]) => requests.map(({ id }) => id);
-const readText = async (path: string) => String(await disk.read(path));
+const readStoredText = async (path: string) => String(await disk.read(path));
 
 describe('the list of active requests', () => {
   it('has the oldest first', async () => {
@@ -181,11 +181,11 @@ describe('a change', () => {
     { content: 'a second `requested` event', save: () => appendToRequest(store, A, [buildRequestedEvent()]) },
     { content: 'a cursor that is not a number', save: () => store.saveCursor(A, { postedSeq: Number.NaN }) },
   ])('is not written if it has $content, which could not be read again', async ({ save }) => {
-    const before = await readText(FILE_OF_A);
+    const before = await readStoredText(FILE_OF_A);
 
     await expect(save()).rejects.toThrow();
 
-    expect(await readText(FILE_OF_A)).toBe(before);
+    expect(await readStoredText(FILE_OF_A)).toBe(before);
   });
 });
 
@@ -194,7 +194,7 @@ describe('archiving', () => {
     await store.archive(B);
     await store.saveCursor(B, { postedSeq: 2 });
 
-    expect(await readText(FILE_OF_B)).toContain('"postedSeq":2');
+    expect(await readStoredText(FILE_OF_B)).toContain('"postedSeq":2');
     expect(toIds(await store.listActive())).toEqual([A]);
   });
 
@@ -336,11 +336,11 @@ describe('a request that a crash or a restored backup has left both active and a
   ])(
     'keeps its newest intact copy if the active one is $active and the archived one is $archived',
     async ({ active, archived, activeFiles }) => {
-      const oldText = await readText(FILE_OF_B);
+      const oldText = await readStoredText(FILE_OF_B);
       const { at, actor } = buildCanceledEvent();
       await appendToRequest(store, B, [{ type: 'follow-ups-closed', followUps: [], reason: '', at, actor }]);
       await store.archive(B);
-      const texts = { old: oldText, new: await readText(FILE_OF_B), torn: '{' };
+      const texts = { old: oldText, new: await readStoredText(FILE_OF_B), torn: '{' };
       await disk.write(ACTIVE_FILE_OF_B, texts[active]);
       await disk.write(FILE_OF_B, texts[archived]);
 
@@ -355,7 +355,7 @@ describe('a request that a crash or a restored backup has left both active and a
       expect(await verifyRequests(disk)).toHaveProperty('requests', [A, B].length);
 
       await store.archive(B);
-      expect(await readText(FILE_OF_B)).toBe(texts.new);
+      expect(await readStoredText(FILE_OF_B)).toBe(texts.new);
     },
   );
 
@@ -432,8 +432,8 @@ describe('a damaged file', () => {
     async ({ damage, reason }) => {
       await open(C, 'cart');
       await cancel(C);
-      await disk.write(FILE_OF_A, damage(await readText(FILE_OF_A)));
-      await disk.write(FILE_OF_B, damage(await readText(FILE_OF_B)));
+      await disk.write(FILE_OF_A, damage(await readStoredText(FILE_OF_A)));
+      await disk.write(FILE_OF_B, damage(await readStoredText(FILE_OF_B)));
       const matchReport = (path: string) => expect.stringMatching(new RegExp(`${path}.*${reason}`, 's'));
 
       // Nobody knows which clusters an unreadable active request has, so no new request is accepted at all.
@@ -471,7 +471,7 @@ describe('a damaged file', () => {
 
 describe('the version file', () => {
   it('names the current format, 5, in a new storage', async () => {
-    expect(await readText('version')).toBe('5');
+    expect(await readStoredText('version')).toBe('5');
   });
 
   // Only the current format and the previous one, 4, can be read.

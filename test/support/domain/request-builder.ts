@@ -1,5 +1,5 @@
 /**
- * The one way for a test to get a request into a state without running the engine: tell its history, step by step.
+ * Gets a request into a state without running the engine, by telling its history step by step.
  *
  * ```ts
  * const { status } = buildRequest().approve().atMinute(5).moveOut().stall({ reason: 'unreachable' });
@@ -52,7 +52,7 @@ export type EventFields<Type extends MigrationEvent['type']> = Omit<
   'type'
 >;
 
-export interface BuilderOptions {
+interface BuilderOptions {
   readonly id?: string;
   /** When the request is made. Defaults to minute 0. */
   readonly requestedAt?: Date;

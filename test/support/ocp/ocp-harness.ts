@@ -1,4 +1,5 @@
 /** Opens the two OCP simulators with the example inventory, in process or over HTTP. */
+
 import { createOcpClient } from '../../../src/ocp/client.ts';
 import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
 import { DEFAULT_HTTP_LIMITS } from '../../../src/ocp/http/http-client.ts';
@@ -6,12 +7,11 @@ import type { OcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { openOcpSimulators } from '../../../src/simulators/ocp/factory.ts';
 import { startOcpServer } from '../../../src/simulators/ocp/server/server.ts';
 import type { OcpSimulator } from '../../../src/simulators/ocp/simulator.ts';
+import { SILENT_LOG } from '../system/silent-log.ts';
 import { toIdleHostInventory } from './target-inventory.ts';
 
 const EXPORT_PATH_TEMPLATE = '/api/v2/profiles/me/credentials/export?clusterId={clusterId}';
 const clock = { now: () => new Date() };
-const noop = () => undefined;
-const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
@@ -23,7 +23,7 @@ export async function openInProcessOcps(inventory?: string) {
     toTargetInventory: toIdleHostInventory,
     subtaskDurationMs: 0,
     clock,
-    log,
+    log: SILENT_LOG,
   });
   return {
     simulators,
@@ -63,7 +63,7 @@ async function serveAndConnect(simulator: OcpSimulator, login: OcpConnection['lo
   const client = createOcpClient(connection, {
     monotonicClock: clock,
     limits: { ...DEFAULT_HTTP_LIMITS, pageSize: 4 },
-    onCall: noop,
+    onCall: () => undefined,
   });
   return {
     ocp: client.ocp,

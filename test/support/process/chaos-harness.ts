@@ -1,4 +1,5 @@
 /** The chaos environment: two OCP simulators over HTTP and a Slack simulator, which outlive the bot. */
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,13 +9,12 @@ import { buildInventory } from '../ocp/large-inventory.ts';
 import { serveOcp } from '../ocp/ocp-harness.ts';
 import { toIdleHostInventory } from '../ocp/target-inventory.ts';
 import type { DatabaseServer } from '../storage/database-server.ts';
+import { SILENT_LOG } from '../system/silent-log.ts';
 import { BUSY_MACHINE_ACK_MS } from '../system/wait-until.ts';
 import { spawnBot, type WatchedProcess } from './bot-process.ts';
 import { buildPatchedBot } from './source-patch.ts';
 
 const clock = { now: () => new Date() };
-const noop = () => undefined;
-const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'password-of-the-ocps' };
 
 /** The running environment of a chaos test. */
@@ -54,7 +54,7 @@ export async function startChaosHarness(
     toTargetInventory: toIdleHostInventory,
     subtaskDurationMs: 150,
     clock,
-    log,
+    log: SILENT_LOG,
   });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
   const slack = await startSlackSimulator({

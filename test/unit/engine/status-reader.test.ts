@@ -10,15 +10,14 @@ import { createIdleEngine } from '../../support/app/idle-engine.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
 import { TWO_MIGRATIONS } from '../../support/domain/requests.ts';
 
-const buildApproved = () => buildRequest(TWO_MIGRATIONS).approve();
-const buildMovingOut = () => buildApproved().start().startTask('move-out');
+const buildMovingOut = () => buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out');
 
 describe('the pace of a request', () => {
   /** What the engine remembers about a migration whose read has failed. */
   const RETRYING_A_READ = { delay: { failure: {}, since: 0 } };
 
   it('is idle before a migration has started', async () => {
-    const { engine, request } = await createIdleEngine(buildApproved());
+    const { engine, request } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
 
     expect(getActivity(engine, request).pace).toBe('idle');
   });
@@ -30,7 +29,7 @@ describe('the pace of a request', () => {
   });
 
   it('is running while a migration that has not started retries a read', async () => {
-    const { engine, request, memories, id } = await createIdleEngine(buildApproved());
+    const { engine, request, memories, id } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
     memories.set(id, { 1: RETRYING_A_READ });
 
     expect(getActivity(engine, request).pace).toBe('running');
@@ -52,7 +51,9 @@ describe('the pace of a request', () => {
   });
 
   it('is idle once all migrations have ended, even if a failed read is still remembered', async () => {
-    const { engine, request, memories, id } = await createIdleEngine(buildApproved().migrateRest());
+    const { engine, request, memories, id } = await createIdleEngine(
+      buildRequest(TWO_MIGRATIONS).approve().migrateRest(),
+    );
     memories.set(id, { 1: RETRYING_A_READ });
 
     expect(getActivity(engine, request).pace).toBe('idle');
@@ -60,24 +61,26 @@ describe('the pace of a request', () => {
 });
 
 describe('the activity of a request', () => {
-  const { migration: blockedMigration } = buildApproved().stall({ reason: 'blocked' });
+  const { migration: blockedMigration } = buildRequest(TWO_MIGRATIONS).approve().stall({ reason: 'blocked' });
 
   it('has a stall that the engine has seen since the request was loaded', async () => {
-    const { engine, request, memories, id } = await createIdleEngine(buildApproved());
+    const { engine, request, memories, id } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
     memories.set(id, { 0: { migration: blockedMigration } });
 
     expect(getActivity(engine, request).hasStall).toBe(true);
   });
 
   it('has no stall if the one that the engine remembers belongs to a migration that has ended', async () => {
-    const { engine, request, memories, id } = await createIdleEngine(buildApproved().migrate());
+    const { engine, request, memories, id } = await createIdleEngine(
+      buildRequest(TWO_MIGRATIONS).approve().migrate(),
+    );
     memories.set(id, { 0: { migration: blockedMigration } });
 
     expect(getActivity(engine, request).hasStall).toBe(false);
   });
 
   it('counts all requests that the engine has in its memory, not only this one', async () => {
-    const { engine, request, memories, id } = await createIdleEngine(buildApproved());
+    const { engine, request, memories, id } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
     memories.set(id, {}).set('MO-OTHER', {});
 
     expect(getActivity(engine, request).requestCount).toBe(2);

@@ -41,7 +41,7 @@ const RETAINED_RECORD = {
 /** How a host says that it runs `shop`. */
 const SHOP_SERVICE = { type: 'OB_CLUSTER', name: 'shop:1001' };
 
-function connect(routes?: StubRoutes) {
+function connectToStubOcp(routes?: StubRoutes) {
   return stubOcp({ [CLUSTERS]: [SHOP], [HOSTS]: [], [SERVERS]: [], [PROXIES]: [], ...routes });
 }
 
@@ -51,18 +51,18 @@ function listShopWith(fields: object): StubRoutes {
 }
 
 async function fetchShop(routes: StubRoutes) {
-  const { ocp } = await connect(routes);
+  const { ocp } = await connectToStubOcp(routes);
   return ocp.fetchCluster(SHOP.id);
 }
 
 describe('the cluster list', () => {
   async function listClusters(reply: StubReply) {
-    const { ocp } = await connect({ [CLUSTERS]: reply });
+    const { ocp } = await connectToStubOcp({ [CLUSTERS]: reply });
     return ocp.listClusters();
   }
 
   it("is read to its last page, in OCP's largest page size", async () => {
-    const { ocp, requests } = await connect({
+    const { ocp, requests } = await connectToStubOcp({
       [CLUSTERS]: replyInTurn(
         replyWithPage([SHOP], { totalElements: 2 }),
         replyWithPage([CRM], { totalElements: 2 }),
@@ -164,7 +164,7 @@ describe('an incomplete cluster', () => {
       culprit: HOSTS,
     },
   ])('that $flaw is listed, but fetching it fails and names $culprit', async ({ routes, culprit }) => {
-    const { ocp } = await connect(routes);
+    const { ocp } = await connectToStubOcp(routes);
 
     expect(await ocp.listClusters()).toContainEqual(expect.objectContaining({ name: 'shop' }));
     await expect(ocp.fetchCluster(SHOP.id)).rejects.toThrow(culprit);
@@ -334,7 +334,7 @@ describe("a cluster's OBProxies", () => {
 // A scope is any object that a caller passes to reads that belong together. `ocp.recent` accepts slightly old lists.
 describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method) => {
   it('serves all reads in one scope from one request, however late they come', async () => {
-    const { ocp, requests, clock } = await connect();
+    const { ocp, requests, clock } = await connectToStubOcp();
     const scope = {};
 
     await Promise.all([ocp[method](scope), ocp.recent?.[method](scope)]);
@@ -345,7 +345,7 @@ describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method
   });
 
   it('shares nothing between two scopes', async () => {
-    const { ocp, requests } = await connect();
+    const { ocp, requests } = await connectToStubOcp();
 
     await ocp[method]({});
     await ocp[method]({});
@@ -354,7 +354,7 @@ describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method
   });
 
   it('never serves an ordinary read without a scope', async () => {
-    const { ocp, requests } = await connect();
+    const { ocp, requests } = await connectToStubOcp();
 
     await ocp.recent?.[method]();
     await ocp[method]();
@@ -364,7 +364,7 @@ describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method
   });
 
   it('serves recent reads without a scope for two seconds', async () => {
-    const { ocp, requests, clock } = await connect();
+    const { ocp, requests, clock } = await connectToStubOcp();
     await ocp.recent?.[method]();
 
     clock.nowMs += 1_999;
@@ -379,7 +379,7 @@ describe.each(['listClusters', 'listHosts'] as const)('the cache of %s', (method
 
 describe('the cached lists', () => {
   it('leave only the servers to read when a cluster is fetched again in the same scope', async () => {
-    const { ocp, requests } = await connect();
+    const { ocp, requests } = await connectToStubOcp();
     const scope = {};
     await ocp.fetchCluster(SHOP.id, scope);
     expect(requests).toHaveLength([CLUSTERS, SERVERS, HOSTS, PROXIES].length);
@@ -394,7 +394,10 @@ describe('the cached lists', () => {
     { purpose: 'a takeover', method: 'fetchHostOptions' },
   ] as const)('are not used for $purpose, which reads the hosts afresh', async ({ method }) => {
     // The first read of the hosts fills the cache. Only a second one is denied.
-    const { ocp } = await connect({ [HOSTS]: replyInTurn([], denyAccess), '/api/v2/compute/hostTypes': [] });
+    const { ocp } = await connectToStubOcp({
+      [HOSTS]: replyInTurn([], denyAccess),
+      '/api/v2/compute/hostTypes': [],
+    });
     await ocp.recent?.listHosts();
 
     const error = await captureOcpError(ocp[method]());
@@ -406,7 +409,7 @@ describe('the cached lists', () => {
 // They decide whether an OCP can be decommissioned, so nothing may be overlooked.
 describe("an OCP's remaining resources", () => {
   async function fetchResources(routes: StubRoutes) {
-    const { ocp } = await connect(routes);
+    const { ocp } = await connectToStubOcp(routes);
     return ocp.fetchResources();
   }
 
@@ -442,7 +445,7 @@ describe("an OCP's remaining resources", () => {
   });
 
   it("have each host's inner address, as the host list does", async () => {
-    const { ocp } = await connect({ [HOSTS]: [{ id: 2, innerIpAddress: 'a' }] });
+    const { ocp } = await connectToStubOcp({ [HOSTS]: [{ id: 2, innerIpAddress: 'a' }] });
 
     expect(await ocp.fetchResources()).toMatchObject({ hosts: [{ id: 2, address: 'a' }] });
     expect(await ocp.listHosts()).toMatchObject([{ id: 2, address: 'a' }]);

@@ -9,7 +9,7 @@ import { runStory, waitAndExpect } from '../../../support/stories/story.ts';
 import { fillForm } from '../../../support/world/actors/slack-user.ts';
 
 /** Migrates one cluster from hz to sh with this password, and returns the story after its end. */
-async function migrate(cluster: string, password: string) {
+async function migrateWithPassword(cluster: string, password: string) {
   const inventory = await loadInventory('docs/examples/inventory.json');
   return runStory({ inventory }, async (story) => {
     const form = await fillForm(story.world, { migrations: [] }, [[cluster]]);
@@ -24,14 +24,14 @@ async function migrate(cluster: string, password: string) {
 
 describe('the example inventory', () => {
   it('migrates `accounts` with its backup strategy, and deletes its hosts from the source', async () => {
-    const { hz, sh } = await migrate('accounts:2001', 'example-accounts');
+    const { hz, sh } = await migrateWithPassword('accounts:2001', 'example-accounts');
 
     expect(hz.state().hosts.map(({ name }) => name)).toEqual(['reporting-1', 'reporting-2', 'reporting-3']);
     expect(sh.state().backups).toMatchObject([{ clusterName: 'accounts', tenantName: 'profiles' }]);
   });
 
   it('migrates `reporting`, and retains the host that runs another service', async () => {
-    const { hz } = await migrate('reporting:2002', 'example-reporting');
+    const { hz } = await migrateWithPassword('reporting:2002', 'example-reporting');
 
     const hostNames = hz.state().hosts.map(({ name }) => name);
     expect(hostNames).toEqual(['accounts-1', 'accounts-2', 'accounts-3', 'reporting-3']);

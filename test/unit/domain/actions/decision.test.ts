@@ -43,7 +43,7 @@ interface Click extends Partial<Omit<ActionInput, 'kind'>> {
   readonly observed?: Readonly<Record<number, CurrentLocations>>;
 }
 
-function decide({ request }: RequestBuilder, kind: ActionKind, options: Click = {}) {
+function decideClick({ request }: RequestBuilder, kind: ActionKind, options: Click = {}) {
   const { actor = LINUS, observed = {}, ...input } = options;
   const action = { kind, versionToken: createVersionToken(request, kind), ...input };
   const observations = new Map(Object.entries(observed).map(([index, seen]) => [Number(index), seen]));
@@ -54,7 +54,7 @@ describe('Approve', () => {
   it('is stored without a version token if the user has read the current spec', () => {
     const builder = buildRequest();
 
-    expect(decide(builder, 'approve', { spec: builder.spec, versionToken: '' })).toEqual({
+    expect(decideClick(builder, 'approve', { spec: builder.spec, versionToken: '' })).toEqual({
       events: [{ action: 'approve', type: 'approved' }],
     });
   });
@@ -62,13 +62,13 @@ describe('Approve', () => {
   it('is denied if the user has read a spec with another target', () => {
     const builder = buildRequest({ target: 'sh' });
 
-    const decision = decide(builder, 'approve', { spec: { ...builder.spec, target: 'bj' } });
+    const decision = decideClick(builder, 'approve', { spec: { ...builder.spec, target: 'bj' } });
 
     expect(decision).toEqual({ denial: 'stale-card' });
   });
 
   it('is denied to the requester', () => {
-    const decision = decide(buildRequest({ requester: ADA }), 'approve', {
+    const decision = decideClick(buildRequest({ requester: ADA }), 'approve', {
       actor: { id: ADA, isAdmin: true },
     });
 
@@ -80,24 +80,26 @@ describe('Approve', () => {
     (id) => {
       const builder = buildRequest({ requiredApprovals: 3 }).approve(GRACE).approve(LINUS.id);
 
-      expect(decide(builder, 'approve', { actor: { id, isAdmin: false } })).toEqual({ events: [] });
+      expect(decideClick(builder, 'approve', { actor: { id, isAdmin: false } })).toEqual({ events: [] });
     },
   );
 });
 
 describe('Reject', () => {
   it('closes the request with the trimmed reason', () => {
-    expect(decide(buildRequest(), 'reject', { reason: ' Not tonight ' })).toEqual({
+    expect(decideClick(buildRequest(), 'reject', { reason: ' Not tonight ' })).toEqual({
       events: [{ action: 'reject', type: 'closed', outcome: 'rejected', reason: 'Not tonight' }],
     });
   });
 
   it('is denied with a blank reason', () => {
-    expect(decide(buildRequest(), 'reject', { reason: ' ' })).toEqual({ denial: 'reason-missing' });
+    expect(decideClick(buildRequest(), 'reject', { reason: ' ' })).toEqual({ denial: 'reason-missing' });
   });
 
   it('is denied without a reason', () => {
-    expect(decide(buildRequest(), 'reject', { reason: undefined })).toEqual({ denial: 'reason-missing' });
+    expect(decideClick(buildRequest(), 'reject', { reason: undefined })).toEqual({
+      denial: 'reason-missing',
+    });
   });
 });
 
@@ -105,7 +107,7 @@ describe('the controls of an approved request', () => {
   it('let a user who has approved it cancel it, without a reason', () => {
     const builder = buildRequest().approve(GRACE);
 
-    expect(decide(builder, 'cancel', { actor: { id: GRACE, isAdmin: false }, reason: '' })).toEqual({
+    expect(decideClick(builder, 'cancel', { actor: { id: GRACE, isAdmin: false }, reason: '' })).toEqual({
       events: [{ action: 'cancel', type: 'closed', outcome: 'canceled' }],
     });
   });
@@ -113,25 +115,25 @@ describe('the controls of an approved request', () => {
   it('are denied to a user who holds no role, with the reason for that', () => {
     const actor: Actor = { ...LINUS, requesterDenial: 'not-in-channel', approverDenial: 'not-in-channel' };
 
-    expect(decide(buildRequest().approve(), 'cancel', { actor })).toEqual({ denial: 'not-in-channel' });
+    expect(decideClick(buildRequest().approve(), 'cancel', { actor })).toEqual({ denial: 'not-in-channel' });
   });
 
   it('pause the request as a whole, even while one of its migrations runs', () => {
     const builder = buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out');
 
-    expect(decide(builder, 'pause')).toEqual({ events: [{ action: 'pause', type: 'paused' }] });
+    expect(decideClick(builder, 'pause')).toEqual({ events: [{ action: 'pause', type: 'paused' }] });
   });
 
   it('resume a paused request', () => {
     const builder = buildRequest().approve().pause();
 
-    expect(decide(builder, 'resume')).toEqual({ events: [{ action: 'resume', type: 'resumed' }] });
+    expect(decideClick(builder, 'resume')).toEqual({ events: [{ action: 'resume', type: 'resumed' }] });
   });
 
   it('hand off only the migration that is in progress, which is the second of three', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().start().startTask('move-out');
 
-    expect(decide(builder, 'hand-off')).toEqual({
+    expect(decideClick(builder, 'hand-off')).toEqual({
       events: [{ action: 'hand-off', migration: 1, type: 'ended', outcome: 'handed-off' }],
     });
   });
@@ -162,13 +164,13 @@ describe('a recovery action', () => {
     buildRequest().approve().start().startTask('move-out').stall({ reason: 'unreachable' });
 
   it('stores the subtasks that OCP allows to be skipped, if it is Skip Failed Step', () => {
-    expect(decide(failMoveOut(), 'skip')).toEqual({
+    expect(decideClick(failMoveOut(), 'skip')).toEqual({
       events: [{ ...CHOICE, action: 'skip', skip: [82, 83] }],
     });
   });
 
   it('stores no subtasks to skip if it is a rollback', () => {
-    expect(decide(failMoveOut(), 'roll-back')).toEqual({ events: [{ ...CHOICE, action: 'roll-back' }] });
+    expect(decideClick(failMoveOut(), 'roll-back')).toEqual({ events: [{ ...CHOICE, action: 'roll-back' }] });
   });
 
   it("stores the observed order after a role switch, and each cluster's location under its own key", () => {
@@ -178,7 +180,7 @@ describe('a recovery action', () => {
     const clusters = [PAYMENTS, REPLICA];
     const locations: ClusterLocations = { [REPLICA]: 'none', [PAYMENTS]: 'source' };
 
-    expect(decide(builder, 'retry', { observed: { 0: { clusters, locations } } })).toEqual({
+    expect(decideClick(builder, 'retry', { observed: { 0: { clusters, locations } } })).toEqual({
       events: [{ ...CHOICE, action: 'retry', clusters, locations }],
     });
   });
@@ -187,7 +189,7 @@ describe('a recovery action', () => {
   it('is denied if it is a rollback, and the target turns out to have the cluster', () => {
     const seen: CurrentLocations = { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'target' } };
 
-    const decision = decide(loseSourceDuringMoveOut(), 'roll-back', { observed: { 0: seen } });
+    const decision = decideClick(loseSourceDuringMoveOut(), 'roll-back', { observed: { 0: seen } });
 
     expect(decision).toEqual({ denial: 'action-unavailable' });
   });
@@ -195,7 +197,7 @@ describe('a recovery action', () => {
   it('is denied while an unexpected observation is too new to be trusted', () => {
     const seen = { clusters: [PAYMENTS], locations: {}, isUnconfirmed: true };
 
-    const decision = decide(loseSourceDuringMoveOut(), 'retry', { observed: { 0: seen } });
+    const decision = decideClick(loseSourceDuringMoveOut(), 'retry', { observed: { 0: seen } });
 
     expect(decision).toEqual({ denial: 'observation-unconfirmed' });
   });
@@ -210,7 +212,7 @@ describe('a recovery action', () => {
     };
 
     it('waives the source and abandons its move-out if the operator goes on to the takeover', () => {
-      const decision = decide(loseSourceDuringMoveOut(), 'roll-forward', {
+      const decision = decideClick(loseSourceDuringMoveOut(), 'roll-forward', {
         unreachableOcps: ['hz'],
         observed: { 0: SOURCE_IS_DOWN },
       });
@@ -221,7 +223,7 @@ describe('a recovery action', () => {
     });
 
     it('waives the source, but does not abandon its move-out, if the operator only retries', () => {
-      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+      const decision = decideClick(loseSourceDuringMoveOut(), 'retry', {
         unreachableOcps: ['hz'],
         observed: { 0: SOURCE_IS_DOWN },
       });
@@ -232,7 +234,7 @@ describe('a recovery action', () => {
     it('is accepted with its waiver if the source has responded since the confirmation', () => {
       const locations: ClusterLocations = { [PAYMENTS]: 'source' };
 
-      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+      const decision = decideClick(loseSourceDuringMoveOut(), 'retry', {
         unreachableOcps: ['hz'],
         observed: { 0: { clusters: [PAYMENTS], locations } },
       });
@@ -241,7 +243,7 @@ describe('a recovery action', () => {
     });
 
     it('is denied if another OCP is down too, which the confirmation did not name', () => {
-      const decision = decide(loseSourceDuringMoveOut(), 'retry', {
+      const decision = decideClick(loseSourceDuringMoveOut(), 'retry', {
         unreachableOcps: ['hz'],
         observed: { 0: { clusters: [PAYMENTS], locations: {}, unreachableOcps: ['hz', 'bj'] } },
       });
@@ -253,7 +255,7 @@ describe('a recovery action', () => {
       const builder = buildRequest(THREE_MIGRATIONS).approve().nextMigration().nextMigration();
       builder.start().startTask('move-out').stall({ reason: 'unreachable' });
 
-      const decision = decide(builder, 'retry', {
+      const decision = decideClick(builder, 'retry', {
         observed: { 2: { clusters: [CARDS], locations: {}, unreachableOcps: ['hz'] } },
       });
 
@@ -267,7 +269,7 @@ describe('the retry of blocked migrations', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().nextMigration().stall({ reason: 'blocked' });
 
-    const decision = decide(builder, 'retry-blocked', {
+    const decision = decideClick(builder, 'retry-blocked', {
       observed: { 2: { clusters: [CARDS], locations: { [CARDS]: 'source' } } },
     });
 
@@ -284,7 +286,7 @@ describe('the retry of blocked migrations', () => {
     const builder = buildRequest(TWO_MIGRATIONS).approve().stall({ reason: 'blocked' });
     builder.nextMigration().stall({ reason: 'blocked' });
 
-    const decision = decide(builder, 'retry-blocked', {
+    const decision = decideClick(builder, 'retry-blocked', {
       observed: {
         0: { clusters: [PAYMENTS], locations: { [PAYMENTS]: 'source' } },
         1: { clusters: [LOYALTY], locations: { [LOYALTY]: 'none' }, isUnconfirmed: true },
@@ -304,13 +306,13 @@ describe('Continue Without Backups', () => {
   }
 
   it('concerns only the stalled migration by default', () => {
-    expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
+    expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: false })).toStrictEqual({
       events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY] }],
     });
   });
 
   it('covers the rest of the request if the operator asks for that', () => {
-    expect(decide(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
+    expect(decideClick(stallSecondOfThreeOnBackups(), 'skip-backups', { coversRest: true })).toEqual({
       events: [{ ...CHOICE, migration: 1, clusters: [LOYALTY], coversRest: true }],
     });
   });
@@ -398,9 +400,9 @@ describe('a click on an outdated card', () => {
 
     afterRendering(builder);
 
-    expect(decide(builder, kind, { versionToken: oldToken })).toEqual({ denial: 'stale-card' });
+    expect(decideClick(builder, kind, { versionToken: oldToken })).toEqual({ denial: 'stale-card' });
     // The same click on a current card is accepted.
-    expect(decide(builder, kind)).toEqual({ events: expect.any(Array) });
+    expect(decideClick(builder, kind)).toEqual({ events: expect.any(Array) });
   });
 });
 
@@ -412,7 +414,7 @@ describe("a button's version token", () => {
 
     builder.stall({ reason: 'unreachable' }).record({ type: 'stall-cleared' });
 
-    expect(decide(builder, 'cancel', { versionToken: oldToken })).toMatchObject({
+    expect(decideClick(builder, 'cancel', { versionToken: oldToken })).toMatchObject({
       events: [{ type: 'closed', outcome: 'canceled' }],
     });
   });
@@ -438,7 +440,7 @@ describe('Close Follow-Ups', () => {
 
   /** Follow-ups are closed by name, so the button carries no version token. */
   const close = (builder: RequestBuilder, followUps: FollowUpRef[], reason = '') =>
-    decide(builder, 'close-follow-ups', { followUps, reason, versionToken: '' });
+    decideClick(builder, 'close-follow-ups', { followUps, reason, versionToken: '' });
 
   it('closes only the credential import, without a reason, although the cluster is also unmanaged', () => {
     const builder = migrate().check({ ocps: [] });

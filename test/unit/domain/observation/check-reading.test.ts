@@ -40,13 +40,13 @@ const MANAGES_WITHOUT_STRATEGY = managing({ id: NEW_ID });
 const MANAGES_WITH_STRATEGY = { ...MANAGES_WITHOUT_STRATEGY, backups: { strategies: [TENANT_STRATEGY] } };
 const UNSENT = { kind: 'unsent' } as const;
 
-function approveRequest(spec: Partial<RequestSpec> = {}): RequestBuilder {
+function buildApprovedRequest(spec: Partial<RequestSpec> = {}): RequestBuilder {
   return buildRequest({ migrations: [[PAYMENTS_SPEC]], ...spec }).approve();
 }
 
 /** Migrates the cluster to sh. It has not been checked yet. */
 function migrateToSh(): RequestBuilder {
-  return approveRequest().moveOut().takeOver().end('migrated');
+  return buildApprovedRequest().moveOut().takeOver().end('migrated');
 }
 
 interface InterpretedCheck {
@@ -62,7 +62,7 @@ interface InterpretedCheck {
 }
 
 /** Completes an expected result with the usual values. */
-function buildResult(result: InterpretedCheck): InterpretedCheck {
+function buildExpectedCheck(result: InterpretedCheck): InterpretedCheck {
   return { backups: {}, hasLeft: true, needsSecondRead: false, isListEmpty: false, ...result };
 }
 
@@ -90,55 +90,61 @@ describe('a cluster that was migrated to sh', () => {
   it('needs no second read if sh manages it', () => {
     const result = checkPayments(migrateToSh(), { sh: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }));
+    expect(result).toEqual(
+      buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }),
+    );
   });
 
   it('needs a second read if no OCP lists it', () => {
     const result = checkPayments(migrateToSh(), { sh: LISTS_ONLY_OTHERS });
 
-    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: [], needsSecondRead: true }));
   });
 
   it('notes the empty list if sh lists no clusters at all, as it does while it restarts', () => {
     const result = checkPayments(migrateToSh(), { sh: EMPTY_OCP });
 
-    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: true, isListEmpty: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: [], needsSecondRead: true, isListEmpty: true }));
   });
 
   it('does not note the empty lists of OCPs that should not have it', () => {
     const result = checkPayments(migrateToSh(), { hz: EMPTY_OCP, sh: MANAGES_WITH_STRATEGY, bj: EMPTY_OCP });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, isListEmpty: false }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON }, isListEmpty: false }));
   });
 
   it('needs a second read if it has moved on to a third OCP', () => {
     const result = checkPayments(migrateToSh(), { bj: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['bj'], backups: { pay: ON }, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['bj'], backups: { pay: ON }, needsSecondRead: true }));
   });
 
   it('needs a second read if the source manages it too', () => {
     const result = checkPayments(migrateToSh(), { hz: MANAGES_WITH_STRATEGY, sh: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz', 'sh'], needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz', 'sh'], needsSecondRead: true }));
   });
 
   it('is in sh even if the other OCPs are unreachable, because only the expected one must answer', () => {
     const states = { hz: UNREACHABLE_OCP, sh: MANAGES_WITH_STRATEGY, bj: UNREACHABLE_OCP };
 
-    expect(checkPayments(migrateToSh(), states)).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+    expect(checkPayments(migrateToSh(), states)).toEqual(
+      buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON } }),
+    );
   });
 
   it('is only in sh if the source lists it but reaches none of its hosts', () => {
     const states = { hz: managing({ hosts: [OFFLINE_HOST] }), sh: MANAGES_WITH_STRATEGY };
 
-    expect(checkPayments(migrateToSh(), states)).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+    expect(checkPayments(migrateToSh(), states)).toEqual(
+      buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON } }),
+    );
   });
 
   it('is in sh even if all of its hosts are offline there, because that is where it is expected', () => {
     const result = checkPayments(migrateToSh(), { sh: managing({ hosts: [OFFLINE_HOST] }) });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: UNSENT } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: UNSENT } }));
   });
 
   it('gets no result while sh is unreachable and no other OCP contradicts the last one', () => {
@@ -152,13 +158,13 @@ describe('a cluster that was migrated to sh', () => {
   it('has an unknown location if sh has lost it, and a third OCP that may have it is unreachable', () => {
     const result = checkPayments(migrateToSh(), { sh: LISTS_ONLY_OTHERS, bj: UNREACHABLE_OCP });
 
-    expect(result).toEqual(buildResult({ ocps: undefined, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: undefined, needsSecondRead: true }));
   });
 
   it('has an unknown location if a third OCP manages it, and sh, which may do so too, is unreachable', () => {
     const result = checkPayments(migrateToSh(), { sh: UNREACHABLE_OCP, bj: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: undefined, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: undefined, needsSecondRead: true }));
   });
 });
 
@@ -168,29 +174,31 @@ describe('a cluster that the last check found in no OCP', () => {
   it('is still in no OCP while its takeover is running', () => {
     const result = checkPayments(findUnmanaged(), { sh: takingOver('running') });
 
-    expect(result).toEqual(buildResult({ ocps: [], needsSecondRead: false }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: [], needsSecondRead: false }));
   });
 
   it('needs no second read once it has arrived in sh, which is a change for the better', () => {
     const result = checkPayments(findUnmanaged(), { sh: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }));
+    expect(result).toEqual(
+      buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: false }),
+    );
   });
 
   it('needs a second read if it has arrived in two OCPs', () => {
     const result = checkPayments(findUnmanaged(), { sh: MANAGES_WITH_STRATEGY, bj: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh', 'bj'], needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh', 'bj'], needsSecondRead: true }));
   });
 
   it("needs a second read if it is back in the source, because the source's list may be out of date", () => {
     const result = checkPayments(findUnmanaged(), { hz: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz'], backups: { pay: ON }, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz'], backups: { pay: ON }, needsSecondRead: true }));
   });
 
   it('is still in no OCP if the source is unreachable, because the source may have been decommissioned', () => {
-    expect(checkPayments(findUnmanaged(), { hz: UNREACHABLE_OCP })).toEqual(buildResult({ ocps: [] }));
+    expect(checkPayments(findUnmanaged(), { hz: UNREACHABLE_OCP })).toEqual(buildExpectedCheck({ ocps: [] }));
   });
 
   it('gets no result if the source lists it with an undocumented status, and so may have it', () => {
@@ -209,7 +217,7 @@ describe('a cluster that the last check found in two OCPs', () => {
   it('needs a second read if one of them no longer lists it', () => {
     const result = checkPayments(findManagedTwice(), { hz: LISTS_ONLY_OTHERS, sh: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON }, needsSecondRead: true }));
   });
 
   it('gets no result while one of them is unreachable, even if that is the source', () => {
@@ -229,44 +237,44 @@ describe('a cluster that the last check found in an OCP that is no longer config
 
 // Leaving the source deletes a cluster's strategies, so only then are its backups read.
 describe('a cluster that was handed off during its move-out, and so was last seen in the source', () => {
-  const handOff = () => approveRequest().start().startTask('move-out').end('handed-off');
+  const handOff = () => buildApprovedRequest().start().startTask('move-out').end('handed-off');
 
   it('has not left while that move-out is running', () => {
     const result = checkPayments(handOff(), { hz: movingOut('running') });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: false }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz'], hasLeft: false }));
   });
 
   it('has left and returned if the source lists it under a new ID', () => {
     const result = checkPayments(handOff(), { hz: managing({ id: NEW_ID }) });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
   });
 
   it('has left if no OCP lists it', () => {
     const result = checkPayments(handOff(), { hz: LISTS_ONLY_OTHERS });
 
-    expect(result).toEqual(buildResult({ ocps: [], hasLeft: true, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: [], hasLeft: true, needsSecondRead: true }));
   });
 
   it('has left if only sh manages it, even under the ID that it had in the source', () => {
     const result = checkPayments(handOff(), { sh: managing({ id: ORIGINAL_ID }) });
 
     expect(result).toEqual(
-      buildResult({ ocps: ['sh'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
+      buildExpectedCheck({ ocps: ['sh'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
     );
   });
 
   it('has not left while the source manages it, even if sh does too', () => {
     const result = checkPayments(handOff(), { hz: managing({ id: ORIGINAL_ID }), sh: MANAGES_WITH_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz', 'sh'], hasLeft: false, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz', 'sh'], hasLeft: false, needsSecondRead: true }));
   });
 
   it('does not count as having left while its location is unknown', () => {
     const result = checkPayments(handOff(), { hz: LISTS_ONLY_OTHERS, sh: UNREACHABLE_OCP });
 
-    expect(result).toEqual(buildResult({ ocps: undefined, hasLeft: false, needsSecondRead: true }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: undefined, hasLeft: false, needsSecondRead: true }));
   });
 
   // Its return to the source needs a second read, because that list may be out of date.
@@ -276,18 +284,18 @@ describe('a cluster that was handed off during its move-out, and so was last see
     const result = checkPayments(builder, { hz: managing({ id: ORIGINAL_ID }) });
 
     expect(result).toEqual(
-      buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
+      buildExpectedCheck({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT }, needsSecondRead: true }),
     );
   });
 });
 
 describe('a cluster that was rolled back after its move-out', () => {
   it('has left and lost its strategy, even if the source lists it under its original ID', () => {
-    const builder = approveRequest().moveOut({ deletesHosts: false }).end('rolled-back');
+    const builder = buildApprovedRequest().moveOut({ deletesHosts: false }).end('rolled-back');
 
     const result = checkPayments(builder, { hz: managing({ id: ORIGINAL_ID }) });
 
-    expect(result).toEqual(buildResult({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['hz'], hasLeft: true, backups: { pay: UNSENT } }));
   });
 });
 
@@ -298,26 +306,26 @@ describe("a migrated cluster's strategy", () => {
   it('is unknown if the first check cannot read it', () => {
     const result = checkPayments(migrateToSh(), { sh: managesWithUnreadableBackups });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: { kind: 'no-response' } } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: { kind: 'no-response' } } }));
   });
 
   it('stays on if a later check cannot read it', () => {
     const result = checkPayments(findStrategyOn(), { sh: managesWithUnreadableBackups });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON } }));
   });
 
   it("stays on if it later disappears, because that is the user's business", () => {
     const result = checkPayments(findStrategyOn(), { sh: MANAGES_WITHOUT_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: ON } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: ON } }));
   });
 
   it('no longer counts as on after a move to another OCP, because a move deletes it', () => {
     const result = checkPayments(findStrategyOn(), { bj: managesWithUnreadableBackups });
 
     expect(result).toEqual(
-      buildResult({ ocps: ['bj'], backups: { pay: { kind: 'no-response' } }, needsSecondRead: true }),
+      buildExpectedCheck({ ocps: ['bj'], backups: { pay: { kind: 'no-response' } }, needsSecondRead: true }),
     );
   });
 
@@ -326,7 +334,7 @@ describe("a migrated cluster's strategy", () => {
 
     const result = checkPayments(builder, { sh: MANAGES_WITHOUT_STRATEGY });
 
-    expect(result).toEqual(buildResult({ ocps: ['sh'], backups: { pay: UNSENT } }));
+    expect(result).toEqual(buildExpectedCheck({ ocps: ['sh'], backups: { pay: UNSENT } }));
   });
 });
 
@@ -334,16 +342,16 @@ describe('where a cluster is expected', () => {
   const listOcpsFor = ({ request, migration }: RequestBuilder, clusterSpec = PAYMENTS_SPEC) =>
     listExpectedOcps({ request, migration, clusterSpec });
   const stallInBoth = () =>
-    approveRequest().stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
+    buildApprovedRequest().stall({ reason: 'managed-twice', locations: { [PAYMENTS]: 'both' } });
 
   it('is in no OCP after a request without a target', () => {
-    const builder = approveRequest({ target: undefined }).moveOut().end('moved-out');
+    const builder = buildApprovedRequest({ target: undefined }).moveOut().end('moved-out');
 
     expect(listOcpsFor(builder)).toEqual([]);
   });
 
   it('is in no OCP if it was handed off after its move-out', () => {
-    expect(listOcpsFor(approveRequest().moveOut().end('handed-off'))).toEqual([]);
+    expect(listOcpsFor(buildApprovedRequest().moveOut().end('handed-off'))).toEqual([]);
   });
 
   it('is in the source and the target if it was handed off while both managed it', () => {
@@ -355,7 +363,7 @@ describe('where a cluster is expected', () => {
   });
 
   it('is where its own last check found it, which may differ for a primary and its standby', () => {
-    const builder = approveRequest({ migrations: [[REPLICA_SPEC, PAYMENTS_SPEC]] }).migrate();
+    const builder = buildApprovedRequest({ migrations: [[REPLICA_SPEC, PAYMENTS_SPEC]] }).migrate();
 
     builder.check({ ocps: ['sh'] }, [PAYMENTS]).check({ ocps: ['bj'] }, ['replica:1001']);
 

@@ -33,7 +33,7 @@ const PRIMARY_FIRST: Failure = { kind: 'primary-first', detail: 'Take the primar
 const IDC_MISMATCH: Failure = { kind: 'idc-mismatch', certainty: 'definite', detail: 'The IDC differs.' };
 
 /** Builds a result in which, by default, the right cluster has responded and OCP refuses the takeover. */
-function buildResult(result: Partial<PrecheckResult>): PrecheckResult {
+function buildPrecheckResult(result: Partial<PrecheckResult>): PrecheckResult {
   const cluster = { name: 'payments', obClusterId: 1001 };
   return { valid: false, objections: [], unknownHosts: [], cluster, ...result };
 }
@@ -43,13 +43,13 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
 
   describe('before the move-out', () => {
     it('waives that a standby is still managed and that its primary must come first, if that is in the same migration', () => {
-      const result = buildResult({ objections: [PROBABLY_STILL_MANAGED, PRIMARY_FIRST] });
+      const result = buildPrecheckResult({ objections: [PROBABLY_STILL_MANAGED, PRIMARY_FIRST] });
 
       expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toBeUndefined();
     });
 
     it('fails for an IDC mismatch, which no step of the migration resolves', () => {
-      const result = buildResult({ objections: [IDC_MISMATCH] });
+      const result = buildPrecheckResult({ objections: [IDC_MISMATCH] });
 
       expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toEqual({
         ...IDC_MISMATCH,
@@ -59,7 +59,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
 
     // The move-out resolves that it is still managed, so that objection is waived, and two are left.
     it('fails for a standby that moves without its primary, with the kind of the first objection left and the words of all', () => {
-      const result = buildResult({ objections: [STILL_MANAGED, PRIMARY_FIRST, IDC_MISMATCH] });
+      const result = buildPrecheckResult({ objections: [STILL_MANAGED, PRIMARY_FIRST, IDC_MISMATCH] });
 
       expect(findPrecheckFailure('sh', STANDBY_SPEC, result, BEFORE_MOVE_OUT)).toEqual({
         kind: 'primary-first',
@@ -69,7 +69,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
     });
 
     it('fails if OCP wants a primary first for the cluster that Moveout believes to be the primary', () => {
-      const result = buildResult({ objections: [PRIMARY_FIRST] });
+      const result = buildPrecheckResult({ objections: [PRIMARY_FIRST] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, BEFORE_MOVE_OUT_OF_PAIR)).toEqual({
         ...PRIMARY_FIRST,
@@ -80,7 +80,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
 
   describe('before the takeover', () => {
     it('fails if the cluster is still managed, because it should have moved out by then', () => {
-      const result = buildResult({ objections: [STILL_MANAGED] });
+      const result = buildPrecheckResult({ objections: [STILL_MANAGED] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, { kind: 'before-takeover' })).toEqual({
         ...STILL_MANAGED,
@@ -93,13 +93,13 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
     const beforeAbort: PrecheckStage = { kind: 'before-abort' };
 
     it('waives that the cluster is definitely still managed, which the abort resolves', () => {
-      const result = buildResult({ objections: [STILL_MANAGED] });
+      const result = buildPrecheckResult({ objections: [STILL_MANAGED] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toBeUndefined();
     });
 
     it('fails if it is only probably still managed, because a guess is not enough for a step that is final', () => {
-      const result = buildResult({ objections: [PROBABLY_STILL_MANAGED] });
+      const result = buildPrecheckResult({ objections: [PROBABLY_STILL_MANAGED] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toEqual({
         ...PROBABLY_STILL_MANAGED,
@@ -108,7 +108,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
     });
 
     it('fails for an IDC mismatch, which the abort does not resolve', () => {
-      const result = buildResult({ objections: [IDC_MISMATCH] });
+      const result = buildPrecheckResult({ objections: [IDC_MISMATCH] });
 
       expect(findPrecheckFailure('sh', PRIMARY_SPEC, result, beforeAbort)).toEqual({
         ...IDC_MISMATCH,
@@ -121,7 +121,7 @@ describe("OCP's objections, of which Moveout waives only those that its next ste
 describe('the cluster that responds to the precheck', () => {
   const unconfirmed = { code: 'identity-unconfirmed', ocp: 'sh', cluster: 'payments:1001' };
   const findFailure = (result: Partial<PrecheckResult>, clusterSpec = PRIMARY_SPEC) =>
-    findPrecheckFailure('sh', clusterSpec, buildResult(result), BEFORE_MOVE_OUT);
+    findPrecheckFailure('sh', clusterSpec, buildPrecheckResult(result), BEFORE_MOVE_OUT);
 
   it('must be named, even if OCP calls the takeover valid', () => {
     expect(findFailure({ valid: true, cluster: undefined })).toEqual({ cause: unconfirmed });
@@ -174,8 +174,8 @@ describe('the hosts through which the precheck is tried', () => {
 });
 
 describe('a failure through one host, which is conclusive if the other hosts would get the same', () => {
-  const afterResponse = buildResult({});
-  const withoutResponse = buildResult({ cluster: undefined });
+  const afterResponse = buildPrecheckResult({});
+  const withoutResponse = buildPrecheckResult({ cluster: undefined });
 
   it('is conclusive if it is definite, even if no cluster responded', () => {
     expect(isConclusive({ certainty: 'definite' }, withoutResponse)).toBe(true);
@@ -205,7 +205,7 @@ describe('the settings with which an OCP adds the hosts that it does not know', 
   // The requester has chosen both settings for sh, only a credential for bj, and nothing for hz.
   const secrets = { hosts: { sh: { credentialId: 3, hostTypeId: 5 }, bj: { credentialId: 4 } } };
   const resolveSettings = (ocp: string, unknownHosts: string[]) =>
-    resolveNewHostParams(ocp, clusterSpec, buildResult({ unknownHosts }), secrets);
+    resolveNewHostParams(ocp, clusterSpec, buildPrecheckResult({ unknownHosts }), secrets);
 
   it('are not needed if it knows every host', () => {
     expect(resolveSettings('hz', [])).toBeUndefined();

@@ -23,12 +23,13 @@ const DELIVER_CREDENTIALS: Command = {
   write: { kind: 'deliver-credentials', ocp: 'hz', clusterSpec: buildClusterSpec(), entry: PAYMENTS_CLUSTER },
 };
 
-const buildApproved = () => buildRequest(TWO_MIGRATIONS).approve();
-
 /** Creates an engine that has stored this history. `execute` runs commands that were planned right after the approval. */
-async function createExecutor(history = buildApproved()) {
+async function createExecutor(history = buildRequest(TWO_MIGRATIONS).approve()) {
   const idle = await createIdleEngine(history);
-  const pass = { request: buildApproved().request, snapshot: startSnapshot(idle.engine) };
+  const pass = {
+    request: buildRequest(TWO_MIGRATIONS).approve().request,
+    snapshot: startSnapshot(idle.engine),
+  };
   return { ...idle, execute: (...commands: Command[]) => executeCommands(idle.engine, pass, 0, commands) };
 }
 
@@ -36,7 +37,7 @@ async function createExecutor(history = buildApproved()) {
 describe('a write that follows a stored event', () => {
   it('is sent if only the other migration has changed since it was planned', async () => {
     const { hz, execute } = await createExecutor(
-      buildApproved().nextMigration().stall({ reason: 'blocked' }),
+      buildRequest(TWO_MIGRATIONS).approve().nextMigration().stall({ reason: 'blocked' }),
     );
     const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();
 
@@ -50,9 +51,9 @@ describe('a write that follows a stored event', () => {
   });
 
   it.each<{ change: string; history: RequestBuilder }>([
-    { change: 'its own migration has changed', history: buildApproved().start() },
-    { change: 'the request was paused', history: buildApproved().pause() },
-    { change: 'the request was canceled', history: buildApproved().cancel() },
+    { change: 'its own migration has changed', history: buildRequest(TWO_MIGRATIONS).approve().start() },
+    { change: 'the request was paused', history: buildRequest(TWO_MIGRATIONS).approve().pause() },
+    { change: 'the request was canceled', history: buildRequest(TWO_MIGRATIONS).approve().cancel() },
   ])('is not sent if $change since it was planned', async ({ history }) => {
     const { hz, execute } = await createExecutor(history);
     const skipSubtask = vi.spyOn(hz, 'skipSubtask').mockResolvedValue();

@@ -6,17 +6,15 @@ import { buildTask, PAYMENTS_HOST } from '../../../support/domain/clusters.ts';
 import { buildRequest } from '../../../support/domain/request-builder.ts';
 import { TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
 
-const buildApproved = () => buildRequest(TWO_MIGRATIONS).approve();
-
 describe('the task report', () => {
   it('is about the first migration, and has no task, if none has started', async () => {
-    const { engine, request } = await createIdleEngine(buildApproved());
+    const { engine, request } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve());
 
     expect(await fetchTaskReport(engine, request)).toEqual({ migrationIndex: 0 });
   });
 
   it("has the source's task during a move-out, with host names instead of addresses", async () => {
-    const history = buildApproved().start().startTask('move-out', { taskId: 8 });
+    const history = buildRequest(TWO_MIGRATIONS).approve().start().startTask('move-out', { taskId: 8 });
     const { engine, request, hz } = await createIdleEngine(history);
     const subtask = { id: 1, name: '', status: '', host: PAYMENTS_HOST.address };
     hz.fetchTask = vi.fn(async () => buildTask(8, 'running', { subtasks: [subtask] }));
@@ -28,14 +26,18 @@ describe('the task report', () => {
   });
 
   it('is about a stalled move-out, even if the next migration has begun its preparation', async () => {
-    const history = buildApproved().start().startTask('move-out').stall({ reason: 'task-failed' });
+    const history = buildRequest(TWO_MIGRATIONS)
+      .approve()
+      .start()
+      .startTask('move-out')
+      .stall({ reason: 'task-failed' });
     const { engine, request } = await createIdleEngine(history.nextMigration().start());
 
     expect(await fetchTaskReport(engine, request)).toMatchObject({ migrationIndex: 0 });
   });
 
   it('is about the last migration once all have ended', async () => {
-    const { engine, request } = await createIdleEngine(buildApproved().migrateRest());
+    const { engine, request } = await createIdleEngine(buildRequest(TWO_MIGRATIONS).approve().migrateRest());
 
     expect(await fetchTaskReport(engine, request)).toMatchObject({ migrationIndex: 1 });
   });

@@ -10,7 +10,7 @@ import { createSocketMonitor } from '../../../../src/slack/client/socket-monitor
 const OLD_SOCKET = {};
 const NEW_SOCKET = {};
 
-function startMonitor() {
+function startSocketMonitor() {
   const { client } = new SocketModeReceiver({ appToken: 'xapp-1', autoReconnectEnabled: false });
   return {
     ...createSocketMonitor(client),
@@ -21,7 +21,7 @@ function startMonitor() {
 
 describe('the socket monitor', () => {
   it('reports a shared app if Slack counts more connections than its own, whatever later messages say', () => {
-    const { receive, wasShared } = startMonitor();
+    const { receive, wasShared } = startSocketMonitor();
 
     receive(OLD_SOCKET, '{"num_connections": 10}');
     receive(OLD_SOCKET, '{}');
@@ -30,7 +30,7 @@ describe('the socket monitor', () => {
   });
 
   it('no longer reports a shared app if the two connections that Slack counts in a refresh are both its own', () => {
-    const { receive, close, wasShared } = startMonitor();
+    const { receive, close, wasShared } = startSocketMonitor();
     receive(OLD_SOCKET, '{"num_connections": 10}');
     expect(wasShared()).toBe(true);
 
@@ -41,7 +41,7 @@ describe('the socket monitor', () => {
   });
 
   it('is connected until the last of its sockets has closed', () => {
-    const { receive, close, isConnected } = startMonitor();
+    const { receive, close, isConnected } = startSocketMonitor();
     receive(OLD_SOCKET, '{"num_connections":1}');
     receive(NEW_SOCKET, '{"num_connections":2}');
 

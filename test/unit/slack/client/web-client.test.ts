@@ -17,7 +17,7 @@ import { toResponse } from '../../../support/world/slack.ts';
  * Creates a client whose first calls fail: Slack rejects one with a code, and an `Error` occurs while the response is
  * read. `write` receives every log line above the debug level.
  */
-function connect(...errors: (string | Error)[]) {
+function createFailingClient(...errors: (string | Error)[]) {
   let lastBody: unknown;
   const write = vi.fn();
   const log = { debug: vi.fn(), info: write, warn: write, error: write };
@@ -45,7 +45,7 @@ function connect(...errors: (string | Error)[]) {
 
 describe("Bolt's logger", () => {
   it('drops debug and info lines, because their payloads contain secrets', () => {
-    const { logger, log, write } = connect();
+    const { logger, log, write } = createFailingClient();
 
     logger.debug('secret');
     logger.info('secret');
@@ -55,7 +55,7 @@ describe("Bolt's logger", () => {
   });
 
   it('logs only the message of an error, and only the type of an object', () => {
-    const { logger, log, write } = connect();
+    const { logger, log, write } = createFailingClient();
 
     logger.error(new Error('failed', { cause: 'secret' }), { password: 'secret' });
 
@@ -66,7 +66,7 @@ describe("Bolt's logger", () => {
   it.each(['http request failed', 'Failed to retrieve a new WSS URL', 'WebSocket error'])(
     'does not pass on the warning %j, because Moveout reports connection failures itself',
     (line) => {
-      const { logger, write } = connect();
+      const { logger, write } = createFailingClient();
 
       logger.warn(line);
 
@@ -77,15 +77,17 @@ describe("Bolt's logger", () => {
 
 describe('a private message', () => {
   it('is an ephemeral message in the thread if Slack accepts that', async () => {
-    expect(await connect().sendPrivately()).toContain('channel=C1&user=U1&text=No&thread_ts=1.1');
+    expect(await createFailingClient().sendPrivately()).toContain('channel=C1&user=U1&text=No&thread_ts=1.1');
   });
 
   it('goes to the direct message channel, D1, if Slack rejects the ephemeral one', async () => {
-    expect(await connect('user_not_in_channel').sendPrivately()).toContain('channel=D1&text=No');
+    expect(await createFailingClient('user_not_in_channel').sendPrivately()).toContain('channel=D1&text=No');
   });
 
   it('fails if the response is lost, and is not repeated as a direct message, because it may have arrived', async () => {
-    await expect(connect(new DOMException('timeout')).sendPrivately()).rejects.toSatisfy(isResponseLost);
+    await expect(createFailingClient(new DOMException('timeout')).sendPrivately()).rejects.toSatisfy(
+      isResponseLost,
+    );
   });
 });
 
@@ -96,7 +98,7 @@ describe('signing in', () => {
   it('is tried again every five seconds, and logs each kind of error once, with its advice', () =>
     runInVirtualTime(async () => {
       const errors = ['ECONNRESET', 'CERT_UNTRUSTED', 'ECONNRESET'].map(buildBrokenConnection);
-      const { client, log, write } = connect(...errors);
+      const { client, log, write } = createFailingClient(...errors);
 
       await fetchBotIdentity(client, log, new AbortController().signal);
 
@@ -109,7 +111,7 @@ describe('signing in', () => {
   it('is not tried again once Moveout is shutting down', () =>
     runInVirtualTime(async () => {
       // Only the first attempt fails, so a second one would succeed.
-      const { client, log } = connect('fatal_error');
+      const { client, log } = createFailingClient('fatal_error');
 
       await expect(fetchBotIdentity(client, log, AbortSignal.abort())).rejects.toThrow();
     }));
@@ -133,17 +135,17 @@ describe('the update of a modal', () => {
   const view = buildModal({ callbackId: '', blocks: [] });
 
   it('resolves to false if Slack does not find the modal, because the user has closed it', async () => {
-    expect(await updateView(connect('not_found').clients, 'V1', view)).toBe(false);
+    expect(await updateView(createFailingClient('not_found').clients, 'V1', view)).toBe(false);
   });
 
   it('fails if Slack rejects it for any other reason', async () => {
-    await expect(updateView(connect('view_too_large').clients, 'V1', view)).rejects.toThrow();
+    await expect(updateView(createFailingClient('view_too_large').clients, 'V1', view)).rejects.toThrow();
   });
 
   it("waits at most five seconds for Slack's response", async () => {
     const timeout = vi.spyOn(AbortSignal, 'timeout');
 
-    await updateView(connect().clients, 'V1', view);
+    await updateView(createFailingClient().clients, 'V1', view);
 
     expect(timeout).toHaveBeenCalledWith(5_000);
   });

@@ -14,7 +14,7 @@ import { buildForm } from '../../../support/views/forms.ts';
 const listWarnings = (content: unknown) => JSON.stringify(content).match(/⚠️[^"\\]+/g) ?? [];
 
 /** Builds clusters with nine hosts and one tenant's backup strategy each. Their names are `prefix` and a number from 0. */
-function buildClusters(count: number, prefix: string) {
+function buildNineHostClusters(count: number, prefix: string) {
   return Array.from({ length: count }, (_, id) => {
     const hosts = Array.from({ length: 9 }, (_, index) => ({
       ...buildExampleHost(10 * id + index),
@@ -61,7 +61,7 @@ describe('the warnings of the form', () => {
 describe('a large request', () => {
   it('has its first eight clusters on the card before the hosts, and the rest counted, including standbys', () => {
     // The last two of the 39 clusters are one migration.
-    const clusters = buildClusters(39, 'shop');
+    const clusters = buildNineHostClusters(39, 'shop');
     const migrations = [...clusters.slice(0, -2).map((facts) => [facts]), clusters.slice(-2)];
 
     const { blocks } = renderCard(toRequestPreview(buildForm(migrations, 'sh')));
@@ -71,7 +71,7 @@ describe('a large request', () => {
   });
 
   it('has all 50 clusters in Details, in order and with their hosts and backups, even with long Chinese names', () => {
-    const clusters = buildClusters(50, '集群'.repeat(30));
+    const clusters = buildNineHostClusters(50, '集群'.repeat(30));
     const view = toRequestPreview(
       buildForm(
         clusters.map((facts) => [facts]),
