@@ -41,6 +41,6 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: reports/incremental
-          key: mutants-${{ hashFiles('test/support/**') }}-${{ github.run_id }}
-          restore-keys: mutants-${{ hashFiles('test/support/**') }}-
+          key: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', '!**/*.test.ts') }}-${{ github.run_id }}
+          restore-keys: mutants-${{ hashFiles('test/support/**', 'test/unit/domain/**', '!**/*.test.ts') }}-
       - run: npm run mutate

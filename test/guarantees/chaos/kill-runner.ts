@@ -77,9 +77,7 @@ export async function runChaosTest(
       );
     }
   } finally {
-    report(
-      `The longest downtime was ${Math.max(...harness.downtimesMs)} ms: ${harness.downtimesMs.join(', ')}`,
-    );
+    report(`The longest downtime was ${Math.max(...harness.downtimesMs)} ms.`);
     await harness.close();
   }
   return violations.map((violation) => `seed ${seed}: ${violation}`);
