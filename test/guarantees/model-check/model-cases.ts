@@ -22,7 +22,7 @@ export interface ModelCase {
   readonly destination: 'target' | 'none';
   /** A number says how often that fault may occur. A role, such as `source`, says which OCP has it. */
   readonly faults: ModelFaults;
-  /** Every way in which the migration can end, in alphabetical order. */
+  /** Every way in which the migration can end, in alphabetical order. The model has no Hand Off, and so no `handed-off`. */
   readonly outcomes: readonly MigrationOutcome[];
 }
 

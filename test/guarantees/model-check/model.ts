@@ -779,6 +779,7 @@ function findMigrationViolation(
     'rolled-back': ['source'],
     'not-migrated': ['source'],
     'moved-out': ['', 'target'],
+    // Hand Off is no recovery action, so the model never reaches this outcome.
     'handed-off': [],
   };
   // A stale list may hide a manual takeover. The follow-up check reports that after the migration ends.

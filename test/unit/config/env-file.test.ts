@@ -93,11 +93,10 @@ describe('parsing a settings file', () => {
     { mistake: 'an apostrophe in single quotes', line: `B='hunter's'`, advice: 'double quotes' },
     { mistake: 'a backslash before its closing single quote', line: "B='hunter\\'", advice: 'double quotes' },
     { mistake: 'a second value for a name', line: 'A=hunter', advice: 'A is already set on line 1' },
-    { mistake: 'a repeated empty value for a name', line: 'A=', advice: 'A is already set on line 1' },
   ])(
     'rejects a line with $mistake, and gives its number and advice, but not its value',
     ({ line, advice }) => {
-      // The line under test is the fourth. The fifth shows that parsing continues after it.
+      // The line under test is the fourth. The fifth has no =, and shows that parsing continues after the fourth.
       const parseFile = () => parseVariables(['A=', '', 'C="3"', line, 'invalid'].join('\n'));
 
       expect(parseFile).toThrow(ConfigError);
@@ -105,6 +104,13 @@ describe('parsing a settings file', () => {
       expect(parseFile).not.toThrow('hunter');
     },
   );
+
+  it('rejects a name that is set twice, even if both values are empty', () => {
+    const parseFile = () => parseVariables('A=\nA=');
+
+    expect(parseFile).toThrow(ConfigError);
+    expect(parseFile).toThrow(/^Cannot load \.env:\n- Line 2: .*A is already set on line 1.*$/);
+  });
 
   it('rejects Latin-1, instead of reading a different password', () => {
     const text = Buffer.from('A=1\nPASSWORD=caf\u00E9', 'latin1').toString();

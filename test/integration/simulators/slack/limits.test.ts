@@ -2,8 +2,9 @@
  * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's UI. The numbers
  * are from Slack's Block Kit reference. Like Slack, the simulator names an invalid field with a JSON pointer.
  *
- * `buildActions` makes a block of its `elements`, and `buildChoices` an element with that many `options`. A text is an
- * object whose own `text` has the characters. Slack rejects an invalid modal with `invalid_arguments`.
+ * `buildActions` makes a block of its `elements`, and `buildChoices` an element with that many `options` (two by default),
+ * whose values count from '0'. A text is an object whose own `text` has the characters. Slack rejects an invalid modal
+ * with `invalid_arguments`.
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../../src/simulators/slack/shared/protocol.ts';
@@ -126,6 +127,7 @@ describe('a message', () => {
 
   it.each<{ flaw: string; block: Json; pointer: string }>([
     { flaw: 'empty text', block: { type: 'section', text: buildPlain('') }, pointer: '/blocks/0/text/text' },
+    // The pointer names the object that has the unknown field.
     { flaw: 'an unknown field', block: { type: 'divider', color: 'red' }, pointer: '/blocks/0' },
     {
       flaw: 'a multi-select in an actions block',
@@ -134,10 +136,15 @@ describe('a message', () => {
     },
     {
       flaw: 'an initial option that is not among the options',
-      block: buildActions({ ...buildChoices('checkboxes'), initial_options: [buildOption('other')] }),
+      block: buildActions({
+        type: 'checkboxes',
+        options: [buildOption('offered')],
+        initial_options: [buildOption('other')],
+      }),
       pointer: '/blocks/0/elements/0/initial_options',
     },
     {
+      // The first use of an ID is valid, so the pointer names the second.
       flaw: 'the same action_id twice in a block',
       block: buildActions(buildButton({ action_id: 'same' }), buildButton({ action_id: 'same' })),
       pointer: '/blocks/0/elements/1/action_id',

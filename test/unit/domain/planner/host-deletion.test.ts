@@ -6,6 +6,7 @@
  * response to the write that it has just planned. A change lasts, and replaces all that an OCP reported. A pass ends
  * once it stores an event, so `NEXT_PASS`, which changes nothing, gets the next step. `plans` is all that the last pass
  * does: the events that it stores (`type`), and its calls and waits (`kind`), each by name or with some of its fields.
+ * The event that announces a write does not end the pass: it is stored first, and the write follows at once.
  *
  * Moveout repeats a deletion after a minute, and stalls if the host may still be there after ten minutes. An OCP that
  * is restarting returns empty lists, so Moveout believes one only if it has a reason to expect it.
@@ -14,6 +15,7 @@
  * - Situations: in `AFTER_MOVE_OUT`, the source no longer lists host 11, which Moveout has not seen yet. In
  *   `READY_TO_TAKE_OVER`, it has. In `STANDBY_MOVED_OUT`, the standby `replica` is unmanaged, its host 12 (`orders-12`)
  *   was seen gone, and the primary is next. `MOVE_OUT_EVENTS` move the primary out too.
+ * - `managing()` is an OCP that lists `payments` and its host 11. `hosts` adds to a host list, and `overrides` replaces it.
  * - Host 11 runs nothing as `IDLE_HOST`, `payments` as `PAYMENTS_HOST`, and another cluster as `SHARED_HOST`.
  */
 
@@ -75,6 +77,7 @@ describe('after a move-out, the planner', () => {
       plans: ['hosts-deleted'],
     },
     {
+      // The event leaves out host 20, which the approval already retains.
       title: 'retains a host on which a third OCP runs another cluster',
       given: { ...ONLINE_AND_OFFLINE_LEFT, bj: { hosts: [SHARED_HOST] } },
       plans: [{ type: 'hosts-retained', hosts: ['payments-a1'] }],
@@ -196,7 +199,7 @@ describe("the source's host list", () => {
   const requestReplicaFrom = (source: string) =>
     buildRequest({ source, migrations: [[REPLICA_SPEC]] }, { id: 'MO-OTHER1' });
 
-  // `hasOnlyTheseHosts` records that a deletion is expected to empty the list.
+  // `hasOnlyTheseHosts` records that a deletion is expected to empty the list. It is either true or absent.
   testPlans([
     {
       title:
@@ -243,7 +246,14 @@ describe("the source's host list", () => {
       }),
       plans: [LOOKS_AGAIN],
     },
+    // A move-out saves the backup strategies, which it destroys, then stores its intent, and is then sent.
     {
+      title: 'is expected to be emptied by a move-out that deletes its only host',
+      given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [PAYMENTS_HOST] } } },
+      plans: ['save-backups', { type: 'operation-intended', hasOnlyTheseHosts: true }, 'move-out'],
+    },
+    {
+      // The source still manages `payments`, so it must have a host, and its empty list is a glitch.
       title: 'is not expected to be emptied by a move-out if it was implausibly empty before that',
       given: { ...STANDBY_MOVED_OUT, hz: { ...managing(), overrides: { hosts: [] } } },
       plans: ['save-backups', { type: 'operation-intended', hasOnlyTheseHosts: undefined }, 'move-out'],

@@ -83,7 +83,7 @@ describe('a migration that is to start on approval', () => {
       expected: inDecember(9, '23:59'),
     },
     {
-      title: 'waits for the end of the freeze if that begins before it has started',
+      title: 'waits for the end of a freeze that began while the migration was due, but had not started',
       since: inDecember(9, '23:59'),
       now: inDecember(10, '00:30'),
       expected: inDecember(12, '00:00'),
@@ -183,7 +183,7 @@ describe('a migration that is to start in the off-peak hours', () => {
       expected: inDecember(2, '23:00'),
     },
     {
-      title: 'waits for the end of the freeze if that leaves only 20 minutes of the night',
+      title: 'waits for the end of a freeze that begins in 20 minutes, which leaves too little of the night',
       since: inDecember(9, '23:40'),
       now: inDecember(9, '23:40'),
       expected: inDecember(12, '00:00'),

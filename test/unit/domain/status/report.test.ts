@@ -7,8 +7,11 @@
  *
  * `THREE_MIGRATIONS` migrates `payments`, `loyalty` and `cards`, in this order. `migrate()` ends with a check that
  * finds the cluster in sh, and leaves one follow-up open, the credential import. After `moveOut()`, the cluster is
- * unmanaged and awaits its takeover. The location `none` is no OCP, and `other` a third one. A strategy that a check
- * finds `unsent` is missing in the target.
+ * unmanaged while its migration goes on, which is no problem. The location `none` is no OCP, and `other` a third one. A
+ * strategy that a check finds `unsent` is missing in the target.
+ *
+ * Clusters are listed in the order of their migrations. One has `endedAt` only once its migration has ended, and
+ * `unmanagedSince` only while it is known to be in no OCP.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -223,7 +226,8 @@ describe('the report of an open follow-up', () => {
     ]);
   });
 
-  // `loyalty` should be in the target, but its last check finds it in no OCP. The most urgent follow-up comes first.
+  // `loyalty` should be in the target, but its last check finds it in no OCP. The most urgent follow-up comes first,
+  // and those of one kind are in the order of their migrations.
   it('pages only for the cluster whose result was not approved, and not for a routine credential import', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().migrate();
     builder.nextMigration().migrate().check({ ocps: [] });
@@ -236,6 +240,8 @@ describe('the report of an open follow-up', () => {
   });
 });
 
+// An unmanaged cluster counts as `migrating` while its migration runs, as `stalled` while that is stalled, and as
+// `awaiting-takeover` once it has ended. A cluster that is still in the source does not count.
 describe('the count of unmanaged clusters', () => {
   it('tells one that awaits its takeover after a hand-off from one that Moveout is still migrating', () => {
     const builder = buildRequest(THREE_MIGRATIONS).approve().moveOut().end('handed-off').check({ ocps: [] });

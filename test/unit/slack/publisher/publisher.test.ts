@@ -13,9 +13,14 @@
  * - `post card`, `edit card`, `post progress`, `post alert ADA GRACE`: a message, followed by the users whom it mentions.
  *   An `event` is the reply to a stored event: the request for approval (GRACE), her approval (GRACE), or the result
  *   (ADA). A plain `reply` is the alert about an internal error.
- * - `DM to U0ADA`: a direct message.
+ * - `DM to U0ADA`: a direct message. Its content is named only if it has both the result and the checklist.
  * - `urgent` or `routine`: whether the messages jump the queue.
  * - `again in 3 s`, `never again` or `failure`: when the publisher wants to run next, or that it has thrown.
+ *
+ * A run sends what is due in this order: the card, alerts, events, progress, the result, the checklist, and the daily
+ * reminder. A failed call ends the run, unless it only reveals a deleted or locked message. An alert mentions the
+ * requester, and then whoever has approved. The administrators follow in a reminder and for an internal error, but
+ * not in the first alert about a blocked or stalled migration.
  */
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
 import { describe, expect, it, vi } from 'vitest';
@@ -153,6 +158,7 @@ function testPublisherScripts(cases: readonly PublisherCase[]): void {
 describe('the card', () => {
   testPublisherScripts([
     {
+      // In the third line, the event is Grace's approval. The last line repeats no event, because nothing is left to ask.
       title:
         'is posted again with its thread after it was deleted, and asks again only for an approval that is missing',
       shows: /post/,
@@ -189,7 +195,9 @@ describe('the thread', () => {
   testPublisherScripts([
     {
       // Neither an outage nor a rejected token is the channel's fault, so there are no direct messages. A
-      // failed call ends the run, so the replies after it wait for the next one.
+      // failed call ends the run, so the replies after it wait for the next one. The two events are the request for
+      // approval and the approval. The first migration stays blocked, so its alert gets no all-clear. A progress
+      // message that was deleted is posted again.
       title: 'gets only the missing replies after a transient failure, its alert first',
       shows: /post|DM/,
       script: `approve, blocked as busy (post alert: internal_error) => post card
@@ -218,11 +226,18 @@ describe('the thread', () => {
   ]);
 });
 
+// Direct messages go to the requester, the administrators who are users (so not to ONCALL), the approvers who were asked,
+// and anyone else who has approved, in this order. Each gets one message with all the replies that are due. These count
+// as delivered once anyone has received them, so the others never get them later.
 describe('a channel that rejects messages for good', () => {
   testPublisherScripts([
     {
-      // They go to the requester, the approver and each administrator who is a user, but not to the group ONCALL. In the
-      // last three lines, only Grace can be reached.
+      // Lines 1 to 3: the first outage. After it, a new card asks again for the approval that is still missing.
+      // Line 4: the card's edit, which is repeated every five minutes, reveals a second outage. From now on, that edit
+      // ends each run before anything is posted.
+      // Lines 5 and 6: only Grace can be reached. The update is her approval, and she gets it once.
+      // Line 7: the checklist and the progress need edits, so they are no updates. But the result relies on the
+      // checklist, which is therefore added once the request has ended.
       title: 'is replaced by direct messages: once when each outage begins, and then for each update',
       shows: /DM|post/,
       script: `0 min (post: is_archived) => DM to U0ADA, DM to U0ADMIN, DM to U0GRACE
@@ -239,6 +254,8 @@ describe('a channel that rejects messages for good', () => {
       script: `Linus approves (post: is_archived) => DM to U0GRACE, DM to U0LINUS`,
     },
     {
+      // The result reaches neither the channel nor any user, so it stays due. The last outage is not announced, because
+      // the request has ended, and no one needs its card anymore.
       title:
         'later gets a reply that no one could receive, and causes no direct message once nothing is left to say',
       shows: /DM|post/,
