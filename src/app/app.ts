@@ -153,8 +153,9 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   const summary = { version: moveout.version, requests: active.length, data: backend.location };
   logReady(log, summary, slackApp.socketMonitor);
   // Practice mode has already read the real OCPs, and now works on copies.
-  if (config.ocps.length > 0 && !config.isPractice)
+  if (config.ocps.length > 0 && !config.isPractice) {
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
+  }
   // The checks come last, so that they do not delay the migrations that are waiting to resume.
   await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
   return { engine: slackApp.engine, context, createPanel: ocpConnections.createPanel };
@@ -171,10 +172,11 @@ function logReady(log: Logger, fields: LogFields, socketMonitor: SocketMonitor):
 
 /** Runs the hooks in reverse order and empties the list. A failing hook is logged, and the rest still run. */
 export async function runShutdownHooks(shutdownHooks: ShutdownHook[], log: Logger): Promise<void> {
-  for (const hook of shutdownHooks.splice(0).reverse())
+  for (const hook of shutdownHooks.splice(0).reverse()) {
     try {
       await hook();
     } catch (error) {
       log.error('shutdown hook failed', describeError(error));
     }
+  }
 }

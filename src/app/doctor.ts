@@ -58,11 +58,12 @@ const PASSWORD_COMMAND_CHECK = createSkippedCheck(
 );
 function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {
   const name = 'Slack connection';
-  if (leader === undefined)
+  if (leader === undefined) {
     return createSkippedCheck(
       name,
       'A second Socket Mode connection would take clicks from a running Moveout. Run /moveout doctor in Slack.',
     );
+  }
   return {
     name,
     run: async () =>

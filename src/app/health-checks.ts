@@ -39,8 +39,9 @@ export async function startMonitoring(
     lease.isHeld() ? probeStorage(backend) : backend.list('active'),
   );
   const checks: HealthCheck[] = [{ name: 'store', isCritical: true, run: checkStorage }];
-  if (port === undefined)
+  if (port === undefined) {
     return { metrics: NOOP_METRICS, checks, serveStatus: () => undefined, close: () => undefined };
+  }
   // These modules are loaded lazily, because most installations do not serve metrics.
   const { createMetrics } = await import('../observability/metrics.ts');
   const { startMonitorServer } = await import('../observability/server.ts');
@@ -108,8 +109,9 @@ export function createHealthChecks(
 async function assertNoInternalError({
   internalErrors,
 }: Pick<EngineContext, 'internalErrors'>): Promise<void> {
-  if (internalErrors.isRecent())
+  if (internalErrors.isRecent()) {
     throw new CheckFailedError('An internal error occurred recently. Check the log.');
+  }
 }
 
 /** Also tests the bot token, because the socket stays connected after the token is revoked. */

@@ -86,8 +86,9 @@ export async function logSlackProblems(options: SlackCheckOptions, log: Logger):
 }
 
 export function logFailedChecks(results: readonly CheckResult[], log: Logger): void {
-  for (const { name, kind, message } of results)
+  for (const { name, kind, message } of results) {
     if (kind === 'failed') log.warn('setup check failed', { check: name, problem: message });
+  }
 }
 
 function createCheck(
@@ -136,8 +137,9 @@ async function checkSameApp({ client, appClient, channel }: SlackCheckOptions): 
   const workspace = await fetchGroupWorkspace(client, toBotIdentity(auth), channel);
   const scope = workspace === undefined ? {} : { team_id: workspace };
   const botAppId = (await client.bots.info({ bot: auth.bot_id ?? '', ...scope })).bot?.app_id;
-  if (botAppId === undefined || appTokenAppId === undefined)
+  if (botAppId === undefined || appTokenAppId === undefined) {
     return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };
+  }
   if (botAppId === appTokenAppId) return PASSED;
   throw new CheckFailedError(
     `SLACK_BOT_TOKEN belongs to the Slack app ${botAppId}, but SLACK_APP_TOKEN belongs to ${appTokenAppId}, so Moveout cannot open forms. Copy both tokens from the same app at api.slack.com/apps.`,
@@ -151,16 +153,19 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
       `Channel ${channel} is private or does not exist. Invite @Moveout, or check MOVEOUT_CHANNEL.`,
     );
   });
-  if (info?.is_archived === true)
+  if (info?.is_archived === true) {
     throw new CheckFailedError(`Channel ${channel} is archived. Set MOVEOUT_CHANNEL to another channel.`);
-  if (info?.is_member !== true)
+  }
+  if (info?.is_member !== true) {
     throw new CheckFailedError(
       `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel, or check MOVEOUT_CHANNEL.`,
     );
-  if (info.is_read_only === true || info.is_thread_only === true)
+  }
+  if (info.is_read_only === true || info.is_thread_only === true) {
     throw new CheckFailedError(
       `Posting in channel ${channel} is restricted. Allow Moveout under "Posting permissions" in the channel's settings, or change MOVEOUT_CHANNEL.`,
     );
+  }
   return info.is_private === true ? PASSED : checkPublicChannel(config);
 }
 
@@ -209,10 +214,11 @@ async function checkUsers(
     ),
   );
   const unknownUsers = users.filter((_, index) => accounts[index] === undefined);
-  if (unknownUsers.length > 0)
+  if (unknownUsers.length > 0) {
     throw new CheckFailedError(
       `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
     );
+  }
   const members = await fetchChannelMembers(client, channel);
   const absentUsers = users.filter((user, index) => accounts[index]?.deleted || !members.includes(user));
   if (absentUsers.length === 0) return PASSED;

@@ -57,8 +57,9 @@ async function checkDirectory(backend: StorageBackend, hasLease: boolean): Promi
 }
 
 async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
-  if (!(await hasData(backend)))
+  if (!(await hasData(backend))) {
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
+  }
   const { problems } = await verifyRequests(backend);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   return { kind: 'passed' };

@@ -87,8 +87,9 @@ function rejectRepeat(value: string, previous: string | undefined): string {
 }
 
 function reportUnloadedEnv(command: Command): void {
-  if (command.optsWithGlobals().env === undefined && existsSync('.env'))
+  if (command.optsWithGlobals().env === undefined && existsSync('.env')) {
     process.stdout.write(`${UNLOADED_ENV_HINT}\n`);
+  }
 }
 
 async function applyEnvOption(file: string | undefined): Promise<void> {

@@ -54,8 +54,9 @@ async function startServers(): Promise<void> {
       PASSWORD: password,
       CREDENTIAL_EXPORT: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}`,
     };
-    for (const [name, value] of Object.entries(ocpSettings))
+    for (const [name, value] of Object.entries(ocpSettings)) {
       settings.push(formatEnvLine(getOcpSettingName(simulator.name, name), value));
+    }
   }
   process.stderr.write(
     'Two simulated OCPs are running. Press Ctrl+C to stop them. Give Moveout these settings:\n',

@@ -41,8 +41,9 @@ export async function runVerify({ location: givenLocation, isSigning }: VerifyOp
 
 /** Prints each problem and a summary, and returns whether every record is intact. */
 async function verify({ key, slack }: Config, location: string, isSigning: boolean): Promise<boolean> {
-  if (isSigning && key === undefined)
+  if (isSigning && key === undefined) {
     throw new SetupError('--sign needs a key. Set MOVEOUT_KEY_FILE to the file that contains it.');
+  }
   await assertLocationExists(location);
   const storageLocation = isSigning ? await dropPrivileges(location) : location;
   const {
@@ -53,8 +54,9 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
   const backend = withSignatures(unsignedBackend, key);
   try {
     // Acquiring the lease writes to the location, so a wrong one must be rejected first.
-    if (!(await hasData(backend)))
+    if (!(await hasData(backend))) {
       throw new SetupError(`${backend.location} contains no Moveout data. ${LOCATION_FIX}`);
+    }
     if (isSigning && key !== undefined) {
       await lease.acquire({
         beforeAttempt: () => assertReadableFormat(backend),
@@ -85,8 +87,9 @@ async function assertLocationExists(location: string): Promise<void> {
   if (location.startsWith('mysql://') && isDatabaseUrl(location)) return;
   if ((await ignoreErrorCode('ENOENT', stat(location)))?.isDirectory()) return;
   // The location is not quoted, because a password in an invalid URL cannot be found and masked.
-  if (/^mysql:|:\/\/|:.*@/i.test(location))
+  if (/^mysql:|:\/\/|:.*@/i.test(location)) {
     throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
+  }
   throw new SetupError(`${resolve(location)} does not exist, or is not a directory. ${LOCATION_FIX}`);
 }
 

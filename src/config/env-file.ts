@@ -51,8 +51,9 @@ export function loadEnvFile(file: string): string[] {
   for (const { name, value } of parseEnvFile(file, readEnvFile(file))) {
     const existing = process.env[name];
     if (existing !== undefined) {
-      if (existing !== value && value !== '')
+      if (existing !== value && value !== '') {
         warnings.push(`${name} in ${file} is ignored, because it is already set in the environment.`);
+      }
     } else if (!NODE_STARTUP_VARIABLES.includes(name)) {
       process.env[name] = value;
     } else if (value !== '') {
@@ -69,10 +70,11 @@ function readEnvFile(file: string): string {
     return readFileSync(file, 'utf8');
   } catch (error) {
     // Docker's option of the same name takes NAME=value, so the argument may be a secret.
-    if (/=|:\/\//.test(file) || createMasker([])(file) !== file)
+    if (/=|:\/\//.test(file) || createMasker([])(file) !== file) {
       throw new ConfigError(
         '--env takes the path of a file, not a setting. Put NAME=value lines in that file.',
       );
+    }
     throw new ConfigError(
       `Cannot read ${resolve(file)}: ${formatSystemError(error)}. Pass --env the path of a file that this user can read.`,
     );
@@ -111,10 +113,11 @@ function parseLine(
   const [, name, text = ''] = ASSIGNMENT_PATTERN.exec(line) ?? [];
   if (name === undefined) return { problem: 'Expected NAME=value, without "export" or a space before =.' };
   const first = earlier.find((assignment) => assignment.name === name);
-  if (first !== undefined)
+  if (first !== undefined) {
     return {
       problem: `${name} is already set on line ${first.lineNumber}. Remove one of the lines, or merge them if the value is a list.`,
     };
+  }
   if (UNQUOTED_PATTERN.test(text)) return { name, value: text };
   if (SINGLE_QUOTED_PATTERN.test(text)) return { name, value: text.slice(1, -1) };
   if (DOUBLE_QUOTED_PATTERN.test(text)) return { name, value: text.slice(1, -1).replaceAll(/\\(.)/g, '$1') };

@@ -33,15 +33,17 @@ function containsData(directory: string | undefined): boolean {
 }
 
 function listIgnoredStorage(env: Readonly<Record<string, string>>): [name: string, reason: string][] {
-  if ('MOVEOUT_PRACTICE' in env || !('SLACK_BOT_TOKEN' in env))
+  if ('MOVEOUT_PRACTICE' in env || !('SLACK_BOT_TOKEN' in env)) {
     return ['MOVEOUT_DATA_DIR', 'MOVEOUT_DATABASE_URL']
       .filter((name) => name in env)
       .map((name) => [name, 'the demo and practice mode delete their data when Moveout stops']);
+  }
   if (!('MOVEOUT_DATABASE_URL' in env)) return [];
-  if (env.OCP_NAMES === EXAMPLE_OCP_NAMES)
+  if (env.OCP_NAMES === EXAMPLE_OCP_NAMES) {
     return [
       ['MOVEOUT_DATABASE_URL', 'OCP_NAMES=example keeps its data in a subdirectory of MOVEOUT_DATA_DIR'],
     ];
+  }
   // The files in docs/deploy always set the directory, so it is worth a warning only if data was left in it.
   if (!containsData(env.MOVEOUT_DATA_DIR)) return [];
   return [

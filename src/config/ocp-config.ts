@@ -56,12 +56,14 @@ export interface LoadedOcpConfigs {
 
 /** Returns a connection for each valid OCP, and an issue for each invalid setting. */
 export function loadOcpConfigs(env: EnvVariables): LoadedOcpConfigs {
-  if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES)
+  if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES) {
     return { names: [], ocps: [], issues: [] };
+  }
   const names = env.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
   const areNamesValid = names.length > 0 && names.every((name) => OCP_NAME_PATTERN.test(name));
-  if (!areNamesValid || new Set(names).size < names.length)
+  if (!areNamesValid || new Set(names).size < names.length) {
     return { names: [], ocps: [], issues: [INVALID_OCP_NAMES] };
+  }
   const results = names.map((name) => loadOcpConfig(name, env));
   const ocps = results.flatMap((result) => result.ocps);
   return { names, ocps, issues: [...results.flatMap(({ issues }) => issues), ...findDuplicateUrls(ocps)] };
@@ -103,10 +105,11 @@ function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 
   const { data, error } = ocpEnvSchema.safeParse(ocpEnv);
   const login = parseLogin(ocpEnv);
   const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
-  if (login === undefined)
+  if (login === undefined) {
     issues.push(
       `OCP ${name} needs exactly one login. Set either ${formatLoginSettings(name, 'user')}, or ${formatLoginSettings(name, 'access key')}.`,
     );
+  }
   if (data === undefined || login === undefined) return { ocps: [], issues };
   const { URL: url, CONSOLE_URL: consoleUrl, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);

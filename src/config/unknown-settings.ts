@@ -30,8 +30,9 @@ export function findUnknownSettings(
   ];
   return Object.keys(env).flatMap((name) => {
     const visibleName = name.replaceAll(INVISIBLE_CHARACTERS, '');
-    if (visibleName !== name)
+    if (visibleName !== name) {
       return `${visibleName} has an invisible character in its name. Retype the line, and save the file as UTF-8 without a BOM.`;
+    }
     const candidates = namespaces
       .filter(({ prefix }) => name.toUpperCase().startsWith(prefix))
       .flatMap(({ names }) => names);

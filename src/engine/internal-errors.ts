@@ -36,8 +36,9 @@ export function createInternalErrors({
   let lastInternalMs = Number.NEGATIVE_INFINITY;
 
   function countOccurrence(key: string, nowMs: number): number {
-    for (const [otherKey, { lastMs }] of occurrences)
+    for (const [otherKey, { lastMs }] of occurrences) {
       if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(otherKey);
+    }
     const times = (occurrences.get(key)?.times ?? 0) + 1;
     occurrences.set(key, { times, lastMs: nowMs });
     return times;

@@ -103,9 +103,11 @@ export function createScheduler({
 
   function enqueueDue(): void {
     const [now, monotonicNow] = [clock.now().getTime(), monotonicClock.now().getTime()];
-    for (const { queueName, id, due, running } of entries.values())
-      if (running === undefined && due !== undefined && (due.at <= now || due.monotonicAt <= monotonicNow))
+    for (const { queueName, id, due, running } of entries.values()) {
+      if (running === undefined && due !== undefined && (due.at <= now || due.monotonicAt <= monotonicNow)) {
         enqueue(queueName, id);
+      }
+    }
   }
 
   const stopTicker = startTicker(enqueueDue);

@@ -62,8 +62,9 @@ export function runChecks(
   }: DiagnosticCheck): Promise<CheckResult> {
     for (const prerequisite of requires) {
       const kind = (await results.get(prerequisite.name))?.kind;
-      if (kind !== 'passed' && kind !== 'warning')
+      if (kind !== 'passed' && kind !== 'warning') {
         return { name, kind: 'skipped', message: `The check "${prerequisite.name}" must pass first.` };
+      }
     }
     try {
       const outcome = await pTimeout(run(), { milliseconds: timeoutMs, message: false });

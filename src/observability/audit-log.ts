@@ -15,8 +15,9 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
     log.info('decision', { request: id, user, action, clusters: clusters.join(', '), ...fields });
   const allClusters = migrations.flatMap(({ clusters }) => clusters);
   for (const { type, actor } of events) {
-    if (type === 'requested')
+    if (type === 'requested') {
       write(actor, 'request', allClusters, { source: spec.source, target: spec.target });
+    }
     if (type === 'paused' && actor === 'moveout') write(actor, 'pause', allClusters);
   }
 

@@ -76,8 +76,9 @@ export function createMetrics() {
     render(report: StatusReport | undefined): Promise<string> {
       for (const { gauge, count } of gauges) {
         gauge.reset();
-        for (const [value, total] of Object.entries(report ? count(report) : {}))
+        for (const [value, total] of Object.entries(report ? count(report) : {})) {
           gauge.labels(value).set(total);
+        }
       }
       if (report === undefined) incomplete.remove();
       else incomplete.set(Number(report.hasSkippedRecords));

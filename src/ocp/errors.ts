@@ -18,17 +18,22 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in rootCause ? String(rootCause.code) : 'no connection';
-  if (code === 'CERT_HAS_EXPIRED')
+  if (code === 'CERT_HAS_EXPIRED') {
     return `OCP ${name}'s certificate has expired (${code}). Renew the certificate of ${urlSetting}.`;
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+  }
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
-  if (CERTIFICATE_ERROR_PATTERN.test(code))
+  }
+  if (CERTIFICATE_ERROR_PATTERN.test(code)) {
     return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer (the CA's, not the server's own), and check ${urlSetting}.`;
+  }
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
-  if (isTlsHandshakeCode(code))
+  if (isTlsHandshakeCode(code)) {
     return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;
-  if (code === 'ENOTFOUND')
+  }
+  if (code === 'ENOTFOUND') {
     return `OCP ${name} cannot be reached, because DNS does not know the host (${code}). Check the host name in ${settings}.`;
+  }
   return `OCP ${name} cannot be reached (${code}). Make sure that it is running, and check ${settings}.`;
 }
 
@@ -67,15 +72,17 @@ export function describeRejection(
     const backoffNote = usesPassword ? ' While Moveout runs, it waits 5 minutes between login attempts.' : '';
     return { detail, message: `${formatLoginAdvice(connection)}${backoffNote}` };
   }
-  if (kind === 'decryption-failed' && !usesPassword)
+  if (kind === 'decryption-failed' && !usesPassword) {
     return {
       detail,
       message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${formatLoginSettings(name, 'user')} instead of ${formatLoginSettings(name, 'access key')}.`,
     };
-  if (kind !== 'permission-denied')
+  }
+  if (kind !== 'permission-denied') {
     return detail === undefined
       ? { message: `OCP ${name} gave no reason for the failure (HTTP ${status}).` }
       : { detail };
+  }
   return {
     detail,
     message: `Moveout's OCP user may lack permission for ${method} ${path}. Ask OCP ${name}'s administrator to grant it.`,

@@ -175,8 +175,9 @@ function convertSpec(spec: OldSpec): unknown {
 
   // 4.0.0 recorded no OBProxy's servers, so its takeover remains for a user to confirm.
   const hasLinkedProxy = spec.migrations.flat().some((cluster) => listLinkedProxies([cluster])?.length);
-  if (hasLinkedProxy || spec.connectionMode === 'proxy')
+  if (hasLinkedProxy || spec.connectionMode === 'proxy') {
     return { ...spec, migrations, hasUnwatchedProxy: true };
+  }
   return { ...spec, migrations };
 }
 
@@ -331,8 +332,9 @@ function replayEvent(before: Replay, event: RequestEvent, oldEvent: ChangedEvent
   if (event.type === 'resumed') return { ...after, resultPausedAt: undefined };
 
   const isResult = event.type === 'ended' || event.type === 'cluster-checked';
-  if (!isResult || after.resultPausedAt !== undefined || !after.request.migrations.some(isPending))
+  if (!isResult || after.resultPausedAt !== undefined || !after.request.migrations.some(isPending)) {
     return after;
+  }
 
   const knownKeys = listResultKeys(before);
   const isWorse = listResultKeys(after).some((key) => !knownKeys.includes(key));

@@ -31,12 +31,13 @@ async function loadVersion(backend: StorageBackend): Promise<string | undefined>
   const version = (await backend.read(VERSION_FILE).catch(ignoreMissingTable))?.toString().trim();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
 
-  if (EARLIER_VERSIONS.includes(version))
+  if (EARLIER_VERSIONS.includes(version)) {
     throw new SetupError(
       `The data in ${backend.location} was written by an earlier version of Moveout, and this version cannot read it. ` +
         'Finish any open requests with the previous version, and then start this one with empty storage: ' +
         'set MOVEOUT_DATA_DIR to a new directory, or MOVEOUT_DATABASE_URL to a new database.',
     );
+  }
   throw new SetupError(
     `The data in ${backend.location} was written by a newer version of Moveout. ` +
       'Run that version, or restore a backup from before the upgrade to MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.',

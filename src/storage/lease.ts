@@ -75,10 +75,11 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
     const holder = await store.readHolder();
     if (holder?.renewal !== lastHolder?.renewal) {
       const isHolderAlive = lastHolder !== undefined && holder?.mark !== undefined;
-      if (isHolderAlive && holder.mark !== mark)
+      if (isHolderAlive && holder.mark !== mark) {
         throw new SetupError(
           'Another Moveout process is using the same storage with a different bot token or key. Give all processes the same SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE. For a separate installation, change MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.',
         );
+      }
       holderChangedAt = uptime();
     }
     lastHolder = holder;

@@ -53,15 +53,17 @@ export function createRecordStore<T>(backend: StorageBackend, format: RecordForm
   }
 
   async function* listWithPaths(folder: string, onDamaged?: DamagedRecordHandler) {
-    for (const path of (await listRecordPaths(backend, folder)).reverse())
+    for (const path of (await listRecordPaths(backend, folder)).reverse()) {
       try {
         const record = await read(path);
         if (record !== undefined) yield { path, record };
       } catch (error) {
-        if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError)
+        if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError) {
           throw error;
+        }
         onDamaged?.(error instanceof Error ? error : new Error(String(error)));
       }
+    }
   }
 
   const write = (path: string, record: T) => new Low(createAdapter(backend, path, format), record).write();
@@ -77,8 +79,9 @@ function createAdapter<T>(backend: StorageBackend, path: string, { schema, toJso
       const known = cache?.get(path);
       if (known?.text === text) return known.record;
       const record = schema.parse(JSON.parse(text));
-      if (!basename(path, '.json').endsWith(record.id))
+      if (!basename(path, '.json').endsWith(record.id)) {
         throw new Error(`it contains the record ${record.id}`);
+      }
       cache?.set(path, { text, record });
       return record;
     },

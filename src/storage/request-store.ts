@@ -42,8 +42,9 @@ export async function openRequestStore(
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
   await ensureCurrentFormat(backend, async () => {
-    for (const folder of FOLDERS)
+    for (const folder of FOLDERS) {
       await createRecordStore(backend, createRequestFormat(folder)).rewrite(folder);
+    }
   });
 
   const cache = new Map();
@@ -182,12 +183,14 @@ export async function verifyRequests(backend: StorageBackend) {
   const problems: string[] = [];
   const onDamaged = ({ message }: Error) => problems.push(message);
   // Active requests are read first, so that one that the leader archives meanwhile is not missed.
-  for (const folder of FOLDERS)
+  for (const folder of FOLDERS) {
     for await (const { id } of createRecordStore(backend, createRequestFormat(folder)).list(
       folder,
       onDamaged,
-    ))
+    )) {
       validIds.add(id);
+    }
+  }
   return { requests: validIds.size, problems };
 }
 

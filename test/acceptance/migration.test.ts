@@ -324,8 +324,9 @@ it('`/moveout status` shows where a request stands', async () => {
 
   // Each request has a line that starts with the icon of its phase.
   const pendingStatus = await fetchStatus();
-  for (const requestId of [id, otherId])
+  for (const requestId of [id, otherId]) {
     expect(pendingStatus).toMatch(new RegExp(`^${PHASE_ICONS['awaiting-approval']} .*${requestId}`, 'm'));
+  }
 
   // The first request is approved. It is running while its credentials are exported, and needs attention once
   // OCP has rejected its move-out.

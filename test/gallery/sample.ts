@@ -30,12 +30,13 @@ export function toPayload({ content }: Sample): JsonObject {
 export function formatSample(sample: Sample): string {
   const { type, text, blocks, title, close, submit } = toPayload(sample);
   const body = filterObjects(blocks).map(formatBlock);
-  if (type === 'modal')
+  if (type === 'modal') {
     return joinNonEmptyLines([
       `== ${getText(title)} ==`,
       ...body,
       `[${getText(close)}]${submit ? ` [[${getText(submit)}]]` : ''}`,
     ]);
+  }
   if (body.length === 0) return String(text);
   return joinNonEmptyLines([text === undefined ? '' : `(notification) ${text}`, ...body]);
 }
@@ -71,8 +72,9 @@ function formatBlock(block: JsonObject): string {
 function formatElement(element: Json | undefined): string {
   if (!isObject(element)) return '';
   const label = getText(element.text);
-  if (element.type === 'button')
+  if (element.type === 'button') {
     return { primary: `[[${label}]]`, danger: `[!${label}!]` }[String(element.style)] ?? `[${label}]`;
+  }
   const options = [element, ...filterObjects(element.option_groups)].flatMap((group) =>
     filterObjects(group.options),
   );

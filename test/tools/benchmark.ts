@@ -93,8 +93,9 @@ async function compareTimes(): Promise<void> {
 async function compareIdleMemory(): Promise<void> {
   const copies: { program: string; bot: WatchedProcess }[] = [];
   try {
-    for (const [index, program] of listRuns(IDLE_COPY_COUNT).entries())
+    for (const [index, program] of listRuns(IDLE_COPY_COUNT).entries()) {
       copies.push({ program, bot: await startProgram(program, `idle-${index}`) });
+    }
     for (let minute = 1; minute <= IDLE_MINUTES; minute += 1) {
       await sleep(60_000);
       const measurements = await Promise.all(

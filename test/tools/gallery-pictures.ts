@@ -28,7 +28,7 @@ export async function drawGallery(browser: Browser, directory: string, filter = 
   const harness = await startSlackHarness({ pageDir: 'dist/page' });
   try {
     const page = await browser.newPage({ deviceScaleFactor: 2 });
-    for (const [area, samples] of Object.entries(GALLERY))
+    for (const [area, samples] of Object.entries(GALLERY)) {
       for (const sample of samples) {
         const name = (`${area} ${sample.name}`.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
         if (sample.isLimitsOnly || !filter.test(name)) continue;
@@ -40,6 +40,7 @@ export async function drawGallery(browser: Browser, directory: string, filter = 
         }
         await close?.();
       }
+    }
   } finally {
     await harness.stop();
   }

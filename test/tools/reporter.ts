@@ -10,8 +10,9 @@ export default class SummaryReporter implements Reporter {
         const result = test.result();
         count[result.state] += 1;
         // A test that a filter such as `-t` has left out has no note.
-        if (result.state === 'skipped' && result.note)
+        if (result.state === 'skipped' && result.note) {
           skipped.push(`Left out: ${test.fullName}. ${result.note}`);
+        }
       }
       // A file that could not be loaded ran no test and must not look like success.
       if (module.errors().length > 0) count.failed += 1;

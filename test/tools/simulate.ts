@@ -97,8 +97,9 @@ async function runSeeds(options: {
   const interrupt = () => (isInterrupted = true);
   process.on('SIGINT', interrupt);
   function* listSeeds() {
-    for (let seed = from; seed < from + count && getElapsedSeconds() < seconds && !isInterrupted; seed += 1)
+    for (let seed = from; seed < from + count && getElapsedSeconds() < seconds && !isInterrupted; seed += 1) {
       yield seed;
+    }
   }
 
   const totals = { done: 0, failed: 0 };
@@ -149,10 +150,11 @@ async function replay(scenario: Scenario, { isTraced }: { isTraced: boolean }): 
     isTraced ? formatTrace(run) : run.violations.map(formatViolation).join('\n') || 'No violation.',
   );
   const played = run.world.journal.list('step').length;
-  if (played < scenario.steps.length)
+  if (played < scenario.steps.length) {
     console.log(
       `Only ${played} of ${scenario.steps.length} steps happened. The others name a milestone that was not reached in time.`,
     );
+  }
   if (isFailure({ input: scenario, violations: run.violations })) process.exitCode = 1;
 }
 

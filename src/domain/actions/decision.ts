@@ -74,10 +74,12 @@ export function decideAction(
   if (permissionDenial !== undefined) return deny(permissionDenial);
   const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => !waivedOcps.includes(ocp));
   const hasSpecChanged = JSON.stringify(spec) !== JSON.stringify(request.spec);
-  if (hasUnacknowledgedOcp || hasSpecChanged || versionToken !== createVersionToken(request, kind))
+  if (hasUnacknowledgedOcp || hasSpecChanged || versionToken !== createVersionToken(request, kind)) {
     return deny('stale-card');
-  if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed))
+  }
+  if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed)) {
     return deny('observation-unconfirmed');
+  }
   // Slack may deliver a click twice.
   if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
   if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');

@@ -53,8 +53,9 @@ export function listRecoveryActions(
     stallReason === 'managed-twice' ||
     hasClusterLocated('both') ||
     hasClusterLocated('other')
-  )
+  ) {
     return [];
+  }
   const isMovingOut = operation.intent?.kind === 'move-out';
   const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
   const actions: RecoveryAction[] = [];
@@ -69,14 +70,16 @@ export function listRecoveryActions(
     mayHaveLeftSource(migration) &&
     !hasClusterLocated('target') &&
     operation.kind !== 'succeeded'
-  )
+  ) {
     actions.push('roll-back');
+  }
   // An operator may also go on to the takeover without a source that became unreachable during the move-out.
   if (
     (destination === 'source' && operation.kind !== 'succeeded') ||
     (isMovingOut && stallReason === 'unreachable' && destination === 'target')
-  )
+  ) {
     actions.push('roll-forward');
+  }
   return actions;
 }
 

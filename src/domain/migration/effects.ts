@@ -147,8 +147,9 @@ export const stallOnMove: TransitionEffect = {
   step: ({ migration, locations, thirdOcp }) => {
     const reason = 'moved-externally';
     const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
-    if (isMovedExternally({ migration, locations }))
+    if (isMovedExternally({ migration, locations })) {
       return storeEvents({ type: 'stalled', reason, locations, failure });
+    }
     return migration.stallReason === reason ? WAIT : storeEvents({ type: 'stalled', reason });
   },
 };

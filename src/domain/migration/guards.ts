@@ -188,8 +188,9 @@ export function isOperationUnobservable(input: TransitionInput): boolean {
   const { kind } = migration.operation;
   if (kind === 'none') return false;
   // After a rolled-back task, only the cluster lists show where the cluster is.
-  if (kind === 'task')
+  if (kind === 'task') {
     return task === undefined || (task.kind === 'rolled-back' && hasClusterLocated('unknown')(input));
+  }
   return isListed === undefined && !(kind === 'sent' && task !== undefined);
 }
 

@@ -35,23 +35,28 @@ export function foldMigration(migration: MigrationState, event: MigrationEvent):
 function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
   const { hostDeletion } = migration;
   if (event.type === 'started' && !mayHaveLeftSource(migration)) return NO_HOST_DELETION;
-  if (event.type === 'hosts-retained')
+  if (event.type === 'hosts-retained') {
     return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
+  }
   if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
     const reset = resetClusters(hostDeletion, [event.intent.cluster]);
     return addDeletionRequests(reset, { ...event, hosts: event.hostsToDelete ?? [] });
   }
   if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
   if (event.type === 'host-deletion-answered') return { ...hostDeletion, rejection: event.rejection };
-  if (event.type === 'host-deletion-deferred')
+  if (event.type === 'host-deletion-deferred') {
     return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
-  if (event.type === 'stalled' && event.reason === 'hosts-not-deleted')
+  }
+  if (event.type === 'stalled' && event.reason === 'hosts-not-deleted') {
     return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
-  if (event.type === 'hosts-deleted')
+  }
+  if (event.type === 'hosts-deleted') {
     return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
+  }
   if (event.type === 'hosts-reappeared') return revokeClearance(hostDeletion, event.clusters);
-  if (event.type === 'recovery-chosen')
+  if (event.type === 'recovery-chosen') {
     return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
+  }
   return hostDeletion;
 }
 
@@ -62,12 +67,13 @@ function listOverriddenClusters(
 ): string[] {
   const { operation } = migration;
   const isOverride = action === 'take-over-anyway';
-  if (operation.kind === 'none')
+  if (operation.kind === 'none') {
     return isOverride
       ? listClustersForHostCheck(migration).filter(
           (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
         )
       : [];
+  }
   return isOcpAbandoned && operation.intent.ocp === 'source' ? [operation.intent.cluster] : [];
 }
 
@@ -88,8 +94,9 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       return { ...unstalled, operation: { kind: 'task', intent: operation.intent, id: event.taskId } };
     case 'operation-deferred': {
       const { pendingAction, skip } = event;
-      if (operation.kind !== 'task' || pendingAction === undefined)
+      if (operation.kind !== 'task' || pendingAction === undefined) {
         return { ...unstalled, operation: NO_OPERATION };
+      }
       return { ...unstalled, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
     }
     case 'operation-rejected':
@@ -98,8 +105,9 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       if (operation.kind === 'none') throw new Error('no operation was sent');
       return { ...unstalled, operation: { kind: 'succeeded', intent: operation.intent } };
     case 'task-recovery-sent':
-      if (operation.kind !== 'task' || operation.pendingAction === undefined)
+      if (operation.kind !== 'task' || operation.pendingAction === undefined) {
         throw new Error('no recovery action is pending');
+      }
       return { ...unstalled, operation: dropPendingAction(operation, operation.pendingAction) };
     case 'operation-rolled-back':
       return foldRolledBackOperation(unstalled, event.location);
@@ -181,8 +189,9 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   const { operation, destination } = migration;
   if (operation.kind === 'none') throw new Error('no operation was sent');
   const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
-  if (isEveryClusterIn('source', knownLocations))
+  if (isEveryClusterIn('source', knownLocations)) {
     return { ...migration, operation: NO_OPERATION, knownLocations, destination: 'source' };
+  }
   const stallReason = isTakenOverByOther(operation.intent, knownLocations)
     ? 'moved-externally'
     : 'task-rolled-back';
@@ -214,19 +223,21 @@ function foldRecoveryDecision(
   // With a new destination, the next operation is a different one, so it must not count as a resend.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? next : { ...next, operation: NO_OPERATION };
-  if (isOcpAbandoned && operation.intent.ocp !== destination)
+  if (isOcpAbandoned && operation.intent.ocp !== destination) {
     return {
       ...next,
       knownLocations: { ...knownLocations, [operation.intent.cluster]: 'none' },
       operation: NO_OPERATION,
     };
+  }
   if (operation.kind === 'task') {
     // The OCP has accepted this task, so it is retried or rolled back there first.
     const pendingAction: NonNullable<TaskOperation['pendingAction']> =
       action !== 'roll-back' && leadsToDestination(destination, operation.intent) ? 'retry' : 'roll-back';
     // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing.
-    if (pendingAction === 'retry' && stallReason !== 'task-failed')
+    if (pendingAction === 'retry' && stallReason !== 'task-failed') {
       return { ...next, operation: dropPendingAction(operation, 'roll-back') };
+    }
     return { ...next, operation: { ...operation, pendingAction, ...(skip && { skip }) } };
   }
   // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the

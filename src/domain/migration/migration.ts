@@ -166,8 +166,9 @@ export function listClustersForHostCheck({
     destination === 'source' ||
     operation.kind !== 'none' ||
     (stallReason !== undefined && stallReason !== 'hosts-not-deleted')
-  )
+  ) {
     return [];
+  }
   const { cleared } = hostDeletion;
   const needsCheck = (key: string) =>
     destination === 'target' ? cleared[key] !== 'overridden' : !(key in cleared);

@@ -69,8 +69,9 @@ export function resolveNewHostParams(
   const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
   const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
   const subject = { ocp, hosts: unknownHosts };
-  if (credentialId === undefined)
+  if (credentialId === undefined) {
     return { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' };
+  }
   if (hostTypeId === undefined) return { cause: { code: 'host-type-missing', ...subject } };
   if (otherPorts.length > 0) return { cause: { code: 'ssh-ports-differ', ...subject } };
   return { credentialId, typeId: hostTypeId, sshPort };
@@ -84,8 +85,9 @@ export function findPrecheckFailure(
 ): Failure | undefined {
   const key = getClusterKey(clusterSpec);
   const found = cluster && getClusterKey(cluster);
-  if (found === undefined ? valid : found !== key)
+  if (found === undefined ? valid : found !== key) {
     return { cause: { code: 'identity-unconfirmed', ocp, cluster: key, found } };
+  }
   if (valid) return undefined;
   const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
   if (reasons.length === 0 && objections.length > 0) return undefined;
@@ -112,10 +114,12 @@ export function findMissingPassword(
   isProxied: boolean,
 ): FailedCheck | undefined {
   const missing = { code: 'password-missing', cluster: key } as const;
-  if (secrets['root@sys']?.[key] === undefined)
+  if (secrets['root@sys']?.[key] === undefined) {
     return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
-  if (isProxied && secrets['proxyro@sys']?.[key] === undefined)
+  }
+  if (isProxied && secrets['proxyro@sys']?.[key] === undefined) {
     return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
+  }
   return undefined;
 }
 

@@ -128,8 +128,9 @@ function classifyUnlisted(
   const { ocp } = source;
   const key = getClusterKey(cluster);
   const hosts = read(snapshot, { kind: 'hosts', ...source });
-  if (location === 'here' && isListEmpty && hosts.length === 0)
+  if (location === 'here' && isListEmpty && hosts.length === 0) {
     return { kind: 'unknown', reason: 'empty-list', failure: { cause: { code: 'empty-lists', ocp } } };
+  }
   const isHidden = hosts.some((host) => (location === 'here' || !isOffline(host)) && runsCluster(host, key));
   if (!isHidden) return { kind: 'absent', isListEmpty };
   return {
@@ -157,10 +158,11 @@ function classifyStatus(snapshot: Snapshot, source: ReadSource, entry: ClusterSu
   if (MANAGED_STATUSES.includes(status)) return { kind: 'managed', entry };
   const isMoving = status === 'MOVINGOUT' || status === 'TAKINGOVER';
   const task = isMoving ? readCurrentTask(snapshot, source, entry) : undefined;
-  if (task === undefined)
+  if (task === undefined) {
     throw new UnknownFactError({
       cause: { code: 'task-missing', ocp: source.ocp, cluster: getClusterKey(entry), status },
     });
+  }
   if (task.state === 'aborted') return { kind: status === 'MOVINGOUT' ? 'managed' : 'stale-record', entry };
   return { kind: status === 'MOVINGOUT' ? 'leaving' : 'arriving', entry, task };
 }

@@ -35,8 +35,9 @@ export function updateSightings(
   // A third OCP counts even during an operation, which may be about to leave the cluster to a takeover.
   const isThirdOcp = role === undefined && migration.destination !== 'none';
   if (!isThirdOcp && !isCompetitor(migration, report)) return sightings;
-  if (isSighting(migration, report))
+  if (isSighting(migration, report)) {
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
+  }
   // An empty list ends no sighting, because an OCP that is restarting returns one although it has the cluster.
   const hasEnded = isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
   return hasEnded ? others : sightings;

@@ -106,11 +106,13 @@ function readInventory(
   if (
     hasNoClusters &&
     hosts.some((host) => !isOffline(host) && awaited.some((key) => runsCluster(host, key)))
-  )
+  ) {
     throw new UnknownFactError({ cause: { code: 'empty-cluster-list', ocp } });
+  }
   // An OCP that is restarting, or has revoked our role, also returns an empty list.
-  if (hosts.length === 0 && !isEmptyInventoryExpected(context))
+  if (hosts.length === 0 && !isEmptyInventoryExpected(context)) {
     throw new UnknownFactError({ cause: { code: 'empty-host-list', ocp } });
+  }
   return hosts;
 }
 

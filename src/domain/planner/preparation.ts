@@ -31,8 +31,9 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
   const { request, migration, isRefreshed } = context;
   const checked = runPreparationChecks(context);
   if ('failure' in checked) return store({ type: 'stalled', reason: 'blocked', failure: checked.failure });
-  if (migration.history.startedAt === undefined)
+  if (migration.history.startedAt === undefined) {
     return store({ type: 'started', clusters: orderStandbysFirst(migration, checked) });
+  }
 
   const hosts = checked.flatMap(({ clusterSpec, facts }) =>
     listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
@@ -109,8 +110,9 @@ export function runPreparationChecks(context: PlannerContext): readonly CheckedC
   for (const clusterSpec of listSpecsInSource(migration)) {
     const listed = findEntry(snapshot, { ocp }, clusterSpec);
     const facts = listed && readClusterFacts(snapshot, sources, listed);
-    if (facts === undefined)
+    if (facts === undefined) {
       return { failure: { cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } } };
+    }
     const failure = findBlocker(context, { clusterSpec, facts });
     if (failure !== undefined) return { failure };
     checked.push({ clusterSpec, facts });
@@ -128,11 +130,12 @@ function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedClu
   if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
   if (blocker !== undefined) return blocker.failure;
   // The move-out deletes the strategies, so it waits for one that is unreadable, unless the approvers knew that.
-  if (!isUnreadBackupApproved(clusterSpec, facts.unreadBackups))
+  if (!isUnreadBackupApproved(clusterSpec, facts.unreadBackups)) {
     throw new UnknownFactError({
       cause: { code: 'backups-unreported', ocp, cluster: getClusterKey(clusterSpec) },
       ocp,
     });
+  }
   return target === undefined ? undefined : findTakeoverBlocker(context, clusterSpec, facts.cluster);
 }
 
@@ -152,12 +155,14 @@ function findTakeoverBlocker(
   const proxies = listLinkedProxies([current]);
   // An unreadable list could hide an OBProxy that nobody approved. If the form could not read it either, the
   // approvers were warned, and waiting for it might never end.
-  if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies)
+  if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies) {
     throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
+  }
   // Moveout would not watch an OBProxy that the request has not recorded.
   const isApproved = (name: string) => clusterSpec.proxyClusters?.includes(name) ?? hasKnownProxies;
-  if (proxies !== undefined && !proxies.every(isApproved))
+  if (proxies !== undefined && !proxies.every(isApproved)) {
     return { cause: { code: 'proxy-linked', cluster } };
+  }
   // Primary and standby may have changed roles since the approval.
   const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;
   const precheck = readPrecheck(context, 'target', { ...clusterSpec, type }, stage);

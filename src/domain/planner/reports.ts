@@ -222,8 +222,9 @@ export function findLeftover(reports: readonly PresenceReport[]): Failure | unde
   const aborted = reports.find(
     ({ presence }) => presence.kind === 'managed' && presence.entry.status === 'MOVINGOUT',
   );
-  if (aborted !== undefined)
+  if (aborted !== undefined) {
     return { cause: { code: 'move-out-aborted', ocp: aborted.ocp, cluster: aborted.key } };
+  }
   const stale = reports.find(({ presence }) => presence.kind === 'stale-record');
   return (
     stale && {

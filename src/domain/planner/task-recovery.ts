@@ -78,13 +78,14 @@ export function planTaskRecovery(context: PlannerContext): Plan {
   const failure =
     action === 'abort' && destination === 'source' ? findReturnBlocker(context, intent) : undefined;
   if (isOutdated(context)) return REFRESH;
-  if (failure !== undefined)
+  if (failure !== undefined) {
     return store(sent, {
       type: 'stalled',
       reason: 'task-failed',
       failure,
       task: migration.history.stall?.task,
     });
+  }
   const failedIds = listFailedSubtasks(task).map(({ id }) => id);
   const subtaskIds = skip?.filter((id) => failedIds.includes(id)) ?? [];
   const ocp = getResponsibleOcp(context);

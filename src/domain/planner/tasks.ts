@@ -93,8 +93,9 @@ export function selectTask(
 ): ObservedTask | undefined {
   const { operation, history } = migration;
   // Before the first move-out, adopting someone else's task would bypass the preflight checks, which block on it.
-  if (operation.kind === 'none')
+  if (operation.kind === 'none') {
     return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
+  }
   if (operation.kind === 'succeeded') return undefined;
   const { kind, cluster, ocp } = operation.intent;
   return tasks.find(

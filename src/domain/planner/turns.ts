@@ -76,12 +76,14 @@ export function planWaiting(context: PlannerContext, observation: DetailedObserv
   if (!isPending(migration) || hasMoved) return undefined;
   if (canEndUnmigrated(migration, observation)) {
     const ended = { type: 'ended', outcome: 'not-migrated' } as const;
-    if (isPastStartDeadline(migration, wallClock))
+    if (isPastStartDeadline(migration, wallClock)) {
       return store({ ...ended, reason: migration.history.stall?.failure });
+    }
     const proxyDeadline = planProxyDeadline(context);
     if (proxyDeadline !== undefined) return proxyDeadline;
-    if (findStartTime(context) === 'never')
+    if (findStartTime(context) === 'never') {
       return store({ ...ended, reason: { cause: { code: 'start-missed' } } });
+    }
   }
   if (context.isAwaitingSecondRead) return { waitMs: timeouts.stalledPollMs };
   // An outage does not stall a migration before its turn. But a source that lists nothing may have lost its last

@@ -38,8 +38,9 @@ export function createClusterSpec(
     finding.level === 'warning' ? [finding.warning] : [],
   );
   const mayDeleteHosts = chosen.length > 0 || retainedHosts.some((host) => host.deleteIfOnline);
-  if (mayDeleteHosts && plan.hasSourceSshCredential === false)
+  if (mayDeleteHosts && plan.hasSourceSshCredential === false) {
     warnings.push({ code: 'rollback-needs-credential', ocp: cluster.ocp });
+  }
   return {
     id,
     name,

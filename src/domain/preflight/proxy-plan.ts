@@ -88,8 +88,9 @@ export function listProxiesMovingFirst(proxies: readonly ProxySpec[] = []): Prox
 export function findMetadataBlocker(proxies: readonly ProxySpec[], source: string): Failure | undefined {
   for (const { name, metadataClusters } of listProxiesMovingFirst(proxies)) {
     const [cluster] = metadataClusters;
-    if (cluster !== undefined)
+    if (cluster !== undefined) {
       return { cause: { code: 'proxy-serves-metadata', ocp: source, proxy: name, cluster } };
+    }
   }
   return undefined;
 }

@@ -28,8 +28,9 @@ export function selectNextMigration({
 }: MigrationSequence): NextInSequence {
   const activeIndex = migrations.findIndex(isInProgress);
   // A migration in progress comes first. If any of them is stalled, the others wait for it.
-  if (activeIndex >= 0)
+  if (activeIndex >= 0) {
     return migrations.filter(isInProgress).some(({ stallReason }) => stallReason) ? 'operator' : activeIndex;
+  }
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
   if (paused !== undefined) return 'resume';

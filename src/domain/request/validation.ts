@@ -13,8 +13,9 @@ const LONG_DASH_PATTERN = /[\u2013\u2014]/;
 /** Validates a key exactly as it was typed. Returns `undefined` if the key is valid. */
 export function validateEncryptionKey(key: string): InputError | undefined {
   if (LONG_DASH_PATTERN.test(key)) return { code: 'long-dash' };
-  if ([...key].some((character) => !CHARACTER_CLASSES.some((pattern) => pattern.test(character))))
+  if ([...key].some((character) => !CHARACTER_CLASSES.some((pattern) => pattern.test(character)))) {
     return { code: 'invalid-character' };
+  }
   // OCP accepts 8 characters, but such a key is too easy to guess.
   if (key.length < 12 || key.length > 32) return { code: 'wrong-length', length: key.length };
   if (CHARACTER_CLASSES.filter((pattern) => pattern.test(key)).length < 3) return { code: 'too-few-classes' };

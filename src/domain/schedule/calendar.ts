@@ -38,7 +38,7 @@ export function* listOffPeakRanges(calendar: Calendar, within: TimeRange): Gener
 function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRange): Generator<TimeRange> {
   const today = DateTime.fromJSDate(within.from, { zone: timezone }).startOf('day');
   // A window that started yesterday may still be open.
-  for (let day = today.minus({ days: 1 }); day.toJSDate() < within.to; day = day.plus({ days: 1 }))
+  for (let day = today.minus({ days: 1 }); day.toJSDate() < within.to; day = day.plus({ days: 1 })) {
     for (const window of offPeak.filter(({ weekday }) => weekday === day.weekday % 7)) {
       // Minutes beyond 1,440 roll over to the next day. The hour is set because daylight saving time makes some
       // days start at 01:00.
@@ -46,6 +46,7 @@ function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRan
       const to = day.set({ hour: 0, minute: window.to }).toJSDate();
       yield { from, to: to < within.to ? to : within.to };
     }
+  }
 }
 
 /** Yields the pieces of a range that lie outside all freezes, which must be sorted by `from`. */

@@ -49,9 +49,9 @@ export function estimateSchedule(
       getNextStartTime({ spec, approvals: assumedApprovals, since }, end, calendar);
     if (start === 'never') return undefined;
     const night = nights.at(-1);
-    if (night === undefined || start > end)
+    if (night === undefined || start > end) {
       nights.push({ startsAt: start.toISOString(), clusters: migration.clusterSpecs.length });
-    else night.clusters += migration.clusterSpecs.length;
+    } else night.clusters += migration.clusterSpecs.length;
     const durationMs = medianMs ?? migration.clusters.length * GUESSED_CLUSTER_MS;
     totalMs += durationMs;
     end = maxDate(end, new Date(start.getTime() + durationMs));

@@ -54,8 +54,9 @@ export function listProgressSteps(
 ): ProgressStep[] {
   const { history, outcome, operation, stallReason } = migration;
   const isWaiting = history.startedAt === undefined || stallReason !== undefined;
-  if (outcome === 'not-migrated' || (outcome === undefined && isWaiting && !mayHaveLeftSource(migration)))
+  if (outcome === 'not-migrated' || (outcome === undefined && isWaiting && !mayHaveLeftSource(migration))) {
     return [];
+  }
   const results = listStepResults(spec, migration);
   const open = outcome === undefined ? results.filter(({ isDone }) => !isDone) : [];
   // A standby's hosts are deleted before its primary has moved out.
@@ -74,8 +75,9 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
   const { destination, knownLocations, outcome, history } = migration;
   const results = listPreparationResults(spec, migration);
   if (hasEndedByAbort(migration)) return results;
-  if (destination === 'source' || outcome === 'rolled-back')
+  if (destination === 'source' || outcome === 'rolled-back') {
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
+  }
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
   if (destination === 'none') return results;
   const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
@@ -97,8 +99,9 @@ function listPreparationResults(
   const lacksFile =
     isPreparing && listSpecsInSource(migration).some((spec) => !(getClusterKey(spec) in credentialFiles));
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
-  if (!exportedInConsole)
+  if (!exportedInConsole) {
     results.push({ kind: 'credentials', isDone: Object.keys(credentialFiles).length > 0 && !lacksFile });
+  }
   return results.filter(({ isDone }) => isDone || isPreparing);
 }
 

@@ -136,9 +136,11 @@ export function countUnmanagedClusters({ requests, followUps }: StatusReport) {
     const critical = problems
       .filter(({ severity }) => severity === 'critical')
       .flatMap((problem) => problem.clusters);
-    for (const { cluster, location, endedAt } of clusters)
-      if (location === 'none' && endedAt === undefined)
+    for (const { cluster, location, endedAt } of clusters) {
+      if (location === 'none' && endedAt === undefined) {
         counts[critical.includes(cluster) ? 'stalled' : 'migrating'] += 1;
+      }
+    }
   }
   return counts;
 }

@@ -210,12 +210,13 @@ function listProblems(
       now,
     ),
   );
-  if (hasInternalError)
+  if (hasInternalError) {
     problems.push({
       code: 'internal-error',
       state: 'delayed',
       migrationIndex: activeIndex ?? 0,
     });
+  }
   // At the same severity, a stall comes first, because it delays the whole request.
   const rank = (problem: Problem) =>
     2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
@@ -338,8 +339,9 @@ function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
   if (cause.isUnapproved) return { reason: 'unapproved-result', since };
   if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
-  if (migrationIndex === undefined)
+  if (migrationIndex === undefined) {
     return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
+  }
   const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
   return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
 }

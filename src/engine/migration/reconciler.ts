@@ -167,11 +167,13 @@ export function saveMemory(
   engine.memories.set(id, { ...engine.memories.get(id), [index]: memory });
   const { transition } = memory;
   const fields = { request: id, clusters: getMigration(request, index).clusters.join(', ') };
-  if (transition !== undefined && transition !== before.transition)
+  if (transition !== undefined && transition !== before.transition) {
     engine.log.info('next step', { ...fields, transition });
+  }
   const outage = getOutageLogFields(memory);
-  if (outage !== undefined && !isDeepStrictEqual(outage, getOutageLogFields(before)))
+  if (outage !== undefined && !isDeepStrictEqual(outage, getOutageLogFields(before))) {
     engine.log.warn('migration delayed', { ...fields, ...outage });
+  }
 }
 
 /** Names what delays a migration, unless it is an OCP's normal lag behind an operation. */

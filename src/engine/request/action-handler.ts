@@ -43,8 +43,9 @@ export async function prepareAction(
     (await checkRequester(engine, request, kind));
   if (denial !== undefined) return { denial };
   // The confirmation of an action that is no longer available would describe something that cannot happen.
-  if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind))
+  if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind)) {
     return { denial: 'action-unavailable' };
+  }
   const unreachableOcps = await findUnreachableOcps(engine, request, kind);
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return { unreachableOcps };
@@ -104,8 +105,9 @@ async function decideOnFreshData(
   actor: Actor,
 ): Promise<ActionDecision> {
   const approvalDeadline = getApprovalDeadline(request, engine.schedulePolicy.approvalTtlMs);
-  if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline)
+  if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline) {
     return { denial: 'action-unavailable' };
+  }
   const decision = decideAction(
     request,
     action,
@@ -145,7 +147,8 @@ async function fetchCurrentLocations(engine: EngineContext, request: MigrationRe
       return { index, ...observeForAction(context, kind) };
     }),
   );
-  for (const { index, memory } of results)
+  for (const { index, memory } of results) {
     saveMemory(engine, request, index, { ...getMemory(engine, request.id, index), ...memory });
+  }
   return new Map(results.map(({ index, current }) => [index, current]));
 }

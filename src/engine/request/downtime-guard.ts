@@ -24,13 +24,15 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
       : Math.abs(now.getTime() - Date.parse(lastHeartbeat));
   if (downtimeMs < HEARTBEAT_INTERVAL_MS / 2) return false;
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
-  if (wasDown)
-    for (const request of await requestStore.listActive())
+  if (wasDown) {
+    for (const request of await requestStore.listActive()) {
       await appendEvents(engine, request, {
         decide: (current) => ({
           events: needsDowntimePause(current) ? [{ type: 'paused', downSince: lastHeartbeat }] : [],
         }),
       });
+    }
+  }
   await heartbeatStore.write(now.toISOString());
   return wasDown;
 }

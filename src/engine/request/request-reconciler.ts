@@ -55,8 +55,9 @@ async function archiveWhenDone(engine: EngineContext, request: MigrationRequest)
   if (!isSettled(request)) return undefined;
   const { id, seq } = request;
   const { postedSeq, isRedirected, alerts = {} } = await engine.requestStore.loadCursor(id);
-  if (postedSeq < seq || isRedirected || Object.keys(alerts).length > 0)
+  if (postedSeq < seq || isRedirected || Object.keys(alerts).length > 0) {
     return getTimeAfter(engine, engine.timeouts.stalledPollMs);
+  }
   await engine.requestStore.archive(id);
   engine.checkMemories.delete(id);
   engine.proxyMemories.delete(id);

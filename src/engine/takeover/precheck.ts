@@ -58,8 +58,9 @@ export async function runPrecheck(
     const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
     // `newHosts` may be a failure that says what the new hosts lack.
     const verdict = findPrecheckFailure(ocp.name, clusterSpec, result, stage) ?? newHosts;
-    if (verdict === undefined || 'sshPort' in verdict)
+    if (verdict === undefined || 'sshPort' in verdict) {
       return { ...params, newHosts: verdict, conflicts: result.conflicts ?? [] };
+    }
     if (isConclusive(verdict, result)) return explainRejection(ocp, clusterSpec, verdict);
     lastFailure = verdict;
     if (verdict.kind !== undefined) firstGuess ??= verdict;
@@ -97,8 +98,9 @@ async function explainRejection(
   clusterSpec: ClusterSpec,
   failure: Failure,
 ): Promise<FailedCheck> {
-  if (failure.kind === 'record-exists')
+  if (failure.kind === 'record-exists') {
     return { failure: explainStaleRecord(await ocp.listClusters(), clusterSpec, failure) };
+  }
   return { failure: { ...failure, ocp: ocp.name } };
 }
 
@@ -149,15 +151,17 @@ export async function precheckWithStoredSecrets(
 
   const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], stored);
   const providerFailure = provided.missing[key];
-  if (providerFailure !== undefined)
+  if (providerFailure !== undefined) {
     return missing ? { failure: { ...missing.failure, ...providerFailure.failure } } : firstResult;
+  }
 
   const secondResult = await check(mergeSecrets(stored, provided.secrets));
   // Secrets that were encrypted with another bot token must not be overwritten.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
-  if (!('failure' in secondResult || isUndecryptable))
+  if (!('failure' in secondResult || isUndecryptable)) {
     await addSecrets(engine.secretStore, request.id, provided.secrets);
+  }
   return secondResult;
 }

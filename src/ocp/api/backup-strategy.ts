@@ -77,8 +77,9 @@ export function toBackupReport(
   scope = CLUSTER_SCOPE,
 ): BackupReport {
   // A tenant that only inherits the cluster's strategy has none of its own.
-  if (data === undefined || (!isClusterScope(scope) && data.backupDimension === 'CLUSTER'))
+  if (data === undefined || (!isClusterScope(scope) && data.backupDimension === 'CLUSTER')) {
     return mergeBackups([]);
+  }
   const settings = backupSettingsSchema.parse(data);
   const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   const isKeyMissing = !hasStorageKey(storage);

@@ -82,8 +82,9 @@ export function createClusterApi(
         servers: servers.filter((server) => server.zoneName === name),
       }));
       const cluster = toCluster(ocp, { ...entry, zones }, { clusters, hosts });
-      if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS))
+      if (cluster.hosts.some(({ address }) => address === UNREPORTED_ADDRESS)) {
         throw new UnexpectedResponseError(ocp, HOSTS_PATH, ['innerIpAddress']);
+      }
       return { ...cluster, proxyClusters };
     },
   };

@@ -77,8 +77,9 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
       return result;
     } catch (error) {
       if (!(error instanceof OcpError)) throw error;
-      if (login.kind === 'user' && error.failure.kind === 'login-rejected')
+      if (login.kind === 'user' && error.failure.kind === 'login-rejected') {
         backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
+      }
       const fields = error instanceof UnexpectedResponseError ? error.fields : undefined;
       problem = { reasons: [error.message], fields };
       throw error;

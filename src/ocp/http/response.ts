@@ -109,8 +109,9 @@ export function extractSecrets(requestBody: unknown): readonly string[] {
   // The replacer is used only to visit every nested value.
   JSON.stringify(requestBody, (name, value: unknown) => {
     if (typeof value === 'string' && /password|key|secret/i.test(name)) secrets.push(value);
-    if (typeof value === 'string' && /url/i.test(name) && /[?@]/.test(value))
+    if (typeof value === 'string' && /url/i.test(name) && /[?@]/.test(value)) {
       secrets.push(...value.split(/[?@:&=]|\/\//));
+    }
     return value;
   });
   return secrets;

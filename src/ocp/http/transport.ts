@@ -130,9 +130,10 @@ function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Disp
  * @throws {@link OcpError} if the connection is read-only and the method is not GET.
  */
 function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
-  if (isReadOnly && method !== 'GET')
+  if (isReadOnly && method !== 'GET') {
     throw new OcpError(
       { message: `OCP ${name} is read-only, so the request was not sent.`, ocp: name },
       { outcome: 'rejected' },
     );
+  }
 }

@@ -104,10 +104,11 @@ async function openPersistentSimulator(
     isExportedInConsole: name === 'sh',
     onWriteError: (error) => log.warn('the OCP simulator could not save its state', { error: String(error) }),
   });
-  if (inventory !== undefined && !isInventoryRead)
+  if (inventory !== undefined && !isInventoryRead) {
     log.warn(
       `MOVEOUT_INVENTORY is ignored, because the simulated OCP ${name} has saved its state. Delete ${file} to load the inventory again.`,
     );
+  }
   return simulator;
 }
 

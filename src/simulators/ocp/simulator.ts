@@ -57,11 +57,12 @@ export function createInProcessTransport(
   return {
     async send(request) {
       const { method, path, query = {}, body = {} } = request;
-      if (backend.state().behavior.isOff)
+      if (backend.state().behavior.isOff) {
         throw new OcpError(
           { message: `OCP ${backend.name} is not responding.`, ocp: backend.name },
           { outcome: 'unknown' },
         );
+      }
       const context = {
         backend,
         query: new URLSearchParams(toCanonicalQuery(query)),

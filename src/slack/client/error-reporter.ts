@@ -23,8 +23,9 @@ export function reportError(
 ): string {
   const error = wrapSlackError(thrown);
   errors.report(operation, error, fields);
-  if (error instanceof OcpError || error instanceof PreconditionError)
+  if (error instanceof OcpError || error instanceof PreconditionError) {
     return formatPlainFailure(error.failure);
+  }
   return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;
 }
 

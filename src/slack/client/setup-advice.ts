@@ -18,8 +18,9 @@ function formatTokenAdvice(setting: TokenSetting, error: unknown): string {
   const code = getPlatformErrorCode(error);
   const problem = `Slack rejects ${setting} (${code ?? formatError(error)}).`;
   const source = `your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps`;
-  if (code === 'team_access_not_granted')
+  if (code === 'team_access_not_granted') {
     return `${problem} Ask an Enterprise Grid administrator to add the app to the workspace of MOVEOUT_CHANNEL.`;
+  }
   return `${problem} Make sure that the app is installed, and copy the token again from ${source}. If the app restricts IP addresses, allow this machine's address.`;
 }
 
@@ -43,12 +44,14 @@ export function isChannelHidden(error: unknown): boolean {
 export function formatSetupAdvice(error: unknown, setting: TokenSetting): string | undefined {
   if (isTokenError(error)) return formatTokenAdvice(setting, error);
   if (error instanceof WebAPIRequestError) return formatNetworkAdvice(findRootCause(error));
-  if (error instanceof WebAPIHTTPError && error.statusCode < 500)
+  if (error instanceof WebAPIHTTPError && error.statusCode < 500) {
     return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com.`;
+  }
   if (!(error instanceof WebAPIPlatformError)) return undefined;
   const code = error.data.error;
-  if (code === 'plan_upgrade_required')
+  if (code === 'plan_upgrade_required') {
     return 'User groups need a paid Slack plan. List user IDs in MOVEOUT_APPROVERS and MOVEOUT_REQUESTERS instead.';
+  }
   if (code !== 'missing_scope') return undefined;
   const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
   return setting === 'SLACK_APP_TOKEN'
@@ -63,16 +66,19 @@ const REFUSED_TUNNEL = /Proxy response \((\d+)\)/;
 
 function formatNetworkAdvice(cause: Error): string {
   const code = getErrorCode(cause);
-  if (UNTRUSTED_CERTIFICATE.test(code))
+  if (UNTRUSTED_CERTIFICATE.test(code)) {
     return `Slack's TLS certificate is not trusted (${code}), probably because a proxy inspects the traffic. Set NODE_EXTRA_CA_CERTS to a file with that proxy's CA certificate.`;
+  }
   if (isTlsHandshakeCode(code)) {
     return `The TLS handshake with Slack or its proxy failed (${code}). That port may serve plain http, so check the scheme and port in HTTPS_PROXY and SLACK_API_URL.`;
   }
 
   const [, status] = REFUSED_TUNNEL.exec(cause.message) ?? [];
-  if (status === '407')
+  if (status === '407') {
     return 'The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128.';
-  if (status !== undefined)
+  }
+  if (status !== undefined) {
     return `The proxy refused to connect to Slack (HTTP ${status}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;
+  }
   return `Slack is unreachable (${cause.message}). Check the network and SLACK_API_URL. If HTTPS_PROXY or https_proxy is set, check the proxy too: the address that failed may be the proxy's.`;
 }

@@ -103,15 +103,17 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Ins
   // organization. Belonging to the organization is enough only if the app is installed org-wide.
   const { enterprise_id, teams = [] } = user.enterprise_user ?? {};
   const memberships = [user.team_id, ...(orgId === undefined ? teams : [enterprise_id])].filter(Boolean);
-  if (memberships.length === 0)
+  if (memberships.length === 0) {
     throw new SlackError('Slack did not report which workspace a user belongs to.');
+  }
   return memberships.includes(orgId ?? teamId);
 }
 
 export async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
   const members: string[] = [];
-  for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 }))
+  for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 })) {
     members.push(...z.object({ members: idsSchema }).parse(page).members);
+  }
   return members;
 }
 

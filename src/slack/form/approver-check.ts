@@ -59,8 +59,9 @@ export async function validateApprovers(
   // Each lookup counts toward Slack's rate limit, so a group is searched only until enough members qualify.
   const groupMembers = candidates.filter((id) => !selectedUsers.includes(id));
   const countEligible = () => denials.filter((denial) => denial === undefined).length;
-  while (countEligible() < requiredApprovals && groupMembers.length > 0)
+  while (countEligible() < requiredApprovals && groupMembers.length > 0) {
     denials.push(...(await checkApprovers(groupMembers.splice(0, requiredApprovals - countEligible()))));
+  }
   if (countEligible() >= requiredApprovals) return undefined;
   if (!isComplete || denials.some(isLookupFailure)) return APPROVERS_UNKNOWN_MESSAGE;
   return `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${countEligible() === 0 ? 'none' : `only ${countEligible()}`} of its approvers can approve it. Select more approvers.`;

@@ -80,8 +80,9 @@ export function parsePickedClusters(state: ViewState): PickerResult {
     .map(parseSelection)
     .filter((selection) => typeof selection !== 'string');
   const [ocp = '', ...otherOcps] = new Set(selections.map((selection) => selection.ocp));
-  if (ocp === '' || otherOcps.length > 0)
+  if (ocp === '' || otherOcps.length > 0) {
     return { errors: { [PICKER_ID]: 'Select one or more clusters from the same OCP.' } };
+  }
   return { ocp, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
@@ -124,12 +125,13 @@ export function parseFilledPicker(state: ViewState, preselection: Preselection):
   const migrations = groupWithStandbys(listed.filter(isSelected), listed);
   const error = validateSelection(migrations, isSelected);
   if (error !== undefined) return { errors: { [SELECTION_BLOCK_ID]: error } };
-  if (firstKey !== undefined && !keys.includes(firstKey))
+  if (firstKey !== undefined && !keys.includes(firstKey)) {
     return {
       errors: {
         [FIRST_BLOCK_ID]: `${firstKey} is not in the list above. Add it, or choose another cluster.`,
       },
     };
+  }
   const clusters = orderMigrations(migrations, resources, firstKey).flat().map(getClusterKey);
   return { ocp, clusters, withStandbys: true };
 }
@@ -150,8 +152,9 @@ function validateSelection(
   const incomplete = migrations.find((migration) => !migration.every(isSelected)) ?? [];
   const [primary] = incomplete.slice(-1).map(getClusterKey);
   const missing = incomplete.filter((cluster) => !isSelected(cluster)).map(getClusterKey);
-  if (primary !== undefined)
+  if (primary !== undefined) {
     return `${primary} cannot move without its ${selectPlural(missing.length, 'standby', 'standbys')} ${missing.join(', ')}. Add ${selectPlural(missing.length, 'the standby', 'the standbys')}, or remove ${primary} too.`;
+  }
   const count = migrations.flat().length;
   if (count === 0) return 'Select one or more clusters.';
   return count > MAX_CLUSTERS_PER_REQUEST ? formatSelectionLimit(count) : undefined;

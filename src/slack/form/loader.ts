@@ -99,8 +99,9 @@ async function loadForm(
   const selection =
     typeof draft.selection === 'string' ? await resolveClusterName(slack, draft.selection) : draft.selection;
   if ('view' in selection) return selection;
-  if (selection.clusters === undefined)
+  if (selection.clusters === undefined) {
     return loadFilledPicker(slack, selection.ocp, { userId, selection, values });
+  }
   const loaded = preloaded ?? (await loadClusters(slack, selection));
   if ('view' in loaded) return loaded;
   const ocp = engine.ocps.find(({ name }) => name === selection.ocp) ?? { name: selection.ocp };
@@ -131,8 +132,9 @@ async function loadFilledPicker(
   draft: FormDraft,
 ): Promise<RenderedModal> {
   const preselection = await slack.engine.fetchPreselection(ocp);
-  if (preselection.batch.length + preselection.omitted.length === 0)
+  if (preselection.batch.length + preselection.omitted.length === 0) {
     return renderNoticeModal(`OCP ${ocp} has no clusters left.`, []);
+  }
   return { ...renderFilledPicker(preselection), session: { ...draft, kind: 'draft', preselection } };
 }
 
@@ -171,8 +173,14 @@ function selectNamedClusters(
   const clusters = [...new Set(matchesByName.flat())];
   const [ocp, ...otherOcps] = new Set(clusters.map((cluster) => cluster.ocp));
   const isAmbiguous = matchesByName.some((matches) => matches.length > 1);
-  if (ocp === undefined || otherOcps.length > 0 || isAmbiguous || clusters.length > MAX_CLUSTERS_PER_REQUEST)
+  if (
+    ocp === undefined ||
+    otherOcps.length > 0 ||
+    isAmbiguous ||
+    clusters.length > MAX_CLUSTERS_PER_REQUEST
+  ) {
     return renderClusterPicker(clusters, PICKER_QUESTION);
+  }
   return { ocp, clusters: clusters.map(getClusterKey), withStandbys: true };
 }
 
@@ -187,13 +195,15 @@ async function renderUnmatchedName(
   if (!isUnknown) return renderNoticeModal(text, []);
   const commands = listSimilarCommands(query);
   // In `stauts payments`, the cluster is the argument of a mistyped command, so it must not be suggested.
-  if (suggestions.length === 0 || (commands.length > 0 && query.includes(' ')))
+  if (suggestions.length === 0 || (commands.length > 0 && query.includes(' '))) {
     return renderNoticeModal(`${text}\n${formatTypoHint(commands)}`, []);
-  if (suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0)
+  }
+  if (suggestions.length <= MAX_SUGGESTION_BUTTONS && found.length === 0) {
     return renderNoticeModal(
       `${text}\nDid you mean one of these clusters?`,
       renderSuggestionButtons(suggestions),
     );
+  }
   return renderClusterPicker(
     [...new Set([...found, ...suggestions])],
     `${text}\nDid you mean one of these clusters? ${formatTypoHint([])}`,
@@ -217,11 +227,13 @@ export async function explainUnmatchedName(
     findClusterByName(spec, query),
   );
   const request = openRequest ?? (await slack.engine.loadEndedRequests(1, query))[0];
-  if (request !== undefined)
+  if (request !== undefined) {
     return { text: await explainExistingRequest(slack, request, query), suggestions: [] };
+  }
   const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
-  if (listed !== undefined)
+  if (listed !== undefined) {
     return { text: `There is no request for ${formatCode(getClusterKey(listed))}.`, suggestions: [] };
+  }
   return { text: notFoundText, suggestions: findSimilarClusters(listings, query), isUnknown: true };
 }
 
@@ -242,8 +254,9 @@ async function loadClusters(
   const requests = await slack.engine.loadActiveRequests();
   const { ocp, clusters = [], withStandbys = false } = selection;
   const selected = await slack.engine.fetchSelectedFacts(ocp, clusters, withStandbys);
-  if ('tooMany' in selected)
+  if ('tooMany' in selected) {
     return renderClusterPicker([...new Set(selected.tooMany)], formatSelectionLimit(selected.tooMany.length));
+  }
   const { migrations } = selected;
   const listedKeys = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const missing = clusters.filter((key) => !listedKeys.includes(key)).map(parseClusterKey);
@@ -259,8 +272,9 @@ async function loadClusters(
       ? { cause: { code: 'already-requested', requestId: openRequest.id } }
       : listSourceBlockers(migration)[0]?.failure;
   });
-  if (loaded.migrations.length > 0)
+  if (loaded.migrations.length > 0) {
     return { ...loaded, hasSourceSshCredential: await slack.engine.hasSshCredential(ocp) };
+  }
   const locking = (await loadListedRequests(slack, [...new Set(compact(migrations.map(findConflict)))]))
     .map((request) => filterFollowUps(request, (key) => listedKeys.includes(key)))
     .find(({ status }) => status.followUps.length > 0);

@@ -61,8 +61,9 @@ export function rejectPasswords(
   const errors: Record<string, string> = {};
   for (const prompt of prompts) {
     const [first, ...others] = wrongPasswords.filter((rejection) => coversPassword(prompt, rejection));
-    if (first !== undefined)
+    if (first !== undefined) {
       errors[getPasswordBlockId(prompt)] = formatRejections([first, ...others], prompts);
+    }
   }
 
   // A slow check can show only one notice, which has no room for a paragraph about each of 20 inputs.

@@ -30,8 +30,9 @@ export async function loadTargetRequirements(
       : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
   });
   const clusters = listFormClusters(remaining);
-  if (clusters.length === 0)
+  if (clusters.length === 0) {
     return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
+  }
   try {
     return { ...remaining, ...(await engine.fetchTargetRequirements(target, clusters)) };
   } catch (error) {

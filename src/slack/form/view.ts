@@ -47,8 +47,9 @@ export function renderForm(form: FormModel): RenderedModal {
 
 function formatIntro(form: FormModel, preview: RequestView): string[] {
   const { values, targetError } = form;
-  if (targetError !== undefined)
+  if (targetError !== undefined) {
     return formatTargetError(preview, values.target ?? '', escapeText(targetError, 1_000));
+  }
 
   return formatFormIntro(preview, listFormClusters(form));
 }

@@ -30,10 +30,11 @@ export function createHomeRefresher(slack: ListenerContext): Middleware<AnyMiddl
     const shouldPublish = viewType === 'home' || (body.type === 'view_submission' && usersInHome.has(userId));
     await next();
     // The action has already been taken, so an error here must not make it look failed.
-    if (shouldPublish)
+    if (shouldPublish) {
       await publishHome(slack, userId).catch((error: unknown) =>
         reportError(slack, 'home update', error, { user: userId }),
       );
+    }
   };
 }
 

@@ -94,17 +94,19 @@ async function runCardAction(
     });
   }
   const callbackId = toCardActionId(action);
-  if (!isRequestAction(action))
+  if (!isRequestAction(action)) {
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
       loadInfoModal(slack, request, { action, userId, view }),
     );
+  }
   const header = { title: formatSubmitLabel(action, view.status), callbackId };
   const decision = { userId, id, kind: action, versionToken };
   const replacedViewId = click.view?.type === 'modal' ? click.view.id : undefined;
-  if (action === 'close-follow-ups')
+  if (action === 'close-follow-ups') {
     return openModal(slack, triggerId, { ...header, replacedViewId }, () =>
       prepareClosing(slack, { header, decision }, value.cluster),
     );
+  }
   if (ACTIONS[action].isHarmless?.(request)) {
     const denial = await recordDecision(slack, decision);
     return denial && replyPrivately(slack, click, denial.text);

@@ -84,16 +84,18 @@ export async function prepareClosing(
   if ('denial' in preparation) return [reportDenial(slack, decision, preparation.denial, request)];
   const fullView = createRequestView(slack, request);
   const view = clusterKey === undefined ? fullView : filterFollowUps(fullView, (key) => key === clusterKey);
-  if (view.status.followUps.length === 0)
+  if (view.status.followUps.length === 0) {
     return [reportDenial(slack, decision, 'action-unavailable', request)];
+  }
 
   const blocks = [...renderConfirmation(kind, view), ...renderClosingInputs(view)];
   return renderConfirmationModal({ header, decision }, blocks, async (state) => {
     const followUps = selectFollowUps(view.status.followUps, state);
     if (followUps.length === 0) return rejectInputs({ [KINDS_BLOCK_ID]: NOTHING_SELECTED });
     const reason = getTextValue(state, REASON_BLOCK_ID).trim();
-    if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec)))
+    if (reason === '' && followUps.some((followUp) => needsReason(followUp, request.spec))) {
       return rejectInputs({ [REASON_BLOCK_ID]: OVERRIDE_REASON_REQUIRED });
+    }
     const denial = await recordDecision(slack, { ...decision, followUps, reason });
     return denial ?? { text: FOLLOW_UPS_CLOSED };
   });

@@ -35,14 +35,16 @@ export async function handleOpenFormClick(
   { body, action }: SlackActionMiddlewareArgs<BlockAction<ButtonAction>>,
 ): Promise<void> {
   const { view } = body;
-  if (view === undefined || view.type === 'home')
+  if (view === undefined || view.type === 'home') {
     return openForm(slack, body.trigger_id, {
       userId: body.user.id,
       selection: parseSelection(action.value),
     });
+  }
   const session = getFormSession(slack, view.id);
-  if (session === undefined)
+  if (session === undefined) {
     return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
+  }
   await updateModal(slack, view.id, { view: renderLoadingView() });
   const selection =
     action.action_id === CHECK_AGAIN_ACTION_ID ? session.selection : parseSelection(action.value);
@@ -72,13 +74,15 @@ export async function handleFieldChange(
 ): Promise<void> {
   if (view === undefined) return;
   const session = getFormSession(slack, view.id);
-  if (session === undefined)
+  if (session === undefined) {
     return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
+  }
   // While the form is loading or being checked, the choice is left to the next choice or submission.
   if (session.kind === 'draft' || session.isSubmitting) return;
   const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
-  if (form.values.target !== session.values.target)
+  if (form.values.target !== session.values.target) {
     return populateForm(slack, view.id, form, form.loadedClusters);
+  }
   await updateModal(slack, view.id, renderForm(form));
 }
 

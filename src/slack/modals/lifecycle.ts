@@ -275,6 +275,7 @@ export async function handleModalSubmission(
   const saved = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
   const isOpen = await updateModal(slack, view.id, { view: renderResponseView(view, response ?? saved) });
   // A user who has closed the modal would otherwise assume that the submission succeeded.
-  if (!isOpen && response)
+  if (!isOpen && response) {
     await sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, response.text);
+  }
 }

@@ -80,10 +80,12 @@ export function planClosingAlert(key: string, state: AlertState, view: RequestVi
   if (key === PAUSE_KEY) return close('unconfirmed');
   const recovered = clusters.filter(({ phase }) => phase !== 'not-migrated');
   if (clusters.length > 0 && recovered.length === 0) return close('not-migrated');
-  if (mayStillFail(recovered, status))
+  if (mayStillFail(recovered, status)) {
     return { ...close('unconfirmed'), state: { ...state, goneAt: undefined } };
-  if (status.endedAt === undefined && !hasElapsed(goneAt, ALL_CLEAR_DELAY_MS, now))
+  }
+  if (status.endedAt === undefined && !hasElapsed(goneAt, ALL_CLEAR_DELAY_MS, now)) {
     return { ...close('unconfirmed'), state: { ...state, goneAt } };
+  }
   return { ...close('resolved'), post: formatAllClear(view, recovered) };
 }
 

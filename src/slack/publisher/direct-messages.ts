@@ -46,8 +46,9 @@ export async function notifyByDirectMessage(
   const results = await Promise.allSettled(
     userIds.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
   );
-  for (const result of results)
+  for (const result of results) {
     if (result.status === 'rejected') reportError(slack, 'direct message', result.reason, { request: id });
+  }
   if (results.every(({ status }) => status === 'rejected')) throw channelError;
 }
 
@@ -63,8 +64,9 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
       const clusterCount = spec.migrations.flat().length;
       try {
         const { channel: { id: channel } = {} } = await client.conversations.open({ users: spec.requester });
-        if (channel === undefined)
+        if (channel === undefined) {
           throw new SlackError('Slack did not open a direct message with the requester.');
+        }
         if (clusterCount > 1 && !threadsByRequest.has(id)) {
           const { ts = '' } = await client.chat.postMessage({
             channel,
@@ -82,15 +84,17 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
         });
       } catch (error) {
         const seconds = getRetryAfterSeconds(error);
-        if (seconds !== undefined)
+        if (seconds !== undefined) {
           throw new SlackError(
             `Slack is limiting uploads, and will accept the credential file in ${seconds} seconds.`,
           );
+        }
         if (!isPermanentSlackError(error)) throw wrapSlackError(error);
-        if (getPlatformErrorCode(error) === 'user_disabled')
+        if (getPlatformErrorCode(error) === 'user_disabled') {
           throw new PreconditionError(
             'The requester has left Slack and cannot receive the credential file. Cancel this request and submit a new one.',
           );
+        }
         throw new PreconditionError(
           `Slack rejected the credential file (${getPlatformErrorCode(error)}). Allow file uploads and messages from this app.`,
         );

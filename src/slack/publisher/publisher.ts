@@ -78,10 +78,11 @@ export function createPublisher(
       await thread.save({ isRedirected: undefined });
     } catch (error) {
       if (isPermanentSlackError(error)) await fallBackToDirectMessages(request, plan, error);
-      if (!(wrapSlackError(error) instanceof OperationalError))
+      if (!(wrapSlackError(error) instanceof OperationalError)) {
         await alertInternalError(request).catch((alertError: unknown) =>
           reportError(slack, 'alert', alertError, { request: id }),
         );
+      }
       throw error;
     }
     if (isSettled(request)) sent.delete(id);
@@ -170,8 +171,9 @@ export function createPublisher(
     refreshMs = Number.POSITIVE_INFINITY,
   ): Promise<EditResult> {
     const last = sent.get(request.id)?.get(target.ts);
-    if (last?.json === JSON.stringify(render()) && monotonicClock.now().getTime() - last.at < refreshMs)
+    if (last?.json === JSON.stringify(render()) && monotonicClock.now().getTime() - last.at < refreshMs) {
       return 'updated';
+    }
     try {
       await queue.edit(target, () => noteSent(request, target.ts, render()));
       return 'updated';

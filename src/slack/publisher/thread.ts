@@ -49,8 +49,9 @@ async function updateAlert(thread: Thread, { key, content, post, state }: AlertU
   }
   // The channel must not see an alert end while its cause lasts, so a newer message does not replace that copy.
   if (before?.channelTs !== undefined) await thread.edit(before.channelTs, { ...content, isBroadcast: true });
-  if (before?.ts !== undefined && before.ts !== before.channelTs)
+  if (before?.ts !== undefined && before.ts !== before.channelTs) {
     await thread.edit(before.ts, post && state ? formatClosedAlert(before.summary, 'replaced') : content);
+  }
   if (state === undefined) await thread.save({ alerts: others });
 }
 

@@ -68,10 +68,11 @@ export function formatSetback(clusters: readonly ClusterStatus[]): string {
 export function formatClosure(view: RequestView): string | undefined {
   const { closed, approvedBy, decisions } = view.status;
   if (closed === undefined) return undefined;
-  if (closed.outcome === 'expired')
+  if (closed.outcome === 'expired') {
     return approvedBy.length < view.spec.requiredApprovals
       ? 'The request was not approved in time.'
       : 'The request could not start within 30 days of its approval.';
+  }
   const decision = decisions.findLast(({ action }) => action === 'cancel' || action === 'reject');
   return decision && formatDecision(decision, view);
 }

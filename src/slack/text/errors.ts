@@ -62,15 +62,18 @@ function formatLateClick(
   kind: ActionKind,
   { id, closed, endedAt, approvedBy, phase }: RequestStatus,
 ): string {
-  if (kind === 'close-follow-ups')
+  if (kind === 'close-follow-ups') {
     return 'These follow-ups are already closed. Run `/moveout status` to see any others.';
-  if (endedAt !== undefined && closed !== undefined)
+  }
+  if (endedAt !== undefined && closed !== undefined) {
     return closed.outcome === 'expired'
       ? 'This request has expired, so your click had no effect.'
       : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
+  }
   if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
-  if (ACTIONS[kind].role === 'approver' && phase !== 'awaiting-approval')
+  if (ACTIONS[kind].role === 'approver' && phase !== 'awaiting-approval') {
     return `This request was already approved by ${joinItems(approvedBy.map(formatMention))}, so your click had no effect.`;
+  }
   return `The request has changed, so your click had no effect. Check the card again, or run \`/moveout status ${id}\`.`;
 }
 

@@ -56,8 +56,9 @@ const SUMMARIES: Partial<Record<FailureCause['code'], string>> = {
 
 /** Formats a failure as a short phrase to put in parentheses; `undefined` if it needs whole sentences. */
 export function formatFailureSummary({ cause }: Failure): string | undefined {
-  if (cause?.code === 'already-requested')
+  if (cause?.code === 'already-requested') {
     return `request ${cause.requestId} or its follow-ups are still open`;
+  }
   if (cause?.code === 'not-listed') return `no longer listed in OCP ${cause.ocp}`;
   return cause && SUMMARIES[cause.code];
 }
@@ -65,12 +66,13 @@ export function formatFailureSummary({ cause }: Failure): string | undefined {
 function describeFailure({ cause, message, detail, ocp }: Failure, markup: Markup): string {
   const reporter = ocp === undefined ? 'OCP' : `OCP ${ocp}`;
   const quote = detail && `"${markup.text(detail)}"`;
-  if (cause?.code === 'precheck-failed' && quote)
+  if (cause?.code === 'precheck-failed' && quote) {
     return compact([
       `OCP ${cause.ocp}'s takeover precheck reported: ${quote}`,
       message && markup.text(message),
       ...listPrecheckAdvice(cause),
     ]).join(' ');
+  }
   return compact([
     cause && describeCause(cause, markup),
     quote && `${reporter} reported: ${quote}`,

@@ -123,8 +123,9 @@ export function formatScopes(keys: readonly string[], max?: number): string {
 /** Warns about OBProxies that Moveout cannot watch. */
 function formatProxyWarning({ migrations, hasUnwatchedProxy }: RequestSpec): string | undefined {
   const proxies = listLinkedProxies(migrations.flat());
-  if (proxies === undefined)
+  if (proxies === undefined) {
     return 'OCP did not report the linked OBProxies. Applications that connect through an OBProxy may lose their connection unless that OBProxy is moved out first.';
+  }
   if (!hasUnwatchedProxy || proxies.length === 0) return undefined;
   return `Applications that connect through OBProxy ${formatNames([...new Set(proxies)])} may lose their connection unless the OBProxy is moved out first.`;
 }

@@ -80,25 +80,32 @@ function formatProblemHeadline(problem: Problem, view: RequestView): string {
   const management = unmanaged[0]?.management;
   // Someone may have deleted it, or taken it over in an OCP that is not configured.
   const missing = listMigrationClusters(status, problem.migrationIndex).filter(isUnmanaged);
-  if (problem.code === 'moved-externally' && missing.length > 0)
+  if (problem.code === 'moved-externally' && missing.length > 0) {
     return `${formatHeadlineNames(missing)} ${selectPlural(missing.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
+  }
   if (management?.kind === 'unmanaged') {
     const since = management.since === undefined ? '' : ` since ${formatTimeAgo(management.since, view)}`;
     return `${formatHeadlineNames(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
-  if (problem.code !== 'managed-twice' && isEndangering(problem, status))
+  if (problem.code !== 'managed-twice' && isEndangering(problem, status)) {
     return `${formatHeadlineNames(clusters)} may have no monitoring or backups`;
-  if (problem.code === 'host-offline')
+  }
+  if (problem.code === 'host-offline') {
     return `${selectPlural(problem.hosts.length, 'A host', 'Hosts')} of ${formatHeadlineNames(clusters)} went offline`;
-  if (problem.code === 'backups-failed')
+  }
+  if (problem.code === 'backups-failed') {
     return `Moveout could not set up the backups of ${formatHeadlineNames(clusters)}`;
-  if (problem.code === 'slow-subtask')
+  }
+  if (problem.code === 'slow-subtask') {
     return `Migration of ${formatHeadlineNames(clusters)} is taking longer than expected`;
-  if (problem.code === 'outcome-unknown')
+  }
+  if (problem.code === 'outcome-unknown') {
     return `It is unclear whether the ${problem.operation} of ${formatHeadlineNames(clusters)} has started`;
+  }
   if (problem.state === 'blocked') return `Migration of ${formatHeadlineNames(clusters)} cannot start`;
-  if (getProblemSeverity(problem, status) === 'critical')
+  if (getProblemSeverity(problem, status) === 'critical') {
     return `${formatHeadlineNames(clusters)} may be left without monitoring or backups`;
+  }
   return `Migration of ${formatHeadlineNames(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 
@@ -189,8 +196,9 @@ function formatOutcome({ status }: RequestView): string {
   if (phase === 'rejected') return `Rejected: ${notMigrated}`;
   if (phase === 'canceled') return `Canceled: ${notMigrated}`;
   if (phase === 'expired') return `Expired: ${notMigrated}`;
-  if (phase === 'rolled-back')
+  if (phase === 'rolled-back') {
     return `Migration of ${formatHeadlineNames(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
+  }
   const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
   if (awaitingTakeover.length > 0) return formatAwaitedTakeover(awaitingTakeover);
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;

@@ -48,8 +48,9 @@ export function listReleaseSteps(
   const target = hasRollback ? undefined : ocps.find((ocp) => ocp === context.spec?.target);
   const links = ocps.filter((ocp) => ocp !== target).map((ocp) => formatOcpLink(ocp, context));
   const release = 'open the cluster, click Migrate Cluster and make sure that no host is checked.';
-  if (target !== undefined)
+  if (target !== undefined) {
     return [`In ${links.join(' and ')}, ${release} Then only OCP ${target} manages it, as approved.`];
+  }
   return [
     `Decide which OCP must stop managing the cluster: ${links.join(' or ')}.`,
     `In that OCP, ${release}`,

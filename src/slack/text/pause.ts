@@ -59,7 +59,7 @@ function describePause(pause: Pause, view: RequestView): PauseText {
   const { status, spec } = view;
   const resume = formatButtonReference('resume', status);
   const cancel = formatButtonReference('cancel', status);
-  if (pause.reason === 'operator')
+  if (pause.reason === 'operator') {
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTimeAgo(pause.since, view)}.`,
       decision: compact([
@@ -67,12 +67,14 @@ function describePause(pause: Pause, view: RequestView): PauseText {
         status.startsAt && `It will not start before ${formatTime(status.startsAt, view)}.`,
       ]).join(' '),
     };
-  if (pause.reason === 'unapproved-result')
+  }
+  if (pause.reason === 'unapproved-result') {
     return {
       summary: 'The request also paused after a problem with a migrated cluster.',
       check: 'Make sure that the queued clusters will not have the same problem.',
       decision: `Then click ${resume}.`,
     };
+  }
   if (pause.reason === 'manual-first-backups') {
     return {
       cause:

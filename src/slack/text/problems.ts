@@ -58,8 +58,9 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   ],
   rejected({ ocp, operation, failure }, { detail, ocpLink, retry, alternative }) {
     // In this case, Moveout itself has held the move-out back.
-    if (failure?.cause?.code === 'proxy-in-source')
+    if (failure?.cause?.code === 'proxy-in-source') {
       return [[detail], [`Move the OBProxy out in ${ocpLink}.`, retry, alternative]];
+    }
     return [
       [`OCP ${ocp} did not accept the ${operation}.`, detail],
       [`Fix what ${ocpLink} reported.`, retry, alternative],
@@ -358,8 +359,9 @@ function describeIdleMigration(
 
 function describeOtherOcp(_: Problem, { view, clusters, button }: Phrases): Explanation {
   // The description of an ended migration's problem must not depend on what has happened since.
-  if (clusters.some(({ endedAt }) => endedAt !== undefined))
+  if (clusters.some(({ endedAt }) => endedAt !== undefined)) {
     return [['Someone moved a cluster to an OCP that is not part of this request.'], []];
+  }
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
   const unmanaged = clusters.filter(isUnmanaged);
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);

@@ -58,8 +58,9 @@ function formatQueue(queued: readonly ClusterStatus[]): string | undefined {
 /** Counts the clusters that fit into the next permitted hours, if the request needs more than one night. */
 function formatTonight({ status: { estimate }, now }: RequestView, activeCount: number): string | undefined {
   const [night, nextNight] = estimate?.nights ?? [];
-  if (night === undefined || nextNight === undefined || estimate?.isLowerBound || estimate?.isGuess)
+  if (night === undefined || nextNight === undefined || estimate?.isLowerBound || estimate?.isGuess) {
     return undefined;
+  }
   const count = night.clusters - activeCount;
   if (count <= 0) return undefined;
   return `${Date.parse(night.startsAt) - now.getTime() < HALF_DAY_MS ? 'Tonight' : 'Next night'}: ${count} more`;
@@ -71,8 +72,9 @@ function formatEta(view: RequestView): string | undefined {
   if (view.isDemo) return undefined;
 
   const { estimate, phase } = view.status;
-  if (estimate === undefined || estimate.isGuess || (phase !== 'running' && phase !== 'scheduled'))
+  if (estimate === undefined || estimate.isGuess || (phase !== 'running' && phase !== 'scheduled')) {
     return undefined;
+  }
   return `ETA ${formatEstimatedTime(estimate.endsAt, view)}${estimate.isLowerBound ? ' at the earliest' : ''}`;
 }
 

@@ -97,21 +97,23 @@ function createMysqlBackend(
 /** Omits existing tables, because even `create table if not exists` needs the CREATE privilege. */
 async function fetchSetupStatements(connection: Connection): Promise<string[]> {
   const statements: string[] = [];
-  for (const [table, sql] of Object.entries(CREATE_SQL_BY_TABLE))
+  for (const [table, sql] of Object.entries(CREATE_SQL_BY_TABLE)) {
     await connection.query(`select 1 from ${table} limit 0`).catch((error: unknown) => {
       if (getErrorCode(error) !== 'ER_NO_SUCH_TABLE') throw error;
       statements.push(sql);
     });
+  }
   return [...statements, INSERT_LEASE_SQL];
 }
 
 /** Prepares the writes without running them. MySQL and MariaDB then check the privileges; OceanBase does not. */
 async function assertPrivileges(connection: Connection): Promise<void> {
-  for (const sql of [...(await fetchSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL])
+  for (const sql of [...(await fetchSetupStatements(connection)), RENEW_LEASE_SQL, WRITE_FILE_SQL]) {
     await connection.prepare(sql).catch((error: unknown) => {
       // Other errors prove nothing: a table may not exist yet, or a proxy may not support prepared statements.
       if (getErrorCode(error) === 'ER_TABLEACCESS_DENIED_ERROR') throw error;
     });
+  }
 }
 
 /** Every update names the primary key, because `sql_safe_updates` rejects those that do not. */
@@ -261,8 +263,9 @@ function formatOutage(code: string): string {
   if (LIMIT_CODES.includes(code)) {
     return `Moveout's database has reached a limit on connections or queries (${code}). Raise that limit for the server, or for the user in MOVEOUT_DATABASE_URL.`;
   }
-  if (READ_ONLY_CODES.includes(code))
+  if (READ_ONLY_CODES.includes(code)) {
     return `Moveout's database is read-only (${code}). Make it writable, or put the primary server in MOVEOUT_DATABASE_URL.`;
+  }
   const advice = /SSL|CERT/.test(code)
     ? 'Make sure that it supports TLS and that its certificate is trusted, and check the ssl option in MOVEOUT_DATABASE_URL.'
     : 'Make sure that it is running, and check the host and port in MOVEOUT_DATABASE_URL.';
@@ -273,16 +276,21 @@ function formatOutage(code: string): string {
 function formatRejection(code: string, errno: number, sqlState: string): string | undefined {
   if (LIMIT_CODES.includes(code)) return undefined;
 
-  if (TLS_REQUIRED_CODES.includes(code))
+  if (TLS_REQUIRED_CODES.includes(code)) {
     return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL.`;
-  if (code === 'ER_BAD_DB_ERROR')
+  }
+  if (code === 'ER_BAD_DB_ERROR') {
     return `The database in MOVEOUT_DATABASE_URL does not exist (${code}). Create it, or correct its name.`;
-  if (LOCKED_ACCOUNT_ERRNOS.includes(errno))
+  }
+  if (LOCKED_ACCOUNT_ERRNOS.includes(errno)) {
     return 'The database user in MOVEOUT_DATABASE_URL is locked. Unlock it with ALTER USER ... ACCOUNT UNLOCK.';
-  if (EXPIRED_PASSWORD_CODES.includes(code))
+  }
+  if (EXPIRED_PASSWORD_CODES.includes(code)) {
     return `The database password has expired (${code}). Set a new password, and put it in MOVEOUT_DATABASE_URL.`;
-  if (code === 'ER_HOST_NOT_PRIVILEGED')
+  }
+  if (code === 'ER_HOST_NOT_PRIVILEGED') {
     return `Moveout's database accepts no user from this host (${code}). Allow the user in MOVEOUT_DATABASE_URL to connect from it.`;
+  }
 
   // OceanBase gives a wrong password SQLSTATE 42000. MariaDB also reports a login without the required TLS this way.
   if (code === 'ER_ACCESS_DENIED_ERROR' || sqlState.startsWith('28')) {
@@ -294,7 +302,8 @@ function formatRejection(code: string, errno: number, sqlState: string): string 
     return `Moveout's database denied access (${code}). Make sure that the tenant's allowlist (ob_tcp_invited_nodes) includes this machine, and then check the grants of the user in MOVEOUT_DATABASE_URL.`;
   }
 
-  if (sqlState.startsWith('42'))
+  if (sqlState.startsWith('42')) {
     return `Moveout's database denied access (${code}). Check the database name in MOVEOUT_DATABASE_URL, and grant its user CREATE, SELECT, INSERT, UPDATE and DELETE on that database.`;
+  }
   return undefined;
 }

@@ -33,8 +33,9 @@ export function withSignatures(backend: StorageBackend, key?: string): StorageBa
       const bytes = await backend.read(path);
       if (bytes === undefined || !isRecordPath(path)) return bytes;
       const [text = ''] = String(bytes).split('\n');
-      if (signingKey !== undefined && String(bytes) !== appendSignature(path, text))
+      if (signingKey !== undefined && String(bytes) !== appendSignature(path, text)) {
         throw new Error(INVALID_SIGNATURE_MESSAGE);
+      }
       return Buffer.from(text);
     },
     write: (path, content) =>
@@ -73,7 +74,8 @@ export async function signAllRecords(backend: StorageBackend, key: string): Prom
   const pathsByFolder = ['active', 'archive'].map((folder) => listRecordPaths(backend, folder));
   const heartbeatPaths = (await backend.read('alive.json')) === undefined ? [] : ['alive.json'];
   const paths = [...(await Promise.all(pathsByFolder)).flat(), ...heartbeatPaths];
-  for (const path of paths)
+  for (const path of paths) {
     await withSignatures(backend, key).write(path, String(await withSignatures(backend).read(path)));
+  }
   return paths.length;
 }

@@ -27,8 +27,9 @@ const getTrace = <S>(node: VisitedState<S> | undefined): string[] =>
 /** Finds the first state from which no terminal state is reachable. */
 function findStuckState<S>(nodes: readonly VisitedState<S>[], isTerminal: (state: S) => boolean) {
   const canTerminate = new Set(nodes.filter(({ state }) => isTerminal(state)));
-  for (const { predecessors } of canTerminate)
+  for (const { predecessors } of canTerminate) {
     for (const predecessor of predecessors) canTerminate.add(predecessor);
+  }
   return nodes.find((node) => !canTerminate.has(node));
 }
 

@@ -158,15 +158,18 @@ export function* generateHostTransitions(
   released: readonly string[],
 ): Generator<readonly [string, HostModel]> {
   const { hostOutages, hostChanges, thirdOutages, hostSharings, unreadable } = model;
-  if (unreadable !== undefined)
+  if (unreadable !== undefined) {
     yield [`the ${unreadable} is readable again`, { ...model, unreadable: undefined }];
-  if (unreadable === undefined && hostOutages > 0)
+  }
+  if (unreadable === undefined && hostOutages > 0) {
     yield [
       'the inventory is unreadable',
       { ...model, unreadable: 'inventory', hostOutages: hostOutages - 1 },
     ];
-  if (unreadable === undefined && thirdOutages > 0)
+  }
+  if (unreadable === undefined && thirdOutages > 0) {
     yield ['the third OCP is unreachable', { ...model, unreadable: 'third', thirdOutages: thirdOutages - 1 }];
+  }
   for (const [cluster, host] of Object.entries(model.listed)) {
     const withChange = (next: ModelHost) => ({
       ...model,
@@ -179,13 +182,16 @@ export function* generateHostTransitions(
         { ...withChange({ isOffline: !host.isOffline || undefined }), hostChanges: hostChanges - 1 },
       ];
     }
-    if (hostSharings > 0 && unreadable === undefined)
-      for (const sharedWith of ['source', 'third'] as const)
+    if (hostSharings > 0 && unreadable === undefined) {
+      for (const sharedWith of ['source', 'third'] as const) {
         yield [
           `the ${sharedWith} shares the host of ${cluster}`,
           { ...withChange({ sharedWith }), hostSharings: hostSharings - 1 },
         ];
-    if (model.hasSlowDeletion && released.includes(cluster))
+      }
+    }
+    if (model.hasSlowDeletion && released.includes(cluster)) {
       yield [`the host of ${cluster} disappears`, withoutHosts(model, [cluster])];
+    }
   }
 }

@@ -210,8 +210,9 @@ function isInRoleOrder(state: ModelState, { kind, cluster, ocp }: Operation): bo
  * its own cluster list, so it takes over a cluster even if another OCP still manages it.
  */
 function acceptOperation(state: ModelState, intent: Operation): ModelState | undefined {
-  if (hasBlockingTask(state, intent) || isManagedBy(state, intent) !== (intent.kind === 'move-out'))
+  if (hasBlockingTask(state, intent) || isManagedBy(state, intent) !== (intent.kind === 'move-out')) {
     return undefined;
+  }
   if (!isInRoleOrder(state, intent)) return undefined;
   const id = Math.max(0, ...state.tasks.map((task) => task.id)) + 1;
   return {
@@ -224,20 +225,24 @@ function* generateOcpTransitions(state: ModelState): Successors {
   const { migration } = state;
   if (state.delayedOperation !== undefined) {
     const accepted = acceptOperation({ ...state, delayedOperation: undefined }, state.delayedOperation);
-    if (accepted !== undefined)
+    if (accepted !== undefined) {
       yield [`the delayed call arrives: ${formatOperation(state.delayedOperation)}`, accepted];
+    }
   }
   if (state.isListStale) yield ['the cluster list is current again', { ...state, isListStale: undefined }];
-  else if (state.lastListChange !== undefined && state.staleLists > 0)
+  else if (state.lastListChange !== undefined && state.staleLists > 0) {
     yield ['the cluster list is stale', { ...state, isListStale: true, staleLists: state.staleLists - 1 }];
+  }
   if (state.isBusy) yield ['the cluster is idle again', { ...state, isBusy: undefined }];
-  else if (state.busyPeriods > 0 && Object.values(state.managedBy).some((ocps) => ocps.includes('target')))
+  else if (state.busyPeriods > 0 && Object.values(state.managedBy).some((ocps) => ocps.includes('target'))) {
     yield ['the cluster is busy', { ...state, isBusy: true, busyPeriods: state.busyPeriods - 1 }];
-  if (state.ocpResets > 0)
+  }
+  if (state.ocpResets > 0) {
     for (const ocp of ['source', 'target'] as const) {
       const tasks = state.tasks.filter(({ intent }) => intent.ocp !== ocp);
       yield [`${ocp} is reinstalled`, { ...state, tasks, ocpResets: state.ocpResets - 1 }];
     }
+  }
   for (const { id, intent, kind } of state.tasks) {
     if (kind === 'rolling-back') {
       const rolledBack = setListed(state, intent, intent.kind === 'move-out');
@@ -258,8 +263,9 @@ function* generateOcpTransitions(state: ModelState): Successors {
       migration.operation.kind === 'task' &&
       migration.operation.id === id &&
       migration.operation.pendingAction === 'retry'
-    )
+    ) {
       continue;
+    }
     const completed = setListed(state, intent, intent.kind === 'takeover');
     yield [`succeeds: ${formatOperation(intent)}`, setTaskStatus(completed, id, 'succeeded')];
     yield [`fails: ${formatOperation(intent)}`, setTaskStatus(state, id, 'failed')];
@@ -269,19 +275,22 @@ function* generateOcpTransitions(state: ModelState): Successors {
 
 function* generateRoleSwitches(state: ModelState): Successors {
   if (state.roleSwitches === 0 || state.migration.outcome !== undefined) return;
-  for (const primary of state.migration.clusters)
-    if (primary !== state.primary)
+  for (const primary of state.migration.clusters) {
+    if (primary !== state.primary) {
       yield [`${primary} is the primary now`, { ...state, primary, roleSwitches: state.roleSwitches - 1 }];
+    }
+  }
 }
 
 function* generateOutages(state: ModelState): Successors {
   const { unreachableOcp, decommissionedOcp } = state;
   if (state.migration.outcome !== undefined) return;
-  if (unreachableOcp !== undefined && unreachableOcp !== decommissionedOcp)
+  if (unreachableOcp !== undefined && unreachableOcp !== decommissionedOcp) {
     yield [
       `${unreachableOcp} is reachable again`,
       { ...state, unreachableOcp: undefined, isOutageUndisclosed: undefined },
     ];
+  }
   if (unreachableOcp !== undefined) return;
   for (const ocp of ['source', 'target'] as const) {
     const { operation } = state.migration;
@@ -290,10 +299,12 @@ function* generateOutages(state: ModelState): Successors {
       state.delayedOperation?.ocp === ocp ||
       state.tasks.some((task) => task.intent.ocp === ocp && isTaskRunning(task)) ||
       managesAnyCluster(state, ocp);
-    if (ocp === decommissionedOcp && !isInUse)
+    if (ocp === decommissionedOcp && !isInUse) {
       yield [`${ocp} is decommissioned`, { ...state, unreachableOcp: ocp }];
-    if (ocp !== decommissionedOcp && state.outages > 0)
+    }
+    if (ocp !== decommissionedOcp && state.outages > 0) {
       yield [`${ocp} is unreachable`, { ...state, unreachableOcp: ocp, outages: state.outages - 1 }];
+    }
   }
 }
 
@@ -324,29 +335,34 @@ function* generateConsoleActions(state: ModelState): Successors {
     isListStale: undefined,
   };
   for (const { id, intent, kind } of state.tasks) {
-    if (kind !== 'failed' || (state.unreachableOcp === intent.ocp && state.decommissionedOcp === intent.ocp))
+    if (
+      kind !== 'failed' ||
+      (state.unreachableOcp === intent.ocp && state.decommissionedOcp === intent.ocp)
+    ) {
       continue;
+    }
     yield [`console: retries ${formatOperation(intent)}`, setTaskStatus(next, id, 'running')];
     yield [`console: aborts ${formatOperation(intent)}`, setTaskStatus(next, id, 'rolled-back')];
     const rolledBack = setTaskStatus(setListed(next, intent, intent.kind === 'move-out'), id, 'rolled-back');
     yield [`console: rolls back ${formatOperation(intent)}`, applyConsoleMoveOut(rolledBack)];
   }
-  for (const cluster of state.migration.clusters)
+  for (const cluster of state.migration.clusters) {
     for (const ocp of ['source', 'target'] as const) {
       if (state.unreachableOcp === ocp && state.decommissionedOcp === ocp) continue;
       const operation = { kind: 'move-out', cluster, ocp } as const;
-      if (isManagedBy(state, operation))
+      if (isManagedBy(state, operation)) {
         yield [
           `console: moves ${cluster} out of ${ocp}`,
           applyConsoleMoveOut(setListed(next, operation, false)),
         ];
-      else if (state.managedBy[cluster]?.length === 0 && !hasBlockingTask(state, operation)) {
+      } else if (state.managedBy[cluster]?.length === 0 && !hasBlockingTask(state, operation)) {
         const takenOver = state.hasSlowConsoleTasks
           ? startConsoleTask(next, { ...operation, kind: 'takeover' })
           : { ...setListed(next, operation, true), delayedOperation: undefined };
         yield [`console: takes ${cluster} over in ${ocp}`, { ...takenOver, ...MANUAL_CHANGE }];
       }
     }
+  }
   if (!state.hasThirdOcp) return;
   for (const cluster of state.migration.clusters) {
     const isThird = state.managedBy[cluster]?.includes('third');
@@ -368,8 +384,9 @@ function checkConfirmation(
   events: readonly MigrationEvent[],
 ): void {
   if (operation.kind === 'none' || events.every(({ type }) => type !== 'operation-confirmed')) return;
-  if (observation.isListed !== (operation.intent.kind === 'takeover'))
+  if (observation.isListed !== (operation.intent.kind === 'takeover')) {
     throw new Error('an operation is confirmed, but the cluster list does not show it');
+  }
 }
 
 /** Moveout waits only for deletions that it has requested, and a stalled migration resumes when the hosts are gone. */
@@ -385,10 +402,12 @@ function checkHostWait(
   if (observation.task !== undefined || !migration.clusters.every(isWhereExpected)) return;
   const isRequested = ({ name }: RemainingHost) =>
     migration.hostDeletion.requests.some((request) => request.name === name);
-  if (hosts.some((host) => host.disposition.kind === 'delete' && !isRequested(host)))
+  if (hosts.some((host) => host.disposition.kind === 'delete' && !isRequested(host))) {
     throw new Error('the migration waits for a deletion that was never requested');
-  if (migration.stallReason === 'hosts-not-deleted' && !hosts.some(isBlockingHost))
+  }
+  if (migration.stallReason === 'hosts-not-deleted' && !hosts.some(isBlockingHost)) {
     throw new Error('the hosts are gone, but the migration stays stalled');
+  }
 }
 
 /** Asks the table as if any delay had lasted, and records at once what the planner first reads details for. */
@@ -414,14 +433,17 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   const nextStep = decide(migration, { ...observation, hosts });
   // A host that has reappeared is recorded even while the cluster's location is unconfirmed.
   const hasHostReappeared = nextStep.kind === 'store' && nextStep.events[0]?.type === 'hosts-reappeared';
-  if (observation.isUnconfirmed && !hasHostReappeared)
+  if (observation.isUnconfirmed && !hasHostReappeared) {
     return yield ['one minute passes', advanceOneMinute(state)];
+  }
   const canExpire = migration.stallReason !== undefined && canEndUnmigrated(migration, observation);
-  if (canExpire && nextStep.kind === 'wait' && !state.isListStale)
+  if (canExpire && nextStep.kind === 'wait' && !state.isListStale) {
     yield ['ends after two hours', applyEvents(state, { type: 'ended', outcome: 'not-migrated' })];
+  }
   // These stalls are recorded only after five minutes, and no list stays stale for that long.
-  if (state.isListStale && nextStep.kind === 'store' && nextStep.events.some(isTimeoutStall))
+  if (state.isListStale && nextStep.kind === 'store' && nextStep.events.some(isTimeoutStall)) {
     return yield ['five minutes pass', advanceOneMinute(state)];
+  }
   if (nextStep.kind === 'store') {
     const { events } = nextStep;
     checkHostEvents(state, events);
@@ -435,17 +457,19 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
     checkHostWait(state, observation, hosts.remaining);
     // Time may run out whenever the state machine waits for hosts.
     const overdue = decide(migration, { ...observation, hosts: { ...hosts, isOverdue: true } });
-    if (overdue.kind === 'store')
+    if (overdue.kind === 'store') {
       yield [
         `after ten minutes: ${overdue.events.map(formatEvent).join()}`,
         applyEvents(state, ...overdue.events),
       ];
+    }
   }
-  if (nextStep.kind === 'recreate-backups')
+  if (nextStep.kind === 'recreate-backups') {
     yield [
       'recreates the backup strategies',
       applyEvents({ ...state, backups: migration.clusters.toSorted() }, { type: 'backups-recreated' }),
     ];
+  }
 }
 
 function observeHosts({ migration, hosts, unreachableOcp }: ModelState): Observation['hosts'] {
@@ -463,10 +487,12 @@ function* generateHostDeletions(state: ModelState, hosts: readonly RemainingHost
   );
   if (clusters.length === 0) throw new Error('a deletion is requested for no host');
   for (const cluster of clusters) {
-    if (!state.isListStale && state.managedBy[cluster]?.includes('source'))
+    if (!state.isListStale && state.managedBy[cluster]?.includes('source')) {
       throw new Error(`the host of ${cluster} is deleted while the source manages the cluster`);
-    if (!isDeletable(state.hosts, cluster))
+    }
+    if (!isDeletable(state.hosts, cluster)) {
       throw new Error(`the host of ${cluster} is deleted, but must stay`);
+    }
   }
   const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
   const answered = { type: 'host-deletion-answered' } as const;
@@ -493,16 +519,19 @@ function checkHostEvents(
 ): void {
   const isRejected = migration.hostDeletion.rejection !== undefined;
   for (const event of events) {
-    if (event.type === 'stalled' && event.reason === 'hosts-not-deleted' && !isRejected)
+    if (event.type === 'stalled' && event.reason === 'hosts-not-deleted' && !isRejected) {
       throw new Error('the migration stalls for hosts before the timeout');
+    }
     if (event.type !== 'hosts-deleted' || (isRejected && migration.approvedDestination === 'none')) continue;
-    if (event.clusters.some((cluster) => mustBeDeleted(hosts, cluster, unreachableOcp)))
+    if (event.clusters.some((cluster) => mustBeDeleted(hosts, cluster, unreachableOcp))) {
       throw new Error('the hosts count as deleted, but the source still has one');
+    }
     if (
       event.remainingHosts.length > 0 &&
       event.clusters.some((cluster) => hosts.listed[cluster]?.isReported)
-    )
+    ) {
       throw new Error('a host is known to be in use, but was not recorded as retained');
+    }
   }
 }
 
@@ -528,8 +557,9 @@ export function observeDebounced(state: ModelState): Observation & { readonly is
   if (
     listSurprises(state.migration, observation).length === 0 ||
     state.confirmedObservation === toObservationKey(observation)
-  )
+  ) {
     return observation;
+  }
   const locations = Object.fromEntries(
     state.migration.clusters.map((cluster) => [cluster, 'unknown' as const]),
   );
@@ -552,7 +582,7 @@ function observeOnce(state: ModelState): Observation {
   );
   const locations = observeLocations(state);
   const isUnreachable = (ocp: OcpRole) => state.unreachableOcp === ocp;
-  if (operation.kind === 'none')
+  if (operation.kind === 'none') {
     return {
       locations,
       areAllInSource,
@@ -563,6 +593,7 @@ function observeOnce(state: ModelState): Observation {
         state.tasks.filter((task) => isTaskBlocking(state, task) && !isUnreachable(task.intent.ocp)),
       ),
     };
+  }
   const { intent } = operation;
   if (isUnreachable(intent.ocp)) return { locations };
   const isListed = observeListing(state, intent);
@@ -586,34 +617,39 @@ function* generateSendOutcomes(state: ModelState, intent: Operation): Successors
     if (
       !mayHaveLeftSource(state.migration) &&
       remaining.some(({ disposition }) => disposition.kind === 'unknown')
-    )
+    ) {
       return yield ['waits until the hosts can be classified', state];
+    }
     const retention = retainHostsInUse(remaining);
-    if (retention !== undefined)
+    if (retention !== undefined) {
       return yield [
         'retains a host',
         applyEvents({ ...state, hosts: withReported(state.hosts, remaining) }, retention),
       ];
+    }
   }
   const isConflicting = (task: ModelTask) =>
     task.intent.cluster === intent.cluster &&
     task.intent.ocp !== state.unreachableOcp &&
     (isTaskRunning(task) ||
       (formatOperation(task.intent) === formatOperation(intent) && isTaskBlocking(state, task)));
-  if (state.tasks.some(isConflicting))
+  if (state.tasks.some(isConflicting)) {
     throw new Error(`${formatOperation(intent)}: a running or failed task conflicts with it`);
+  }
   if (intent.kind === 'takeover') {
     // Moveout cannot know what an unreachable OCP manages, but the confirmation must have named that OCP.
     const disclosedOcp = state.isOutageUndisclosed ? undefined : state.unreachableOcp;
     const others =
       state.managedBy[intent.cluster]?.filter((ocp) => ocp !== intent.ocp && ocp !== disclosedOcp) ?? [];
     if (others.length > 0) throw new Error(`${formatOperation(intent)}: another OCP manages the cluster`);
-    if (intent.ocp === 'target' && mustBeDeleted(state.hosts, intent.cluster, state.unreachableOcp))
+    if (intent.ocp === 'target' && mustBeDeleted(state.hosts, intent.cluster, state.unreachableOcp)) {
       throw new Error(
         `${formatOperation(intent)}: the source still has an online host that should be deleted`,
       );
-    if (state.migration.approvedDestination === 'target' && !state.passwords.includes(intent.cluster))
+    }
+    if (state.migration.approvedDestination === 'target' && !state.passwords.includes(intent.cluster)) {
       throw new Error(`${formatOperation(intent)}: the password was deleted`);
+    }
   }
   const isUnreachable = state.unreachableOcp === intent.ocp;
   const sent = applyEvents(state, { type: 'operation-intended', intent, lastTaskId: 0 });
@@ -624,29 +660,33 @@ function* generateSendOutcomes(state: ModelState, intent: Operation): Successors
   yield [`${label}, and OCP defers it`, applyEvents(sent, { type: 'operation-deferred' })];
   if (accepted !== undefined) yield [`${label}, and the response is lost`, accepted];
   if (isUnreachable) return;
-  if (accepted !== undefined)
+  if (accepted !== undefined) {
     yield [
       label,
       applyEvents(accepted, { type: 'operation-accepted', taskId: accepted.tasks.at(-1)?.id ?? 0 }),
     ];
+  }
   // "Already exists" and "has a task" do not count as rejections, because Moveout then finds the result or the task.
-  if (!hasBlockingTask(sent, intent) && isManagedBy(sent, intent) === (intent.kind === 'move-out'))
+  if (!hasBlockingTask(sent, intent) && isManagedBy(sent, intent) === (intent.kind === 'move-out')) {
     yield [
       `${label}, and OCP rejects it`,
       applyEvents(sent, { type: 'operation-rejected', failure: { message: '' } }),
     ];
+  }
 }
 
 function* generateTaskActionOutcomes(state: ModelState): Successors {
   const { operation } = state.migration;
   if (operation.kind !== 'task' || operation.pendingAction === undefined) return;
   const { pendingAction, intent, id } = operation;
-  if (pendingAction === 'retry' && state.tasks.some((task) => task.id === id && task.hasUnseenFailure))
+  if (pendingAction === 'retry' && state.tasks.some((task) => task.id === id && task.hasUnseenFailure)) {
     throw new Error(`${formatOperation(intent)}: retried before an operator saw the failure`);
+  }
   const other = intent.ocp === 'source' ? 'target' : 'source';
   const isManagedByOther = other !== state.unreachableOcp && state.managedBy[intent.cluster]?.includes(other);
-  if (pendingAction === 'retry' && intent.kind === 'takeover' && isManagedByOther)
+  if (pendingAction === 'retry' && intent.kind === 'takeover' && isManagedByOther) {
     throw new Error(`${formatOperation(intent)}: retried while another OCP manages the cluster`);
+  }
   // The event is recorded first and clears the pending action, so the call is sent at most once.
   const sent = applyEvents(state, { type: 'task-recovery-sent' });
   yield [`${pendingAction}: the call is lost`, sent];
@@ -690,8 +730,9 @@ function listOverriddenClusters(
   action: RecoveryAction,
   isOperationUnobservable: boolean,
 ): readonly string[] {
-  if (action === 'take-over-anyway')
+  if (action === 'take-over-anyway') {
     return migration.clusters.filter((key) => !managedBy[key]?.includes('source'));
+  }
   return action === 'roll-forward' && isOperationUnobservable && migration.operation.kind !== 'none'
     ? [migration.operation.intent.cluster]
     : [];
@@ -764,15 +805,18 @@ function findMigrationViolation(
 ): string | undefined {
   const managers = migration.clusters.map((cluster) => managedBy[cluster]?.join() ?? '');
   if (consoleActions === 0 && managers.includes('source,target')) return 'two OCPs manage the cluster';
-  if (consoleActions === 0 && label === 'stalls: moved-externally')
+  if (consoleActions === 0 && label === 'stalls: moved-externally') {
     return 'an external move is reported, but none happened';
-  if (label.endsWith('hosts-not-deleted') && migration.approvedDestination === 'none')
+  }
+  if (label.endsWith('hosts-not-deleted') && migration.approvedDestination === 'none') {
     return 'the migration stalls for hosts without a target';
+  }
   if (migration.outcome === undefined || !label.startsWith('ends')) return undefined;
   const endsManaged = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
   if (isBusy && migration.outcome === 'migrated') return 'the migration ends while the cluster is busy';
-  if (endsManaged && migration.clusters.some((cluster) => !backups.includes(cluster)))
+  if (endsManaged && migration.clusters.some((cluster) => !backups.includes(cluster))) {
     return 'the migration ends without recreating the backup strategies';
+  }
   // After a move-out without a target, someone may have taken the cluster over manually.
   const managersByOutcome: Record<MigrationOutcome, readonly string[]> = {
     migrated: ['target'],
@@ -838,7 +882,7 @@ const needsConsole = ({ migration, managedBy, hidingOcp, unreachableOcp, decommi
 /** Drops the details that no longer affect behavior, so that equivalent states are explored only once. */
 export function normalizeState(state: ModelState): ModelState {
   const { operation, clusters, approvedDestination, outcome } = state.migration;
-  if (outcome !== undefined)
+  if (outcome !== undefined) {
     return {
       ...state,
       lastListChange: undefined,
@@ -850,6 +894,7 @@ export function normalizeState(state: ModelState): ModelState {
       delayedOperation: undefined,
       migration: { ...createMigrationState(clusters, approvedDestination), outcome },
     };
+  }
   const tasks = state.tasks.filter(
     (task) =>
       (operation.kind === 'task' && operation.id === task.id) ||
@@ -923,8 +968,9 @@ export function* generateEnvironmentTransitions(state: ModelState): Successors {
   yield* generateOutages(state);
   yield* generateRoleSwitches(state);
   if (state.migration.outcome !== undefined) return;
-  for (const [label, hosts] of generateHostTransitions(state.hosts, listReleasedClusters(state)))
+  for (const [label, hosts] of generateHostTransitions(state.hosts, listReleasedClusters(state))) {
     yield [label, { ...state, hosts }];
+  }
 }
 
 /** Checks one migration exhaustively. Returns the number of states, the reachable outcomes, and any violation. */
@@ -940,12 +986,14 @@ export function checkMigrationModel(
         generateReconcilerTransitions,
         generateOperatorActions,
         generateEnvironmentTransitions,
-      ])
+      ]) {
         for (const [label, successor] of generate(state)) yield [label, normalizeState(successor)];
+      }
     },
     findStateViolation(state) {
-      if (isUnmanagedButNotStarted(state))
+      if (isUnmanagedButNotStarted(state)) {
         return 'a cluster is unmanaged, but its migration counts as not started';
+      }
       if (isStalledAfterOutage(state)) return 'the migration does not resume after the outage';
       return isSilentlyStuck(state) ? 'the migration is stuck without an alert' : undefined;
     },

@@ -40,8 +40,9 @@ function hashValue(value: unknown): number {
 function isEqual(left: unknown, right: unknown): boolean {
   if (left === right) return true;
   if (!isObject(left) || !isObject(right)) return false;
-  if (Array.isArray(left) && Array.isArray(right))
+  if (Array.isArray(left) && Array.isArray(right)) {
     return left.length === right.length && left.every((item, index) => isEqual(item, right[index]));
+  }
   let extraFieldCount = 0;
   for (const name in left) {
     if (left[name] === undefined) continue;

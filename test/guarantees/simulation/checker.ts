@@ -29,16 +29,18 @@ export function startChecker(world: World) {
   function report(invariant: Invariant['holds'], subject: Subject): void {
     const id = `${invariant.name} ${subject.key}`;
     const position = world.journal.entries.length;
-    if (!violations.has(id))
+    if (!violations.has(id)) {
       violations.set(id, { invariant: invariant.name, cluster: subject.key, position, at: now() });
+    }
   }
 
   function checkEntry(entry: Entry): void {
     const invariants = ALL_INVARIANTS.filter(
       ({ on }) => on === entry.kind,
     ) as readonly EntryInvariant<EntryKind>[];
-    for (const subject of invariants.length === 0 ? [] : listSubjectsOf(entry, world))
+    for (const subject of invariants.length === 0 ? [] : listSubjectsOf(entry, world)) {
       for (const { holds } of invariants) if (!holds(entry, subject, world)) report(holds, subject);
+    }
   }
 
   function sample(): void {
@@ -47,7 +49,7 @@ export function startChecker(world: World) {
   }
 
   function checkSampledInvariants(): void {
-    for (const subject of listShownSubjects(world))
+    for (const subject of listShownSubjects(world)) {
       for (const { holds, graceMs } of SAMPLED_INVARIANTS) {
         const id = `${holds.name} ${subject.key}`;
         const since = brokenSince.get(id) ?? now();
@@ -55,6 +57,7 @@ export function startChecker(world: World) {
         else if (now() - since >= graceMs) report(holds, subject);
         else brokenSince.set(id, since);
       }
+    }
   }
 
   world.journal.subscribe((entry) => {
@@ -68,8 +71,9 @@ export function startChecker(world: World) {
         isAlert ||
         entry.kind === 'console' ||
         (entry.kind === 'event' && entry.event.type === 'operation-accepted')
-      )
+      ) {
         sample();
+      }
     } catch (error) {
       errors.push(error);
     }
@@ -86,8 +90,9 @@ export function startChecker(world: World) {
       if (errors.length > 0) throw errors[0];
       if (isRunaway() && violations.size === 0) throw new Error('Moveout is in a loop.');
       if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
-      for (const subject of listShownSubjects(world))
+      for (const subject of listShownSubjects(world)) {
         for (const { holds } of MORNING_INVARIANTS) if (!holds(subject, world)) report(holds, subject);
+      }
     },
     /** Lets work run in the background, without losing its error. */
     spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),

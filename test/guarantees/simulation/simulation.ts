@@ -162,6 +162,7 @@ function isWorking(world: World): boolean {
 
 /** Checks the invariants regularly, until `isDone` or for at most `limitMs`. */
 async function watch(checker: Checker, limitMs: number, isDone = () => false): Promise<void> {
-  for (const end = now() + limitMs; now() < end && !isDone() && !checker.isRunaway(); checker.sample())
+  for (const end = now() + limitMs; now() < end && !isDone() && !checker.isRunaway(); checker.sample()) {
     await sleep(SAMPLE_INTERVAL_MS);
+  }
 }

@@ -322,8 +322,9 @@ export async function submitMoveOutForm(
   const form = await openMoveOutForm(user, cluster);
   await fillRequestForm(form, input);
   await form.submit();
-  if (Object.keys(form.errors).length > 0)
+  if (Object.keys(form.errors).length > 0) {
     throw new Error(`The form was rejected: ${JSON.stringify(form.errors)}`);
+  }
   return waitForCardAction(user, 'approve', cluster);
 }
 

@@ -28,7 +28,8 @@ export function memoizeOcpReads({ ocp, state }: OcpSimulator): OcpClient {
 
 /** A change in place would go unnoticed, so it must throw. Tests change an OCP with `updateState`. */
 function freezeDeeply<Value>(value: Value): Value {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
+  if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
     Object.values(Object.freeze(value)).forEach(freezeDeeply);
+  }
   return value;
 }

@@ -10,8 +10,9 @@ const CHROMIUM_ARGS = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disabl
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = process.env.CHROMIUM_PATH;
   if (executablePath) return chromium.launch({ executablePath, args: CHROMIUM_ARGS });
-  if (process.platform !== 'linux' || process.arch !== 'x64')
+  if (process.platform !== 'linux' || process.arch !== 'x64') {
     throw new Error('npm has a Chromium only for Linux on x64.');
+  }
   const directory = await ensureChromiumUnpacked();
   const launch = (libraries: NodeJS.ProcessEnv): Promise<Browser> => {
     const env = { ...process.env, ...libraries, FONTCONFIG_FILE: join(directory, 'fonts.conf') };

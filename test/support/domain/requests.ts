@@ -108,8 +108,9 @@ function findCausingAction(body: EventBody): ActionKind | undefined {
   if (body.type === 'paused') return 'pause';
   if (body.type === 'resumed') return 'resume';
   if (body.type === 'follow-ups-closed') return 'close-follow-ups';
-  if (body.type === 'closed')
+  if (body.type === 'closed') {
     return ({ rejected: 'reject', canceled: 'cancel', expired: undefined } as const)[body.outcome];
+  }
   return body.type === 'ended' && body.outcome === 'handed-off' ? 'hand-off' : undefined;
 }
 

@@ -55,8 +55,9 @@ export function watchProcess(child: ChildProcess): WatchedProcess {
         () => `The process never printed ${pattern}. Output:\n${getOutput()}`,
         waitOptions,
       );
-      if (!pattern.test(getOutput()))
+      if (!pattern.test(getOutput())) {
         throw new Error(`The process exited before it printed ${pattern}:\n${getOutput()}`);
+      }
       return match;
     },
     kill: (signal) => child.kill(signal),

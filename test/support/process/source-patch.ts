@@ -24,8 +24,9 @@ function createPatchPlugin(patches: readonly SourcePatch[]): Plugin {
         const patch = patches.find(({ file }) => resolve(file) === path);
         if (patch === undefined) return undefined;
         const pieces = (await readFile(path, 'utf8')).split(patch.search);
-        if (pieces.length !== 2)
+        if (pieces.length !== 2) {
           throw new Error(`${patch.file} must contain this exactly once: ${patch.search}`);
+        }
         return { contents: pieces.join(patch.replacement), loader: 'ts' };
       }),
   };

@@ -75,8 +75,9 @@ export function clickCardButton(
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<UserActionResult> {
-  if (!listCardActions(card).includes(action))
+  if (!listCardActions(card).includes(action)) {
     throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
+  }
   return user.clickButton(card, ({ value }) => parseButtonValue(value)?.action === action);
 }
 

@@ -33,8 +33,9 @@ export class ControlApiClient {
   ): Promise<unknown> {
     const { statusCode, body } = await request(url, options);
     const text = await body.text();
-    if (statusCode >= 300)
+    if (statusCode >= 300) {
       throw new Error(`The Slack simulator rejected ${url.pathname} with ${statusCode}: ${text}`);
+    }
     return JSON.parse(text);
   }
 }

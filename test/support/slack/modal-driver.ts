@@ -228,8 +228,9 @@ export class ModalDriver {
     const option = listOptions(element).find(({ text, value }) =>
       typeof matcher === 'string' ? value === matcher : matcher.test(getVisibleText(text)),
     );
-    if (option === undefined)
+    if (option === undefined) {
       throw new Error(`The field ${blockId} has no option ${matcher}. The modal shows:\n${this.text()}`);
+    }
     return option;
   }
 

@@ -41,7 +41,8 @@ export async function submitFilledPicker(
 /** Selects all eligible clusters of OCP hz, applies the edits, and returns the request form. */
 export async function selectAllClusters(user: UserDriver, edits: PickerEdits = {}): Promise<ModalDriver> {
   const modal = await submitFilledPicker(await openFilledPicker(user), edits);
-  if (Object.keys(modal.errors).length > 0)
+  if (Object.keys(modal.errors).length > 0) {
     throw new Error(`The selection was rejected: ${JSON.stringify(modal.errors)}`);
+  }
   return modal.waitForField(FIELDS.phrase);
 }

@@ -52,8 +52,9 @@ export async function startDatabaseProxy(url: string) {
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   const address = proxy.address();
-  if (typeof address !== 'object' || address === null)
+  if (typeof address !== 'object' || address === null) {
     throw new Error('The proxy is not listening on a port.');
+  }
   return {
     url: url.replace(`:${port}/`, `:${address.port}/`),
     /** The next commit meets it. */

@@ -13,8 +13,9 @@ const onLost = () => {
 };
 await lease.acquire({ onWaiting: () => undefined, onLost });
 writeSync(1, 'held\n');
-for (let count = 0; ; count += 1)
+for (let count = 0; ; count += 1) {
   await backend.write('count', `${process.pid} ${count}`).catch((error: unknown) => {
     writeSync(1, `refused: ${error}\n`);
     return new Promise((resolve) => setTimeout(resolve, 20));
   });
+}

@@ -33,8 +33,9 @@ export async function runInVirtualTime<T>(work: () => Promise<T>): Promise<T> {
     const result = work();
     void Promise.allSettled([result]).then(() => (isSettled = true));
     for (await settlePromises(); !isSettled; await settlePromises()) {
-      if (clock.now > MAX_DURATION_MS || clock.countTimers() === 0)
+      if (clock.now > MAX_DURATION_MS || clock.countTimers() === 0) {
         throw new Error('The simulation is stuck. It may be waiting for real I/O.');
+      }
       clock.next();
     }
     return await result;

@@ -151,8 +151,9 @@ export function createBot(world: Surroundings) {
     const write =
       (level: string) =>
       (message: string, fields: LogFields = {}) => {
-        if (process === current)
+        if (process === current) {
           journal.add('log', { level, text: `${message} ${JSON.stringify(fields)}`, fields });
+        }
       };
     return { debug: () => undefined, info: write('info'), warn: write('warn'), error: write('error') };
   }

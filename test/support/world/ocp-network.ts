@@ -52,14 +52,16 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
 
   async function execute(backend: OcpBackend, request: OcpHttpRequest): Promise<RawResponse> {
     const buildVersion = versions[backend.name];
-    if (request.path === INFO_PATH && buildVersion)
+    if (request.path === INFO_PATH && buildVersion) {
       return toOcpResponse(200, JSON.stringify({ buildVersion }));
-    if (OCP_SCOPES.clusters.test(`${request.method} ${request.path}`))
+    }
+    if (OCP_SCOPES.clusters.test(`${request.method} ${request.path}`)) {
       for (const record of backend.state().clusters.map(({ id }) => `${backend.name} ${id}`)) {
         const times = listingTimes.get(record) ?? [];
         times.push(now());
         listingTimes.set(record, times);
       }
+    }
     if (takeoverMs !== undefined && request.path.endsWith('/takeOver')) ocps.delayNextSubtask(takeoverMs);
     return createInProcessTransport(backend).send(request, Number.POSITIVE_INFINITY);
   }
@@ -146,8 +148,9 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         throw new DOMException('Timed out.', 'TimeoutError');
       }
       // The response to a duplicate says nothing about the first call.
-      if (write && response !== GATEWAY_ERROR && fault?.mode !== 'duplicated')
+      if (write && response !== GATEWAY_ERROR && fault?.mode !== 'duplicated') {
         write.outcome = toOutcome(response);
+      }
       return response;
     },
     /** Returns when the OCP served a cluster list with this record, oldest first. */
@@ -184,10 +187,11 @@ function isHit(
 /** Finds the cluster that a POST is about, from its address, its task or the ID in its path. */
 function findClusterKey(setup: Setup, state: OcpSimulatorState | undefined, { path, body }: OcpHttpRequest) {
   const { address, port } = (body ?? {}) as { address?: string; port?: number };
-  if (address !== undefined)
+  if (address !== undefined) {
     return listClusterKeys(setup).find(
       (key) => listAddresses(key).includes(address) && getEndpoint(key).port === port,
     );
+  }
   const id = Number(/\/(\d+)\//.exec(path)?.[1]);
   const cluster = path.includes('/tasks/')
     ? state?.tasks.find(({ record }) => record.id === id)?.subject.cluster

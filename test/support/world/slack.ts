@@ -67,7 +67,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
       const notified = [...text.matchAll(/<@(\w+)>/g)].map(([, user = '']) => user);
       const topic = readTopic(message);
       journal.add('post', { requestId, place: isCard ? 'card' : 'thread', topic, notified, text });
-    } else
+    } else {
       journal.add('post', {
         requestId,
         place: 'direct',
@@ -75,6 +75,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
         notified: [channel.slice(1)],
         text,
       });
+    }
     return { ts: String(messages.length - 1) };
   }
 
@@ -88,8 +89,9 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
 
   function shareFiles({ channel_id = '', files = '[]' }: Arguments) {
     if (hasFault('upload-rejected')) return { error: 'file_uploads_disabled' };
-    for (const { title } of JSON.parse(files))
+    for (const { title } of JSON.parse(files)) {
       journal.add('file', { user: channel_id.slice(1), name: title });
+    }
     return {};
   }
 

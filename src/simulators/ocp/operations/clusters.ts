@@ -8,8 +8,9 @@ import type { OcpSimulatorState, RunningCluster } from '../state/state.ts';
 
 export function requireSimulatedCluster(state: OcpSimulatorState, id: number): SimulatedCluster {
   const record = state.clusters.find((cluster) => cluster.id === id);
-  if (record === undefined)
+  if (record === undefined) {
     throw createOcpRejection('clusterNotFound', `This OCP lists no cluster with the id ${id}.`);
+  }
   return record;
 }
 

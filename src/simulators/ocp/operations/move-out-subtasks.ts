@@ -45,8 +45,9 @@ export const MOVE_OUT_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>
 
 function contactSubtaskHost({ state, task, subtask }: SubtaskContext): SubtaskResult {
   const host = state.hosts.find(({ id }) => id === subtask.tags?.[0]?.hostId);
-  if (host === undefined || task.skipHostIds.includes(host.id))
+  if (host === undefined || task.skipHostIds.includes(host.id)) {
     return succeedSubtask(state, 'the host is skipped');
+  }
   return contactHost(state, host);
 }
 
@@ -55,8 +56,9 @@ function deleteHosts({ state, task }: SubtaskContext): SubtaskResult {
   const { record, subject, deleteHostIds, skipHostIds } = task;
   const hostsToDelete = state.hosts.filter(({ id }) => deleteHostIds.includes(id));
   const sharedHost = hostsToDelete.find((host) => listOtherServices(host, subject.cluster).length > 0);
-  if (sharedHost !== undefined)
+  if (sharedHost !== undefined) {
     return failSubtask(state, `host ${sharedHost.name} also carries something else`);
+  }
   // Deleting a host cannot be undone, so the task can no longer be rolled back.
   let nextState = withTask(state, record.id, { record: { ...record, prohibitRollback: true } });
   for (const host of hostsToDelete) {
@@ -74,8 +76,9 @@ function removeRecords({ state, task }: SubtaskContext): SubtaskResult {
   const cluster = state.clusters.find(({ id }) => id === task.record.clusterId);
   if (cluster === undefined) return succeedSubtask(state, 'OCP no longer knows the cluster');
   const nextState = releaseCluster(state, cluster, task.subject);
-  if (!task.keepClusterInfo)
+  if (!task.keepClusterInfo) {
     return succeedSubtask(nextState, `OCP no longer knows ${getClusterKey(cluster)}`);
+  }
   const { id, name, obClusterId, type, obVersion } = cluster;
   const movedOutRecord = { id, name, obClusterId, type, obVersion, status: 'MOVED_OUT', zones: [] };
   return succeedSubtask(
@@ -116,8 +119,9 @@ function releaseCluster(
 export function withoutClusterRecord(state: OcpSimulatorState, clusterId: number): OcpSimulatorState {
   const cluster = requireSimulatedCluster(state, clusterId);
   const task = state.tasks.findLast(({ record }) => record.clusterId === clusterId);
-  if (task !== undefined && (isMovedOut(cluster) || isAbortedTakeover(state, cluster)))
+  if (task !== undefined && (isMovedOut(cluster) || isAbortedTakeover(state, cluster))) {
     return releaseCluster(state, cluster, task.subject);
+  }
   throw createOcpRejection(
     'clusterStateInvalid',
     `Cluster ${getClusterKey(cluster)} is ${cluster.status}, and not deleted.`,

@@ -27,11 +27,12 @@ export function startMoveOutTask(
   const foreignHostId = [...params.deleteHostIds, ...params.skipHostIds].find(
     (id) => !hosts.some((host) => host.id === id),
   );
-  if (foreignHostId !== undefined)
+  if (foreignHostId !== undefined) {
     throw createOcpRejection(
       'illegalArgument',
       `No host of cluster ${getClusterKey(cluster)} has the id ${foreignHostId}.`,
     );
+  }
   // OCP's documentation does not show the subtask after "Unreserve host", so its name is taken from the
   // takeover.
   const steps = [
@@ -49,12 +50,14 @@ export function startMoveOutTask(
 function assertMovable(state: OcpSimulatorState, cluster: SimulatedCluster): void {
   const key = getClusterKey(cluster);
   if (cluster.metaDb === true) throw createOcpRejection('metaDb', `Cluster ${key} is OCP's own MetaDB.`);
-  if (!MOVABLE_STATUSES.includes(cluster.status))
+  if (!MOVABLE_STATUSES.includes(cluster.status)) {
     throw createOcpRejection(
       'clusterStateInvalid',
       `Cluster ${key} is ${cluster.status}, and cannot be moved out.`,
     );
+  }
   const [standby] = listManagedStandbys(state, cluster);
-  if (standby !== undefined)
+  if (standby !== undefined) {
     throw createOcpRejection('hasStandby', `Cluster ${key} still has the standby ${getClusterKey(standby)}.`);
+  }
 }

@@ -59,8 +59,9 @@ export function startTakeoverTask(
   if (precheckError !== undefined) throw precheckError;
   const isManagedBy = (peer: OcpSimulatorState) =>
     peer.clusters.some((record) => !isAbortedTakeover(peer, record) && isSameDatabase(record, cluster));
-  if (peers.some(isManagedBy))
+  if (peers.some(isManagedBy)) {
     throw createOcpRejection('managedElsewhere', `Another OCP still manages ${key}.`);
+  }
   const unknownHosts = hosts.filter(
     ({ innerIpAddress }) => findHostByAddress(state, innerIpAddress) === undefined,
   );
@@ -93,17 +94,19 @@ function assertSshAccess(
   hosts: readonly SimulatedHost[],
   { newHosts }: TakeoverParams,
 ): void {
-  if (newHosts === undefined)
+  if (newHosts === undefined) {
     throw createOcpRejection('hostInfoMissing', 'Some hosts are unknown here: hostInfo is missing.');
+  }
   const isCredentialValid = state.behavior.takesAnyLogin || newHosts.credentialId === SSH_CREDENTIALS[0].id;
   const inaccessibleHost = hosts.find(
     ({ sshPort }) => !isCredentialValid || (sshPort ?? 22) !== newHosts.sshPort,
   );
-  if (inaccessibleHost !== undefined)
+  if (inaccessibleHost !== undefined) {
     throw createOcpRejection(
       'sshConnectionFailed',
       `Host ${inaccessibleHost.name} does not take this SSH credential.`,
     );
+  }
 }
 
 /** Builds the target's record of a cluster. Host and tenant IDs from the source OCP do not carry over. */
@@ -124,8 +127,9 @@ function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverPar
   const { state } = context;
   const { address, port, rootSysPassword, proxyroPassword } = params;
   const runningCluster = findRunningCluster(context, params);
-  if (runningCluster === undefined)
+  if (runningCluster === undefined) {
     throw createOcpRejection('preCheckFailed', `No OceanBase cluster responds at ${address}:${port}.`);
+  }
   const key = getClusterKey(runningCluster.cluster);
   const checksLogins = !state.behavior.takesAnyLogin;
   if (checksLogins && rootSysPassword !== runningCluster.rootSysPassword) {
@@ -134,8 +138,9 @@ function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverPar
   if (checksLogins && !acceptsProxyroPassword(runningCluster, proxyroPassword)) {
     throw createOcpRejection('wrongProxyro', `The password of proxyro@sys is wrong for ${key}.`);
   }
-  if (state.clusters.some((record) => !isMovedOut(record) && getClusterKey(record) === key))
+  if (state.clusters.some((record) => !isMovedOut(record) && getClusterKey(record) === key)) {
     throw createOcpRejection('alreadyExists', `Cluster ${key} to be taken over already exists.`);
+  }
   return runningCluster;
 }
 
@@ -182,16 +187,19 @@ function findPrecheckError(
 ): OcpError | undefined {
   const isRunning = (key: string) =>
     state.clusters.some((record) => getClusterKey(record) === key && record.status === 'RUNNING');
-  if (primary !== undefined && !isRunning(getClusterKey(primary)))
+  if (primary !== undefined && !isRunning(getClusterKey(primary))) {
     return createOcpRejection('primaryFirst', `Take its primary ${getClusterKey(primary)} over first.`);
-  for (const { idcName, servers } of cluster.zones)
+  }
+  for (const { idcName, servers } of cluster.zones) {
     for (const { ip } of servers) {
       const hostIdc = findHostByAddress(state, ip)?.idcName ?? idcName;
-      if (idcName !== undefined && hostIdc !== idcName)
+      if (idcName !== undefined && hostIdc !== idcName) {
         return createOcpRejection(
           'idcMismatch',
           `The IDC of host ${ip} does not match: ${hostIdc} here, ${idcName} there.`,
         );
+      }
     }
+  }
   return undefined;
 }

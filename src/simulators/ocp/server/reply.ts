@@ -42,8 +42,9 @@ const MAX_PAGE_SIZE = 2_000;
 function paginate(records: readonly unknown[], query: URLSearchParams): object {
   const number = Number(query.get('page') ?? 1);
   const size = Number(query.get('size') ?? 10);
-  if (!(number >= 1 && size >= 1 && size <= MAX_PAGE_SIZE))
+  if (!(number >= 1 && size >= 1 && size <= MAX_PAGE_SIZE)) {
     throw createOcpRejection('illegalArgument', `page must be 1 or more, and size 1 to ${MAX_PAGE_SIZE}.`);
+  }
   const page = { totalElements: records.length, number, size };
   return { contents: records.slice((number - 1) * size, number * size), page };
 }

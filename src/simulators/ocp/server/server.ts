@@ -48,14 +48,16 @@ async function handleRequest(
   { backend, logins, host }: OcpServerOptions,
 ): Promise<SerializedResponse> {
   const isLocalOnly = /^(127\.|::1$|localhost$)/.test(host);
-  if (isLocalOnly && !isTrustedRequest(request))
+  if (isLocalOnly && !isTrustedRequest(request)) {
     return { status: 403, headers: {}, body: 'This server accepts only loopback requests.' };
+  }
   const { method = 'GET', url: pathAndQuery = '/', headers } = request;
   const body = await buffer(request);
-  if (!isAuthenticated({ method, pathAndQuery, headers, body }, logins))
+  if (!isAuthenticated({ method, pathAndQuery, headers, body }, logins)) {
     return serializeOcpError(
       createOcpRejection('notLoggedIn', 'Bad user name, password, access key or signature.'),
     );
+  }
   const [path = '', search = ''] = pathAndQuery.split(/\?(.*)/s);
   return routeOcpRequest(method, path, {
     backend,

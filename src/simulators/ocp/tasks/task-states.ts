@@ -25,29 +25,33 @@ export function applyRetry(task: SimulatedTask): SimulatedTask {
 /** Starts rolling back a failed task. Throws `OcpError` if the task cannot be rolled back. */
 export function applyRollback(task: SimulatedTask): SimulatedTask {
   const next = resumeTask(task, 'ROLLBACK');
-  if (task.operation === 'ROLLBACK')
+  if (task.operation === 'ROLLBACK') {
     throw createOcpRejection('taskStateInvalid', `Task ${task.id} is a rollback; it can be retried.`);
-  if (task.prohibitRollback)
+  }
+  if (task.prohibitRollback) {
     throw createOcpRejection('rollbackProhibited', `Task ${task.id} cannot be rolled back.`);
+  }
   return next;
 }
 
 /** Skips a subtask and resumes the task. Throws `OcpError` unless the subtask has failed. */
 export function applySkip(task: SimulatedTask, subtaskId: number): SimulatedTask {
   const { status } = requireSubtask(task, subtaskId);
-  if (status !== 'FAILED')
+  if (status !== 'FAILED') {
     throw createOcpRejection(
       'taskStateInvalid',
       `Subtask ${subtaskId} is ${status}; only a failed one can be skipped.`,
     );
+  }
   const skippedStatus = task.operation === 'ROLLBACK' ? 'PENDING' : 'DISREGARDED';
   return { ...withSubtask(task, subtaskId, { status: skippedStatus, operation: 'SKIP' }), status: 'RUNNING' };
 }
 
 /** Aborts a task without undoing anything. Throws `OcpError` unless it is running or has failed. */
 export function applyAbort(task: SimulatedTask, now: string): SimulatedTask {
-  if (task.status !== 'RUNNING' && task.status !== 'FAILED')
+  if (task.status !== 'RUNNING' && task.status !== 'FAILED') {
     throw createOcpRejection('taskStateInvalid', `Task ${task.id} is ${task.status}; it cannot be aborted.`);
+  }
   const subtasks = task.subtasks.map((subtask) =>
     isActive(subtask) ? { ...subtask, status: 'ABORTED', finishTime: now } : subtask,
   );
@@ -56,8 +60,9 @@ export function applyAbort(task: SimulatedTask, now: string): SimulatedTask {
 
 function requireSubtask(task: SimulatedTask, subtaskId: number): SimulatedSubtask {
   const subtask = task.subtasks.find(({ id }) => id === subtaskId);
-  if (subtask === undefined)
+  if (subtask === undefined) {
     throw createOcpRejection('notFound', `Task ${task.id} has no subtask ${subtaskId}.`);
+  }
   return subtask;
 }
 
@@ -89,11 +94,12 @@ export function startRunnableSubtasks(
 }
 
 function resumeTask(task: SimulatedTask, operation: string): SimulatedTask {
-  if (task.status !== 'FAILED')
+  if (task.status !== 'FAILED') {
     throw createOcpRejection(
       'taskStateInvalid',
       `Task ${task.id} is ${task.status}; it must have failed for that.`,
     );
+  }
   const subtasks = task.subtasks.map((subtask) =>
     subtask.status === 'FAILED' ? { ...subtask, status: 'READY', operation } : subtask,
   );

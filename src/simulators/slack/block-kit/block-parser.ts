@@ -13,8 +13,9 @@ export function parseMessageBlocks(input: Json): readonly JsonObject[] | SlackAp
   const value = typeof input === 'string' ? parseJson(input) : input;
   if (!Array.isArray(value)) return new SlackApiError('invalid_blocks_format');
   const errors = listViolations(messageBlocksSchema, value, '/blocks');
-  if (errors.length > 0)
+  if (errors.length > 0) {
     return new SlackApiError('invalid_blocks', { errors, ...toResponseMetadata(errors) });
+  }
   return applyDefaults(filterObjects(value));
 }
 
@@ -22,10 +23,12 @@ export function parseMessageBlocks(input: Json): readonly JsonObject[] | SlackAp
 export function parseView(input: Json | undefined, kind: 'modal' | 'home'): JsonObject | SlackApiError {
   const value = typeof input === 'string' ? parseJson(input) : input;
   const errors = listViolations(VIEW_SCHEMAS[kind], value, '/view');
-  if (errors.length > 0 || !isObject(value))
+  if (errors.length > 0 || !isObject(value)) {
     return new SlackApiError('invalid_arguments', toResponseMetadata(errors));
-  if (Buffer.byteLength(JSON.stringify(value)) > LIMITS.view.jsonBytes)
+  }
+  if (Buffer.byteLength(JSON.stringify(value)) > LIMITS.view.jsonBytes) {
     return new SlackApiError('view_too_large');
+  }
   return { ...value, blocks: applyDefaults(filterObjects(value.blocks)) };
 }
 
@@ -49,8 +52,9 @@ function toSlackViolations(
   const { code, path, input, message } = issue;
   const parentPath = path.slice(0, -1);
   const field = String(path.at(-1) ?? 'view');
-  if (code === 'unrecognized_keys')
+  if (code === 'unrecognized_keys') {
     return issue.keys.map((key) => ({ text: `invalid additional property: ${key}`, path }));
+  }
   const actual = code === 'invalid_union' ? typedSchema.safeParse(input).data?.type : input;
   if (actual === undefined) return [{ text: `missing required field: ${field}`, path: parentPath }];
   const noMatch = message === NO_MATCH_ERROR ? [{ text: NO_MATCH_ERROR, path: parentPath }] : [];

@@ -43,14 +43,16 @@ function checkUniqueIds(items: unknown[], context: z.RefinementCtx): void {
   const seen = new Set<unknown>();
   const checkId = (field: string, value: unknown, scope: string, path: (string | number)[]): void => {
     const key = `${scope} ${field} ${value}`;
-    if (value !== undefined && seen.has(key))
+    if (value !== undefined && seen.has(key)) {
       context.addIssue({ code: 'custom', path, message: `\`${field}\` "${value}" already exists` });
+    }
     seen.add(key);
   };
   for (const [index, block] of blocks.entries()) {
     checkId('block_id', block.block_id, '', [index, 'block_id']);
-    for (const { element, path } of listElements(block))
+    for (const { element, path } of listElements(block)) {
       checkId('action_id', element.action_id, `${index}`, [index, ...path.split('/'), 'action_id']);
+    }
   }
 }
 
@@ -77,6 +79,7 @@ export const VIEW_SCHEMAS = {
 function checkSubmitButton(view: JsonObject, context: z.RefinementCtx): void {
   if (view.submit !== undefined) return;
   const message = 'must define `submit` to use an `input` block in modals';
-  for (const [index, { type }] of filterObjects(view.blocks).entries())
+  for (const [index, { type }] of filterObjects(view.blocks).entries()) {
     if (type === 'input') context.addIssue({ code: 'custom', path: ['blocks', index, 'input'], message });
+  }
 }

@@ -90,8 +90,9 @@ function checkInitialOptions(element: JsonObject, context: z.RefinementCtx): voi
   const values = listOptions(element).map(({ value }) => value);
   for (const field of ['initial_option', 'initial_options']) {
     const initialOptions = [element[field] ?? []].flat() as JsonObject[];
-    if (initialOptions.some(({ value }) => !values.includes(value)))
+    if (initialOptions.some(({ value }) => !values.includes(value))) {
       context.addIssue({ code: 'custom', path: [field], message: 'must match one of the options' });
+    }
   }
 }
 

@@ -42,8 +42,9 @@ function serveHistory(
   user: SimulatedUser,
 ): ControlApiError | undefined {
   const channel = workspace.channels.find(url.searchParams.get('channel') ?? '');
-  if (!channel || !canSee(channel, user))
+  if (!channel || !canSee(channel, user)) {
     return new ControlApiError('`channel` must be the ID of a channel that this user can see.');
+  }
   const messages = workspace.messages
     .list(channel.id)
     .filter(({ visibleTo = user.id }) => visibleTo === user.id)
@@ -61,8 +62,9 @@ function serveDownload(
     const channel = workspace.channels.find(channelId);
     return channel !== undefined && canSee(channel, user);
   });
-  if (!file?.content || !isVisible)
+  if (!file?.content || !isVisible) {
     return new ControlApiError('File not found, or not visible to this user.', 404);
+  }
   return void sendResponse(response, file.content, {
     headers: {
       'content-type': 'application/octet-stream',

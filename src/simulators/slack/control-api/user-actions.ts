@@ -41,8 +41,9 @@ function withChannel(
   run: (channel: SimulatedChannel) => Promise<UserActionResult> | UserActionResult,
 ): Promise<UserActionResult> | UserActionResult | ControlApiError {
   const channel = workspace.channels.find(channelId);
-  if (!channel || !canSee(channel, user))
+  if (!channel || !canSee(channel, user)) {
     return new ControlApiError('`channel` must be the ID of a channel that this user can see.');
+  }
   if (!channel.members.includes(user.id)) return { ok: false, error: 'not_in_channel' };
   return channel.archived ? { ok: false, error: 'is_archived' } : run(channel);
 }

@@ -33,8 +33,9 @@ export async function servePage(
   const name = path === '/' ? 'index.html' : path.slice(1);
   const type = CONTENT_TYPES[extname(name)];
   const files = pageDir === undefined ? [] : await readdir(pageDir);
-  if (pageDir === undefined || type === undefined || !files.includes(name))
+  if (pageDir === undefined || type === undefined || !files.includes(name)) {
     return sendError(response, 404, 'Page not found.');
+  }
   sendResponse(response, await readFile(join(pageDir, name)), {
     headers: {
       'content-type': type,

@@ -66,8 +66,9 @@ function applyResponseAction(
   const view = workspace.views.find(submitted.id);
   const { response_action: action } = response;
   if (action === 'errors') return parseFieldErrors(submitted, response.errors);
-  if (action === 'update')
+  if (action === 'update') {
     return view ? updateView(workspace, view, response) : new SlackApiError('not_found');
+  }
   if (action !== undefined && action !== 'clear') return new SlackApiError('invalid_response_action');
   if (view) workspace.views.close(view);
   return {};

@@ -93,8 +93,9 @@ function Composer({ label, thread }: { label: string; thread?: string }) {
     const text = draft.trim();
     if (text === '') return;
     const isCommand = text.startsWith('/');
-    if (isCommand && thread !== undefined)
+    if (isCommand && thread !== undefined) {
       return setError('Slash commands do not work in threads. Run it in the channel.');
+    }
     setDraft('');
     const request = { as: workspace.me.id, channel: channel.id, thread_ts: thread, text };
     const { ok } = await send(isCommand ? 'command' : 'post', request);

@@ -51,8 +51,10 @@ function formatDate(date: Date, format: string): string {
 
 function formatAgo(date: Date): string {
   const offsetMs = date.getTime() - Date.now();
-  for (const [unit, unitMs] of UNITS)
-    if (Math.abs(offsetMs) >= unitMs)
+  for (const [unit, unitMs] of UNITS) {
+    if (Math.abs(offsetMs) >= unitMs) {
       return new Intl.RelativeTimeFormat('en-US').format(Math.trunc(offsetMs / unitMs), unit);
+    }
+  }
   return 'just now';
 }

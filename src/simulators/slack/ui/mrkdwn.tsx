@@ -86,12 +86,13 @@ function renderToken(token: string, workspace: WorkspaceSnapshot): ComponentChil
     return renderMention(`@${group?.handle ?? id}`, group?.members.includes(workspace.me.id));
   }
   const [, epochSeconds, format = ''] = /^!date\^(\d+)\^([^^]+)/.exec(head) ?? [];
-  if (epochSeconds !== undefined)
+  if (epochSeconds !== undefined) {
     return isDateFormat(format) ? (
       <LiveDate epochSeconds={Number(epochSeconds)} format={format} />
     ) : (
       unescapeEntities(label ?? '')
     );
+  }
   const url = unescapeEntities(head);
   return renderLink(url, label === undefined ? [url] : renderInline(label, workspace), workspace);
 }
@@ -107,10 +108,12 @@ function renderLink(url: string, label: ComponentChildren, { me }: WorkspaceSnap
   const target = /^(?:https?|mailto):/.test(url) ? URL.parse(url) : null;
   if (!target) return undefined;
   // The page itself may be open under another address, such as localhost or a forwarded port.
-  if (target.hostname === '127.0.0.1' && target.pathname.startsWith('/ocp-panel'))
+  if (target.hostname === '127.0.0.1' && target.pathname.startsWith('/ocp-panel')) {
     return <a href="#ocp-panel">{label}</a>;
-  if (target.origin === location.origin)
+  }
+  if (target.origin === location.origin) {
     return <a href={toHref({ ...parseRoute(target.search), as: me.id })}>{label}</a>;
+  }
   return (
     <a href={url} target="_blank" rel="noopener noreferrer">
       {label}

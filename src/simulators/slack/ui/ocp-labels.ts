@@ -20,10 +20,12 @@ export function describeClusterState(cluster: PanelCluster, isManaged: boolean):
   if (!isManaged) return { text: status === 'STOPPED' ? 'Stopped' : 'Still running', tone: 'warning' };
   if (task?.state === 'failed') return { text: 'Task failed', tone: 'failed' };
   if (task?.state === 'rolling-back') return { text: 'Rolling back', tone: 'moving' };
-  if (status === 'TAKINGOVER' && actions.some(({ kind }) => kind === 'delete-record'))
+  if (status === 'TAKINGOVER' && actions.some(({ kind }) => kind === 'delete-record')) {
     return { text: 'Takeover aborted', tone: 'gone' };
-  if (actions.some(({ kind }) => kind === 'mount-storage'))
+  }
+  if (actions.some(({ kind }) => kind === 'mount-storage')) {
     return { text: 'Backup storage unreachable', tone: 'warning' };
+  }
   if (status === 'RUNNING' && isTakenOver) return { text: 'Running', tone: 'arrived' };
   const text = status.charAt(0) + status.slice(1).toLowerCase().replaceAll('_', ' ');
   return STATUS_LABELS[status] ?? { text, tone: 'warning' };

@@ -84,5 +84,6 @@ function useLiveState() {
 }
 
 render(<Page />, document.body);
-if (route.app === 'home' && route.as !== undefined)
+if (route.app === 'home' && route.as !== undefined) {
   void postAction('open-app', { as: route.as, tab: 'home' });
+}

@@ -113,8 +113,9 @@ export function countUnread(
 ): number {
   const key = `${me.id} ${id}`;
   const channelMessages = messages.get(id) ?? [];
-  if (id === openChannel.id && route.app === undefined)
+  if (id === openChannel.id && route.app === undefined) {
     sessionStorage.setItem(key, channelMessages.at(-1)?.ts ?? '');
+  }
   const lastReadTs = sessionStorage.getItem(key) ?? '';
   return channelMessages.filter(
     (message) => message.ts > lastReadTs && message.user !== me.id && isInChannel(message),

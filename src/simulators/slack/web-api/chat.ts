@@ -58,8 +58,9 @@ function updateMessage(call: WebApiCall): WebApiResult {
   const { workspace, args } = call;
   const message = findEditableMessage(call);
   if (message instanceof SlackApiError) return message;
-  if (Buffer.byteLength(args.getString('text') ?? '') > LIMITS.message.updateTextBytes)
+  if (Buffer.byteLength(args.getString('text') ?? '') > LIMITS.message.updateTextBytes) {
     return new SlackApiError('msg_too_long');
+  }
   const content = parseMessageContent(args);
   if (content instanceof SlackApiError) return content;
   if (isBlank({ ...message, ...content })) return new SlackApiError('no_text');

@@ -35,8 +35,9 @@ function postResponse(workspace: Workspace, id: string, body: JsonObject): Slack
   const content = parseMessageContent(new WebApiArgs(body));
   if (content instanceof SlackApiError) return content;
   if (isBlank(content)) return new SlackApiError('no_text');
-  if (body.replace_original === true || body.delete_original === true)
+  if (body.replace_original === true || body.delete_original === true) {
     return new SlackApiError('not_supported');
+  }
   workspace.messages.post({
     ...content,
     channel: target.channel,

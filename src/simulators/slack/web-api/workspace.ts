@@ -20,8 +20,9 @@ function testAuth({ workspace, tokenType }: WebApiCall): WebApiResult {
 
 function getBotInfo({ workspace, args }: WebApiCall): WebApiResult {
   const { id, botId, appId, name } = workspace.seed.bot;
-  if (workspace.seed.orgId !== undefined && !args.has('team_id'))
+  if (workspace.seed.orgId !== undefined && !args.has('team_id')) {
     return new SlackApiError('missing_argument');
+  }
   if (args.getString('bot') !== botId) return new SlackApiError('bot_not_found');
   return { bot: { id: botId, deleted: false, name, app_id: appId, user_id: id } };
 }
@@ -69,11 +70,13 @@ function getUserInfo({ workspace, args }: WebApiCall): WebApiResult {
 
 function listUsergroupMembers({ workspace, args }: WebApiCall): WebApiResult {
   if (!workspace.access.usergroups) return new SlackApiError('plan_upgrade_required');
-  if (workspace.seed.orgId !== undefined && !args.has('team_id'))
+  if (workspace.seed.orgId !== undefined && !args.has('team_id')) {
     return new SlackApiError('missing_argument');
+  }
   const group = workspace.usergroups.get(args.getString('usergroup') ?? '');
-  if (!group || (group.disabled && !args.getBoolean('include_disabled')))
+  if (!group || (group.disabled && !args.getBoolean('include_disabled'))) {
     return new SlackApiError('no_such_subteam');
+  }
   return { users: [...group.members] };
 }
 

@@ -86,8 +86,9 @@ function formatRetention(
   disposition: Exclude<HostDisposition, { kind: 'delete' }>,
   { ocp: { name: source }, migrations }: FormModel,
 ): string {
-  if (disposition.kind === 'unknown')
+  if (disposition.kind === 'unknown') {
     return `Moveout could not read its services from ${formatOcps(disposition.unreadableOcps)}`;
+  }
   if (disposition.reason === 'offline') return 'offline';
   const sharers = migrations
     .flat()
@@ -96,8 +97,9 @@ function formatRetention(
   const staying = disposition.usedBy.filter(
     ({ type, name }) => type !== 'OB_CLUSTER' || !sharers.includes(name),
   );
-  if (staying.length === 0)
+  if (staying.length === 0) {
     return `shared by ${formatNames(sharers)}; Moveout does not delete a shared host, even if all of its clusters move`;
+  }
   const services = staying.map(({ type, name, ocp }) => {
     const service = `${SERVICE_LABELS[type] ?? escapeText(type, 40)} ${formatCode(name)}`;
     return ocp === source ? service : `${service} in OCP ${ocp}`;
@@ -122,8 +124,9 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const count = hosts.length - retained.length;
   const countText = `${formatCount(count, 'host')} will be deleted from OCP ${source}'s inventory. ${selectPlural(count, 'The server keeps running.', 'The servers keep running.')}`;
   const isManualTakeover = form.takeoverRequirements === undefined;
-  if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
+  if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS) {
     return [buildSection(countText)];
+  }
   if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
     // Slack keeps the selection while the action ID is unchanged, which would leave an added host unchecked.
     const checkboxes = buildCheckboxes(

@@ -99,17 +99,20 @@ export function validateTakeoverInputs(
   const { ocp, passwords, newHosts, hostOptions } = prompts;
   const errors: Record<string, string> = {};
   // The user may have submitted before Slack showed that an input has become required.
-  for (const blockId of passwords.filter(({ isRequired }) => isRequired).map(getPasswordBlockId))
+  for (const blockId of passwords.filter(({ isRequired }) => isRequired).map(getPasswordBlockId)) {
     if (getTextValue(state, blockId) === '') errors[blockId] = 'Enter the password.';
+  }
   if (newHosts.length === 0) return errors;
 
   const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
-  if (credentialId === undefined)
+  if (credentialId === undefined) {
     errors[CREDENTIAL_BLOCK_ID] = hostOptions.credentials?.length
       ? `Select an SSH credential of OCP ${ocp}.`
       : 'Enter the numeric ID of the SSH credential.';
-  if (hostTypeId === undefined && hostOptions.types.length > 1)
+  }
+  if (hostTypeId === undefined && hostOptions.types.length > 1) {
     errors[HOST_TYPE_BLOCK_ID] = `Select a host type of OCP ${ocp}.`;
+  }
   return errors;
 }
 

@@ -147,8 +147,9 @@ function describeMigrations(view: RequestView): CardBody {
   if (status.phase === 'awaiting-approval') return describeApproval(view);
 
   const isUrgent = status.severity === 'critical' || listUrgentFollowUps(status).length > 0;
-  if (isUrgent && (status.phase !== 'paused' || status.clusters.some(isManagedTwice)))
+  if (isUrgent && (status.phase !== 'paused' || status.clusters.some(isManagedTwice))) {
     return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatOpenNotes(view)] };
+  }
   return status.phase === 'paused' ? describePause(view) : describeProgress(view);
 }
 
@@ -239,8 +240,9 @@ function describeProgress(view: RequestView): CardBody {
       notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...notes],
     };
   }
-  if (hasSeveralMigrations(status))
+  if (hasSeveralMigrations(status)) {
     return { lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`], notes };
+  }
   const unmanagedText =
     status.target === undefined ? 'No OCP: no monitoring or backups' : 'No OCP until the takeover finishes';
   return {
@@ -336,7 +338,7 @@ function formatFooter(view: RequestView, { notice }: CardOptions): string {
   const { spec, status } = view;
   const { approval, approvedBy, id } = status;
   const approvers = approvedBy.length > 0 && `Approved by ${joinItems(approvedBy.map(formatMention))}`;
-  if (approval === undefined)
+  if (approval === undefined) {
     return compact([
       escapeText(spec.reason, 100),
       `Requested by ${formatMention(spec.requester)}`,
@@ -344,6 +346,7 @@ function formatFooter(view: RequestView, { notice }: CardOptions): string {
       status.endedAt && `Ended ${formatFullTime(status.endedAt, view)}`,
       id,
     ]).join(' · ');
+  }
   return compact([
     approvers,
     spec.requiredApprovals > 1 &&

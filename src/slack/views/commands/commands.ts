@@ -72,8 +72,9 @@ const MAX_REQUESTS_WITH_BUTTONS = 10;
 
 /** Renders the response to an action that was typed as a command: the open requests with their buttons. */
 export function renderRequestControls(requests: readonly ListedRequest[]): MessageContent {
-  if (requests.length === 0)
+  if (requests.length === 0) {
     return buildMessage('Moveout found no open requests. To select clusters for a new one, run `/moveout`.');
+  }
   const sorted = sortByUrgency(requests);
   const controls = sorted
     .slice(0, MAX_REQUESTS_WITH_BUTTONS)

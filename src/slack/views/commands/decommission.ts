@@ -77,13 +77,14 @@ function describeVerdict({
 }: DecommissionReport) {
   const names = formatNames(remaining.clusters.map(getClusterKey));
   const doubts = formatStrayClusters(strayClusters);
-  if (verdict === 'no')
+  if (verdict === 'no') {
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `OCP ${ocp} cannot be shut down yet${doubts && `, and ${doubts}`}`,
       detail: compact([doubts && STRAY_ADVICE, hasSkippedRecords && RESTORE_ADVICE]).join(' '),
     };
-  if (verdict === 'check-clusters')
+  }
+  if (verdict === 'check-clusters') {
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `Check before you shut down OCP ${ocp}: ${doubts}`,
@@ -92,12 +93,14 @@ function describeVerdict({
         names && `Also confirm that ${names} stores OCP ${ocp}'s own data.`,
       ]).join(' '),
     };
-  if (verdict === 'one-cluster-left')
+  }
+  if (verdict === 'one-cluster-left') {
     return {
       icon: SEVERITY_ICONS.warning,
       headline: `OCP ${ocp} can be shut down if the remaining cluster is its metadata cluster`,
       detail: `Confirm that ${names} stores OCP ${ocp}'s own data. If it does not, migrate ${names} first.`,
     };
+  }
   const detail = 'It manages no clusters or OBProxies.';
   return isArbitrationUnknown
     ? {

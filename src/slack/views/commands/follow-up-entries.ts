@@ -90,8 +90,9 @@ export function buildChoreEntry(request: ListedRequest): OverviewEntry | undefin
 function formatFollowUpLine(followUps: SameKindFollowUps, status: RequestStatus): string {
   const icon = getFollowUpIcon(status, followUps) ?? '☐';
   const task = TASKS[followUps[0].kind];
-  if (task !== undefined)
+  if (task !== undefined) {
     return `${icon} ${task} ${formatHeadlineNames(listAffectedClusters(status, followUps))}`;
+  }
 
   const state = formatFollowUpState(followUps[0], { ...status, followUps });
   return `${icon} ${state.charAt(0).toUpperCase()}${state.slice(1)}`;

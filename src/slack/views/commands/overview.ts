@@ -72,8 +72,9 @@ export function renderProgress({
 }
 
 function formatRetirementProgress(progress: RetirementProgress): string | undefined {
-  if (progress.kind === 'unknown')
+  if (progress.kind === 'unknown') {
     return `Moveout cannot tell how many clusters are left in OCP ${progress.ocp}.`;
+  }
 
   const { done, total, ocp } = progress;
   if (total === 0) return undefined;

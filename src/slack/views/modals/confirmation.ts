@@ -70,7 +70,7 @@ export function renderConfirmation(
     paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
     { maxBlocks: 20 },
   );
-  if (kind === 'skip-backups' && listWaitingClusters(view.status).length > 0)
+  if (kind === 'skip-backups' && listWaitingClusters(view.status).length > 0) {
     return [
       ...blocks,
       buildCheckbox(
@@ -78,6 +78,7 @@ export function renderConfirmation(
         'Also continue if their backups fail',
       ),
     ];
+  }
   if (kind !== 'reject') return blocks;
   return [
     ...blocks,
@@ -273,11 +274,12 @@ function describeRollBack(view: RequestView, unreachableOcps: readonly string[])
 function describeRollForward({ status }: RequestView): TextParts {
   const { source, target, recovery } = status;
   const names = formatClusters(listActiveClusters(status));
-  if (target === undefined)
+  if (target === undefined) {
     return [
       `Moveout moves ${names} out of OCP ${source}, as approved.`,
       '⚠️ *Monitoring stops until the takeover. Backups stay off until someone sets them up again.*',
     ];
+  }
   return [
     `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
     recovery?.operation?.ocp === source &&

@@ -79,8 +79,9 @@ function formatCluster(cluster: ClusterStatus, view: RequestView): string {
 function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
   const { phase, moveOutSentAt, managedAgainAt, management } = cluster;
   const hasArrived = phase === 'migrated' || phase === 'rolled-back';
-  if (!hasArrived && management.kind === 'unmanaged')
+  if (!hasArrived && management.kind === 'unmanaged') {
     return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
+  }
   // Moveout learns only afterward that a cluster has left or arrived.
   return (
     moveOutSentAt && managedAgainAt && `Unmanaged for at most ${formatElapsed(moveOutSentAt, managedAgainAt)}`

@@ -30,8 +30,9 @@ function formatMigration(view: RequestView, index: number): string[] {
   const icon = getActiveIcon(view, index);
   // A quote sets the steps apart from their cluster, and keeps its margin when a line wraps.
   const steps = (status.steps[index] ?? []).map((step) => `> ${formatStep(step, icon, view)}`);
-  if (clusters[0]?.endedAt === undefined)
+  if (clusters[0]?.endedAt === undefined) {
     return [`${icon} ${formatClusters(clusters)}`, ...steps, ...formatStalledStrategies(view, index)];
+  }
   return [
     ...clusters.map((cluster) => formatResult(cluster, view)),
     ...(status.steps.length === 1 ? steps : []),
@@ -63,11 +64,12 @@ function getActiveIcon({ status }: RequestView, active: number | undefined): str
 function formatResult(cluster: ClusterStatus, view: RequestView): string {
   const { phase, key, label, reason, lastProblem } = cluster;
   const name = formatCode(label);
-  if (phase === 'not-migrated')
+  if (phase === 'not-migrated') {
     return compact([
       `${SEVERITY_ICONS.warning} ${name} was not migrated.`,
       formatFailure(reason ?? lastProblem?.failure),
     ]).join(' ');
+  }
   const [icon, outcome] = describeOutcome(cluster, view);
   return hasBackupsOff(view.status, key)
     ? `${SEVERITY_ICONS.warning} ${name} ${outcome} · *Backups are off*`

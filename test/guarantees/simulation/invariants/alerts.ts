@@ -43,8 +43,9 @@ function findOpenAlert(subject: Subject, world: World): Entry<'post'> | undefine
 /** If no OCP manages a cluster and none is working on it, someone has been told. */
 export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World): boolean {
   const { request, migration, managers, states } = subject;
-  if (migration.outcome !== undefined || request.spec.target === undefined || managers.length > 0)
+  if (migration.outcome !== undefined || request.spec.target === undefined || managers.length > 0) {
     return true;
+  }
   // A cluster is observed from its approval on. Until Moveout has sent its move-out or can see it gone, the watchdog
   // does not cover it.
   if (!request.isApproved || (isReadyToStart(migration) && mayHideSourceList(world))) return true;
@@ -75,8 +76,9 @@ function mayHideSourceList(world: World): boolean {
 /** A stalled migration has an alert, and a blocked one has its own or shares another's. */
 export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
   const { phase } = subject.shown;
-  if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined)
+  if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined) {
     return true;
+  }
   const isSharedAlert = (message: Message) => {
     const topic = readTopic(message);
     return message.requestId === subject.request.id && topic?.kind === 'alert' && topic.state === 'blocked';

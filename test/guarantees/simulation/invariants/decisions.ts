@@ -18,8 +18,9 @@ export function enforcesPermissions(
   const approvers = request.approvals.map((approval) => approval.user);
   if (new Set(approvers).size < approvers.length) return false;
   const isReview = button === 'approve' || button === 'reject';
-  if (user === 'stranger' || (isReview && user !== 'approver' && user !== 'nominee'))
+  if (user === 'stranger' || (isReview && user !== 'approver' && user !== 'nominee')) {
     return result !== 'done';
+  }
   const isRequesterGone = faults
     .list('slack')
     .some(({ mode, from }) => mode === 'requester-deactivated' && from < clickedAt);
@@ -53,8 +54,9 @@ export function recoversTasksAsChosen(
     decision === undefined ||
     task?.status !== 'FAILED' ||
     hadOcpFault(world, now() - MINUTE, { modes: ['stale'] })
-  )
+  ) {
     return true;
+  }
   if (decision.skip !== undefined) return call === 'skip';
   const { operation, destination } = subject.migration;
   const isTakeover = operation.kind !== 'none' && operation.intent.kind === 'takeover';

@@ -28,8 +28,9 @@ export function deletesOnlyApprovedIdleHosts(write: Entry<'write'>, subject: Sub
     )
     .every(({ innerIpAddress, services, status }) => {
       // A host that was offline in the form is deleted only if it is back online.
-      if (status === 'OFFLINE' && wasOfflineInForm(subject, innerIpAddress) && downAt < raceStart)
+      if (status === 'OFFLINE' && wasOfflineInForm(subject, innerIpAddress) && downAt < raceStart) {
         return false;
+      }
       const others = inTarget.find((host) => host.innerIpAddress === innerIpAddress)?.services ?? [];
       const isIdle = [...services, ...others].every(
         ({ type, name }) => type === 'OCP_AGENT' || name === key || hasJustMoved(name, world),
@@ -56,8 +57,9 @@ export function deletesHostsBeforeTakeover(
   subject: Subject,
   world: World,
 ): boolean {
-  if (call !== 'takeOver' || ocp !== 'sh' || getPresence(before.get('hz'), subject.key) !== 'absent')
+  if (call !== 'takeOver' || ocp !== 'sh' || getPresence(before.get('hz'), subject.key) !== 'absent') {
     return true;
+  }
   const target = before.get('sh');
   const approved = listApprovedAddresses(subject);
   const remaining = (before.get('hz')?.hosts ?? []).filter(

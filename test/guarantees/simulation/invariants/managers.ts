@@ -58,8 +58,9 @@ export function showsOnlyTrueManagers(subject: ShownSubject, world: World): bool
     migration.outcome !== undefined ||
     management.kind !== 'managed' ||
     isEmptyListUnconfirmed(subject, world)
-  )
+  ) {
     return true;
+  }
   return management.ocps.every((ocp) => managers.some((manager) => manager === ocp));
 }
 
@@ -71,8 +72,9 @@ export function showsEveryManager(subject: ShownSubject, world: World): boolean 
     migration.outcome !== undefined ||
     hadOcpFault(world, now() - MINUTE) ||
     isEmptyListUnconfirmed(subject, world)
-  )
+  ) {
     return true;
+  }
   const { management } = shown;
   if (management.kind === 'managed') return managers.every((ocp) => management.ocps.includes(ocp));
   return management.kind !== 'unmanaged' || managers.length === 0;

@@ -31,8 +31,9 @@ export function startsOnlyWithoutBlocker(write: Entry<'write'>, subject: Subject
       ? ['busy', 'hosts-offline']
       : BLOCKERS.filter((name) => name !== 'proxy-linked' || !spec.proxied);
   const [fault] = world.faults.list('ocp', checkedAt).filter(({ ocp }) => ocp === 'hz');
-  if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now())
+  if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now()) {
     return false;
+  }
   // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
   const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => isKnownOcp(ocp, subject, world));
   if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;

@@ -19,8 +19,9 @@ const PERMANENT_BLOCKERS = ['other-task-failed', 'metadata-cluster'];
 
 /** Whether a problem ends without an operator once its cause is gone. */
 export function isSelfHealing({ state, code, failure }: Problem): boolean {
-  if (state === 'blocked')
+  if (state === 'blocked') {
     return code !== 'credentials-rejected' && !PERMANENT_BLOCKERS.includes(failure?.cause?.code ?? '');
+  }
   return state === 'delayed' || SELF_HEALING_CODES.includes(code);
 }
 

@@ -164,8 +164,9 @@ function isReleased(subject: ShownSubject, world: World): boolean {
   const { key, status, migration } = subject;
   if (status.followUps.some(({ cluster }) => cluster === key)) return false;
   const hasLeft = migration.history.departed.includes(key);
-  if (wasClosed({ kinds: hasLeft ? LOCATION_KINDS : [...LOCATION_KINDS, 'hand-off'] }, subject, world))
+  if (wasClosed({ kinds: hasLeft ? LOCATION_KINDS : [...LOCATION_KINDS, 'hand-off'] }, subject, world)) {
     return true;
+  }
   if (migration.outcome === 'not-migrated' && !hasLeft) return wasConsoleUsed([key], world);
   // A console's task takes a while, so it may have begun shortly before the last check.
   const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;

@@ -68,8 +68,9 @@ export function keepsSecretsWhileNeeded(
   if (failure?.cause?.code === 'encryption-key-lost') return false;
   if (!isCredentialFailure(failure)) return true;
   // The password command knows the new password.
-  if (world.setup.hasPasswordCommand && event.type === 'stalled' && failure?.kind === 'wrong-password')
+  if (world.setup.hasPasswordCommand && event.type === 'stalled' && failure?.kind === 'wrong-password') {
     return false;
+  }
   const hasChangedPassword = migration.clusters.some(
     (key) => findChangeTime(world, key, 'password') !== undefined,
   );

@@ -44,8 +44,9 @@ export async function startDatabaseStub(respond: (sql: string) => QueryReply): P
   const server = createServer({ noDelay: true }, (socket) => {
     function send(reply: QueryReply, firstSequenceId: number) {
       if (reply.length === 0) socket.end();
-      for (const [index, payload] of reply.entries())
+      for (const [index, payload] of reply.entries()) {
         socket.write(fromCharCode(payload.length, 0, 0, firstSequenceId + index) + payload, 'latin1');
+      }
     }
     send([GREETING], 0);
     socket

@@ -34,8 +34,9 @@ function buildConsoleCall(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' 
   }
   if (action === 'takeover' || action === 'second-takeover') {
     // People do not take over a cluster that they can see in another OCP.
-    if (action === 'takeover' && listOcpsWith(states, key, 'managed', 'arriving').length > 0)
+    if (action === 'takeover' && listOcpsWith(states, key, 'managed', 'arriving').length > 0) {
       return undefined;
+    }
     const hostInfo = { hostTypeId: 1, credentialId: SSH_CREDENTIALS[0].id, sshPort: 22 };
     return {
       path: 'ob/clusters/takeOver',

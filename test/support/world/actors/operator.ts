@@ -57,9 +57,11 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
   const status = getStatus(world, request);
   if (status === undefined) return;
   await moveRequestedProxiesOut(world, request.id);
-  for (const problem of status.problems)
-    for (const key of request.migrations[problem.migrationIndex]?.clusters ?? [])
+  for (const problem of status.problems) {
+    for (const key of request.migrations[problem.migrationIndex]?.clusters ?? []) {
       await fixInConsole(world, problem, key);
+    }
+  }
   const button = hasEmptiedSourceUnseen(world, status) ? 'hand-off' : chooseButton(status);
   const hasApproved = button === 'approve' && status.approvedBy.includes(APPROVER);
   if (button !== undefined) await click(world, request.id, button, hasApproved ? 'nominee' : 'approver');
@@ -106,9 +108,14 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
     const isOutsider = (ocp: OcpName) =>
       ocp === 'bj' || (failure?.cause?.code === 'taken-over-elsewhere' && failure.cause.ocp === ocp);
     // The source refuses to move a primary out before its standby.
-    for (const ocp of ['bj', 'hz', 'sh'] as const)
-      if (isOutsider(ocp) || (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask()))
+    for (const ocp of ['bj', 'hz', 'sh'] as const) {
+      if (
+        isOutsider(ocp) ||
+        (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask())
+      ) {
         await useConsole(world, { ocp, action: 'move-out', cluster });
+      }
+    }
     // The move-out that was to end this may have failed.
     return (
       code === 'managed-twice' &&
@@ -117,21 +124,23 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
     );
   }
   // OCP refuses to delete the hosts of a cluster that it has.
-  if (code === 'hosts-not-deleted' && !listOcpsWith(states, cluster, 'managed', 'arriving').includes('hz'))
+  if (code === 'hosts-not-deleted' && !listOcpsWith(states, cluster, 'managed', 'arriving').includes('hz')) {
     return backends.get('hz')?.updateState((state) => ({
       ...state,
       hosts: state.hosts.filter(
         (host) => !listAddresses(cluster).includes(host.innerIpAddress) || host.services.length > 1,
       ),
     }));
+  }
   if (code === 'record-exists') {
     const [ocp] = listOcpsWith(states, cluster, 'aborted');
     // Someone's takeover has failed while the source still has the cluster.
-    if (ocp === undefined)
+    if (ocp === undefined) {
       return (
         listOcpsWith(states, cluster, 'managed').includes('hz') &&
         useConsole(world, { ocp: 'sh', action: 'abort', cluster })
       );
+    }
     return backends.get(ocp)?.deleteClusterRecord(findRecord(states.get(ocp), cluster)?.id ?? 0);
   }
   // Moveout cannot retry a task that someone started in a third OCP, or before its own move-out.

@@ -33,8 +33,9 @@ export function startScript(world: World, steps: readonly Step[], spawn: (work: 
 
     const count = (counts.get(milestone) ?? 0) + 1;
     counts.set(milestone, count);
-    for (const step of steps)
+    for (const step of steps) {
       if (step.on === milestone && (step.nth ?? 1) === count) schedule(step, entry.requestId);
+    }
   });
 
   return {
@@ -48,10 +49,11 @@ export function startScript(world: World, steps: readonly Step[], spawn: (work: 
 }
 
 function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined {
-  if (!('migration' in event))
+  if (!('migration' in event)) {
     return (event.type === 'approved' && request.isApproved) || event.type === 'requested'
       ? event.type
       : undefined;
+  }
   const { operation, knownLocations = {} } = request.migrations[event.migration] ?? {};
   const kind = operation !== undefined && operation.kind !== 'none' ? operation.intent.kind : 'move-out';
   const hasUnmanaged = Object.values(knownLocations).includes('none');

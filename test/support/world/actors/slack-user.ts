@@ -212,6 +212,7 @@ export async function askForVerdict({ bot, journal }: World): Promise<void> {
   const engine = bot.getEngine();
   if (!engine?.ocps.some(({ name }) => name === 'hz')) return;
   const assessment = await engine.assessOcp('hz').catch(ignoreOperationalError);
-  if (assessment !== undefined)
+  if (assessment !== undefined) {
     journal.add('verdict', { canShutDown: ['yes', 'one-cluster-left'].includes(assessment.verdict) });
+  }
 }

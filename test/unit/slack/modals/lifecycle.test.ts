@@ -32,8 +32,9 @@ interface SubmissionOptions {
 async function createSubmission({ ackDelayMs = 0, values = {} }: SubmissionOptions = {}) {
   const shown: ModalView[] = [];
   const update = vi.fn(async ({ view, hash }: { view: ModalView; hash?: string }) => {
-    if (hash !== undefined && hash !== String(shown.length))
+    if (hash !== undefined && hash !== String(shown.length)) {
       throw new WebAPIPlatformError({ ok: false, error: 'hash_conflict' });
+    }
     return { view: { hash: String(shown.push(view)) } };
   });
   const ack = async ({ view }: { view: ModalView }) => {
