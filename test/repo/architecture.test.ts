@@ -64,13 +64,13 @@ const LAYERS: readonly Layer[] = [
   ...DOMAIN_FOLDERS.map((name, index) => ({
     name,
     imports: DOMAIN_FOLDERS.slice(0, index),
-    packages: ['zod', 'luxon', 'leven'],
+    packages: ['es-toolkit', 'zod', 'luxon', 'leven'],
   })),
   { name: 'ports', imports: ['domain'], packages: ['p-timeout', 'zod'] },
   {
     name: 'engine',
     imports: ['domain', 'ports'],
-    packages: ['node:crypto', 'node:util', 'node-cron', 'p-queue', 'p-timeout', 'zod'],
+    packages: ['es-toolkit', 'node:crypto', 'node:util', 'node-cron', 'p-queue', 'p-timeout', 'zod'],
   },
   { name: 'ocp', imports: ADAPTER },
   { name: 'storage', imports: ADAPTER },
