@@ -26,13 +26,8 @@ import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
 import { listPreviousStrategies } from '../domain/migration/history.ts';
 import { isPending, type Migration } from '../domain/migration/migration.ts';
 import { listLinkedProxies } from '../domain/preflight/cluster-plan.ts';
-import {
-  applyEvent,
-  foldRequest,
-  getClusterSpec,
-  getOcpName,
-  type MigrationRequest,
-} from '../domain/request/request.ts';
+import { getClusterSpec, getOcpName, type MigrationRequest } from '../domain/request/request.ts';
+import { applyEvent, foldRequest } from '../domain/request/request-fold.ts';
 import { getResultKey, isBackupWaived, listUnapprovedResults } from '../domain/request/unapproved-results.ts';
 import { flagSchema, namesSchema } from '../lib/schemas.ts';
 import { type Cursor, cursorSchema } from '../ports/storage.ts';

@@ -7,13 +7,8 @@ import * as z from 'zod';
 import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/events/events.ts';
 import { findClusterByName } from '../domain/preflight/cluster-plan.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
-import {
-  applyEvent,
-  foldRequest,
-  hasEnded,
-  isSettled,
-  type MigrationRequest,
-} from '../domain/request/request.ts';
+import { hasEnded, isSettled, type MigrationRequest } from '../domain/request/request.ts';
+import { applyEvent, foldRequest } from '../domain/request/request-fold.ts';
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';

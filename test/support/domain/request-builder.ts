@@ -27,12 +27,8 @@ import type { FollowUpKind } from '../../../src/domain/events/follow-up-ref.ts';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
 import { listFollowUps } from '../../../src/domain/follow-up/open-follow-ups.ts';
 import type { Migration } from '../../../src/domain/migration/migration.ts';
-import {
-  applyEvent,
-  foldRequest,
-  getMigration,
-  type MigrationRequest,
-} from '../../../src/domain/request/request.ts';
+import { getMigration, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import { applyEvent, foldRequest } from '../../../src/domain/request/request-fold.ts';
 import { HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import type {
   MigrationObservation,

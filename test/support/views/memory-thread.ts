@@ -1,7 +1,8 @@
 /** A thread in memory, for running the timeline without Slack or the engine. */
 
 import type { RequestEvent } from '../../../src/domain/events/events.ts';
-import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { foldRequest } from '../../../src/domain/request/request-fold.ts';
 import type { RequestObservations } from '../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { type Cursor, cursorSchema } from '../../../src/ports/storage.ts';

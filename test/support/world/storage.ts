@@ -1,6 +1,7 @@
 /** Moveout's storage in memory, with its faults. It adds each stored event to the journal. */
 import type { RequestEvent } from '../../../src/domain/events/events.ts';
-import { applyEvent, foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { applyEvent, foldRequest } from '../../../src/domain/request/request-fold.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
 import type { SecretStore, StorageBackend } from '../../../src/ports/storage.ts';
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';

@@ -12,12 +12,11 @@ import { describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import { listFollowUps } from '../../../src/domain/follow-up/open-follow-ups.ts';
 import {
-  applyEvent,
-  foldRequest,
   getMigration,
   isPausedAfterDowntime,
   type MigrationRequest,
 } from '../../../src/domain/request/request.ts';
+import { applyEvent, foldRequest } from '../../../src/domain/request/request-fold.ts';
 import { listUnapprovedResults } from '../../../src/domain/request/unapproved-results.ts';
 import { convertFormat4 } from '../../../src/storage/format-4-conversion.ts';
 import { BACKUP_REQUESTS, loadFormat4Record, OBPROXY_REQUESTS } from '../../support/storage/format-4-data.ts';

@@ -7,12 +7,8 @@
 
 import { describe, expect, it } from 'vitest';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
-import {
-  findActiveMigrationIndex,
-  foldRequest,
-  InvalidHistoryError,
-  isSettled,
-} from '../../../../src/domain/request/request.ts';
+import { findActiveMigrationIndex, isSettled } from '../../../../src/domain/request/request.ts';
+import { foldRequest, InvalidHistoryError } from '../../../../src/domain/request/request-fold.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import {
   ADA,
