@@ -7,7 +7,7 @@ import type { ClusterLocation } from '../events/events.ts';
 import type { FollowUpKind } from '../events/follow-up-ref.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import type { Problem, ProblemCode } from './problem.ts';
-import { getProblemSeverity, isRequestAlerting } from './request-status.ts';
+import { getProblemSeverity, isRequestAlerting } from './severity.ts';
 import {
   type ClusterPhase,
   type ClusterStatus,

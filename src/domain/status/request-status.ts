@@ -2,13 +2,10 @@ import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
 import { listBackupRemedies } from '../backup/backup-remedy.ts';
-import type { ActionKind, PauseCause } from '../events/events.ts';
+import type { ActionKind } from '../events/events.ts';
 import { countBackups } from '../follow-up/backup-counts.ts';
-import { type FollowUp, includesFollowUp } from '../follow-up/follow-up.ts';
-import { getFollowUpRule, isRoutine } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { listClustersInSource } from '../follow-up/proxy-follow-ups.ts';
-import { hasSucceeded } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import {
   countMissingApprovals,
@@ -24,23 +21,19 @@ import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
+import { derivePauses, isPauseAlerting } from './pauses.ts';
 import { findStall, listMigrationProblems, type Problem } from './problem.ts';
-import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from './problem-rules.ts';
+import { isRetriedAutomatically, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
-import { isAboutProxy, listClusterResults } from './proxy-status.ts';
 import { deriveRecoveryStatus, isOverride } from './recovery-status.ts';
+import { deriveSeverity, getProblemSeverity, isEndangering, SEVERITY_RANK } from './severity.ts';
 import {
   type ClusterStatus,
   type Estimate,
   findActiveStall,
-  isAtRisk,
-  isManagedTwice,
   isUnmanaged,
-  listMigrationClusters,
-  type Pause,
   type RequestPhase,
   type RequestStatus,
-  type Severity,
 } from './status.ts';
 
 /** Derives where a request stands. Every view, the health check and the metrics use this one result. */
@@ -164,35 +157,6 @@ function deriveFinalPhase(
     : 'incomplete';
 }
 
-/** Orders severities, the most urgent first. */
-export const SEVERITY_RANK: Readonly<Record<Severity, number>> = {
-  critical: 0,
-  error: 1,
-  warning: 2,
-  none: 3,
-};
-
-/** Whether a problem has or may have left a cluster unmanaged, or managed twice. */
-export function isEndangering(problem: Problem, status: Pick<RequestStatus, 'clusters'>): boolean {
-  const clusters = listMigrationClusters(status, problem.migrationIndex);
-  return (
-    problem.code === 'managed-twice' ||
-    problem.code === 'no-progress' ||
-    clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster)) ||
-    // Before a stall, the watchdog decides when an unknown location has lasted too long.
-    (problem.state === 'stalled' && clusters.some(isAtRisk))
-  );
-}
-
-/** Returns how urgent a problem is. It is critical if someone must act now. */
-export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
-  const { isUrgent, fault } = PROBLEMS[problem.code];
-  // OCP finishes a move-out even while Moveout is unable to follow it with the takeover.
-  const isUnattended = fault === 'moveout' && status.clusters.some(({ phase }) => phase === 'moving-out');
-  if (isUrgent || isUnattended || isEndangering(problem, status)) return 'critical';
-  return isBriefOutage(problem) || problem.code === 'slow-subtask' ? 'warning' : 'error';
-}
-
 function listProblems(
   request: MigrationRequest,
   { migrations = [], hasInternalError }: RequestObservations,
@@ -225,81 +189,6 @@ function listProblems(
   return sortBy(sortBy(activeFirst, rank), (problem) => Number(!isEndangering(problem, { clusters })));
 }
 
-/**
- * Returns the problem that a request waits for.
- * A blocked migration is that problem only if nothing else in the request can proceed.
- */
-export function findMainProblem({
-  phase,
-  problems,
-}: Pick<RequestStatus, 'phase' | 'problems'>): Problem | undefined {
-  return (
-    problems.find(({ state }) => state !== 'blocked') ??
-    (phase === 'needs-attention' ? problems[0] : undefined)
-  );
-}
-
-/** Returns the main problem, unless a cluster's follow-up is more severe. */
-export function findHeadlineProblem(status: RequestStatus): Problem | undefined {
-  const problem = findMainProblem(status);
-  if (problem === undefined || getProblemSeverity(problem, status) === 'critical') return problem;
-
-  // An OBProxy's takeover waits for its clusters, so their problem remains the thing to fix.
-  const followUps = status.followUps.filter((followUp) => !isAboutProxy(followUp));
-  return listUrgentFollowUps({ ...status, followUps }).length > 0 ? undefined : problem;
-}
-
-/** Whether a request pages because it cannot go on. Its unapproved results page in their own right. */
-export function isRequestAlerting({
-  attentionSince,
-  problems,
-}: Pick<RequestStatus, 'attentionSince' | 'problems'>): boolean {
-  const hasLastingDelay = problems.some((problem) => problem.state === 'delayed' && !isBriefOutage(problem));
-  return attentionSince !== undefined || hasLastingDelay;
-}
-
-/** Lists the follow-ups that matter more than the request's progress, whether or not they page. */
-export function listUrgentFollowUps(status: Pick<RequestStatus, 'followUps' | 'target'>): FollowUp[] {
-  return status.followUps.filter((followUp) => getFollowUpRule(followUp, status).urgency === 'critical');
-}
-
-type FollowUpStatus = Pick<
-  RequestStatus,
-  'followUps' | 'target' | 'unapprovedResults' | 'attentionSince' | 'problems'
->;
-
-/**
- * Returns the severity of the most urgent follow-up. Only what pages is critical. For example, a cluster that an
- * operator has chosen to take over manually is a warning, unless its request pages.
- */
-export function getFollowUpSeverity(status: FollowUpStatus): Severity {
-  const isPaging = listUrgentFollowUps(status).some(
-    (followUp) => includesFollowUp(status.unapprovedResults, followUp) || isRequestAlerting(status),
-  );
-  if (isPaging) return 'critical';
-  return status.followUps.every(isRoutine) ? 'none' : 'warning';
-}
-
-function deriveSeverity(
-  status: FollowUpStatus & Pick<RequestStatus, 'phase' | 'clusters' | 'endedAt'>,
-): Severity {
-  const { phase, problems, followUps, endedAt } = status;
-  if (getFollowUpSeverity(status) === 'critical') return 'critical';
-  const mainProblem = findMainProblem(status);
-  if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
-
-  // An OBProxy that follows its clusters is meant to stay in the source until the request has ended.
-  const dueFollowUps = followUps.filter(
-    ({ kind }) => endedAt !== undefined || kind !== 'obproxy-left-behind',
-  );
-  const hasWarning =
-    problems.length > 0 ||
-    listUrgentFollowUps(status).length > 0 ||
-    phase === 'incomplete' ||
-    ((phase === 'paused' || endedAt !== undefined) && !dueFollowUps.every(isRoutine));
-  return hasWarning ? 'warning' : 'none';
-}
-
 function deriveApproval(
   request: MigrationRequest,
   { approvalTtlMs }: StatusContext,
@@ -317,42 +206,6 @@ function findFutureStart(request: MigrationRequest, { now, calendar }: StatusCon
   const since = request.isApproved && request.paused === undefined ? request.since : at;
   const start = getNextStartTime({ spec: request.spec, approvals, since }, now, calendar);
   return start !== 'never' && start > now ? start.toISOString() : undefined;
-}
-
-const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
-  downtime: 0,
-  'after-failure': 1,
-  'unapproved-result': 2,
-  'manual-first-backups': 3,
-  canary: 4,
-  operator: 5,
-};
-
-function derivePauses(request: MigrationRequest): Pause[] {
-  // An upgrade can pause a request that still lacks an approval. That pause begins with the last one.
-  if (request.paused === undefined || !request.isApproved || hasEnded(request)) return [];
-  const pauses = request.paused.map((cause) => toPause(cause, request));
-  return sortBy(pauses, ({ reason }) => PAUSE_RANKS[reason]);
-}
-
-function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
-  const { at: since, by, migration: migrationIndex, downSince } = cause;
-  if (cause.isUnapproved) return { reason: 'unapproved-result', since };
-  if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
-  if (migrationIndex === undefined) {
-    return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
-  }
-  const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
-  return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
-}
-
-/** Whether a pause pages someone. One that a user asked for does not, and neither does one whose cause is gone. */
-function isPauseAlerting({
-  pause,
-  unapprovedResults,
-}: Pick<RequestStatus, 'pause' | 'unapprovedResults'>): boolean {
-  if (pause?.reason === 'unapproved-result') return listClusterResults({ unapprovedResults }).length > 0;
-  return pause?.reason === 'downtime' || pause?.reason === 'after-failure';
 }
 
 function findAttentionStart(

@@ -9,7 +9,7 @@ import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemOcp } from '../../domain/status/problem.ts';
 import { isBriefOutage } from '../../domain/status/problem-rules.ts';
 import { listClusterResults } from '../../domain/status/proxy-status.ts';
-import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
+import { findMainProblem, getProblemSeverity } from '../../domain/status/severity.ts';
 import {
   isManagedTwice,
   isUnmanaged,

@@ -1,4 +1,4 @@
-import { findHeadlineProblem } from '../../domain/status/request-status.ts';
+import { findHeadlineProblem } from '../../domain/status/severity.ts';
 import { type ClusterStatus, findSetbackIndex, listMisplacedClusters } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { formatDecision } from './decisions.ts';

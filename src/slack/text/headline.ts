@@ -15,7 +15,7 @@ import {
   getProblemSeverity,
   isEndangering,
   listUrgentFollowUps,
-} from '../../domain/status/request-status.ts';
+} from '../../domain/status/severity.ts';
 import {
   type ClusterStatus,
   isManagedTwice,

@@ -6,7 +6,7 @@ import { listProblemActions, mayNeedHandOff, WAIT_LIMIT_MINUTES } from '../../do
 import { getProblemOcp, type Problem, type ProblemCode } from '../../domain/status/problem.ts';
 import { isBriefOutage, isRetriedAutomatically, PROBLEMS } from '../../domain/status/problem-rules.ts';
 import { isOverride } from '../../domain/status/recovery-status.ts';
-import { getProblemSeverity, isEndangering } from '../../domain/status/request-status.ts';
+import { getProblemSeverity, isEndangering } from '../../domain/status/severity.ts';
 import {
   isAtRisk,
   isUnmanaged,

@@ -11,7 +11,7 @@ import {
   findHeadlineProblem,
   getProblemSeverity,
   listUrgentFollowUps,
-} from '../../../domain/status/request-status.ts';
+} from '../../../domain/status/severity.ts';
 import {
   type ClusterStatus,
   findSetbackIndex,

@@ -3,7 +3,7 @@
 import type { KnownBlock } from '@slack/types';
 import { type ClusterSummary, getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
-import { findHeadlineProblem } from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem } from '../../../domain/status/severity.ts';
 import { type CheckResult, groupResults } from '../../../lib/diagnostics.ts';
 import {
   buildButton,

@@ -3,11 +3,7 @@
 import type { Button, KnownBlock } from '@slack/types';
 import type { ActionKind } from '../../../domain/events/events.ts';
 import { listProblemActions } from '../../../domain/status/advice.ts';
-import {
-  findHeadlineProblem,
-  getFollowUpSeverity,
-  SEVERITY_RANK,
-} from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem, getFollowUpSeverity, SEVERITY_RANK } from '../../../domain/status/severity.ts';
 import type { RequestStatus, Severity } from '../../../domain/status/status.ts';
 import { sortBy } from '../../../lib/sorting.ts';
 import { encodeButtonValue, toCardActionId } from '../../ids.ts';

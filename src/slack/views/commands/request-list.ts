@@ -1,7 +1,7 @@
 /** Formats requests for lists, such as command responses and App Home. */
 
 import { describeProblemClusters } from '../../../domain/status/advice.ts';
-import { findHeadlineProblem, SEVERITY_RANK } from '../../../domain/status/request-status.ts';
+import { findHeadlineProblem, SEVERITY_RANK } from '../../../domain/status/severity.ts';
 import {
   type ClusterStatus,
   isWatchedCluster,

@@ -1,5 +1,5 @@
 import { needsReason } from '../../../domain/follow-up/follow-up-rules.ts';
-import { getFollowUpSeverity } from '../../../domain/status/request-status.ts';
+import { getFollowUpSeverity } from '../../../domain/status/severity.ts';
 import { formatButtonReference } from '../../text/actions.ts';
 import { formatFollowUpSteps, getFollowUpIcon } from '../../text/follow-ups.ts';
 import { formatFollowUpState } from '../../text/headline.ts';

@@ -1,7 +1,7 @@
 /** The wording of the thread's progress message: a line for each result, and the steps of one migration. */
 
 import type { ProgressStep } from '../../../domain/status/progress-steps.ts';
-import { getProblemSeverity } from '../../../domain/status/request-status.ts';
+import { getProblemSeverity } from '../../../domain/status/severity.ts';
 import { type ClusterStatus, hasBackupsOff, listMigrationClusters } from '../../../domain/status/status.ts';
 import { formatElapsed } from '../../text/dates.ts';
 import { formatFailure } from '../../text/failures.ts';

@@ -11,7 +11,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { getProblemSeverity } from '../../../../src/domain/status/request-status.ts';
+import { getProblemSeverity } from '../../../../src/domain/status/severity.ts';
 import { buildRequest, type RequestBuilder } from '../../../support/domain/request-builder.ts';
 import {
   isoAtMinute,

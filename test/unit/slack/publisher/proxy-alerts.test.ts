@@ -3,7 +3,7 @@
  * begins when Grace has approved Ada's request, and Moveout has just asked for the OBProxy's move-out.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findHeadlineProblem } from '../../../../src/domain/status/request-status.ts';
+import { findHeadlineProblem } from '../../../../src/domain/status/severity.ts';
 import { PROXY, PROXY_IN_NO_OCP, PROXY_IN_TARGET } from '../../../support/domain/proxies.ts';
 import { ADA, EXAMPLE_SPEC, GRACE } from '../../../support/domain/requests.ts';
 import { ExampleBuilder } from '../../../support/views/example-builder.ts';

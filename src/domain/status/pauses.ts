@@ -1,0 +1,44 @@
+/** The reasons why a request waits for Resume. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import type { PauseCause } from '../events/events.ts';
+import { hasSucceeded } from '../migration/migration.ts';
+import { hasEnded, type MigrationRequest } from '../request/request.ts';
+import { listClusterResults } from './proxy-status.ts';
+import type { Pause, RequestStatus } from './status.ts';
+
+const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
+  downtime: 0,
+  'after-failure': 1,
+  'unapproved-result': 2,
+  'manual-first-backups': 3,
+  canary: 4,
+  operator: 5,
+};
+
+export function derivePauses(request: MigrationRequest): Pause[] {
+  // An upgrade can pause a request that still lacks an approval. That pause begins with the last one.
+  if (request.paused === undefined || !request.isApproved || hasEnded(request)) return [];
+  const pauses = request.paused.map((cause) => toPause(cause, request));
+  return sortBy(pauses, ({ reason }) => PAUSE_RANKS[reason]);
+}
+
+function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
+  const { at: since, by, migration: migrationIndex, downSince } = cause;
+  if (cause.isUnapproved) return { reason: 'unapproved-result', since };
+  if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
+  if (migrationIndex === undefined) {
+    return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
+  }
+  const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
+  return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
+}
+
+/** Whether a pause pages someone. One that a user asked for does not, and neither does one whose cause is gone. */
+export function isPauseAlerting({
+  pause,
+  unapprovedResults,
+}: Pick<RequestStatus, 'pause' | 'unapprovedResults'>): boolean {
+  if (pause?.reason === 'unapproved-result') return listClusterResults({ unapprovedResults }).length > 0;
+  return pause?.reason === 'downtime' || pause?.reason === 'after-failure';
+}
