@@ -2,8 +2,6 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
-import type { Timeouts } from '../domain/planner/timeouts.ts';
-import { DEFAULT_TIMEOUTS } from '../domain/planner/timeouts.ts';
 import type { EngineContext } from '../engine/context.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
@@ -25,6 +23,7 @@ import {
 } from './ocp-factory.ts';
 import { createSlackApi, createSlackApp } from './slack-app.ts';
 import { connectStorage, createStorage } from './storage.ts';
+import { type AppTimeouts, DEFAULT_APP_TIMEOUTS } from './timeouts.ts';
 
 export interface AppOptions {
   readonly config: Config;
@@ -43,7 +42,7 @@ export interface AppOptions {
   readonly openOcps?: typeof openOcps;
   readonly createOcpTransport?: OcpTransportFactory;
   readonly connectStorage?: typeof connectStorage;
-  readonly timeouts?: Timeouts | undefined;
+  readonly timeouts?: AppTimeouts | undefined;
   readonly slackRateLimitWindowMs?: number | undefined;
   readonly clock?: Clock | undefined;
   readonly startTicker?: SchedulerOptions['startTicker'];
@@ -70,7 +69,7 @@ export type ShutdownHook = () => unknown;
  * @throws If storage, Slack or another dependency is unusable. The message explains how to fix it.
  */
 export async function startMoveout(options: AppOptions): Promise<RunningApp> {
-  const { config, log, channel, shutdownHooks, timeouts = DEFAULT_TIMEOUTS } = options;
+  const { config, log, channel, shutdownHooks, timeouts = DEFAULT_APP_TIMEOUTS } = options;
   const clock = options.clock ?? { now: () => new Date() };
   const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
@@ -135,6 +134,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     ocpConnections,
     log,
     ocpPanelUrl: options.ocpPanelUrl,
+    publisherIntervals: timeouts,
     rateLimitWindowMs: options.slackRateLimitWindowMs,
   });
   shutdownHooks.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);

@@ -28,6 +28,7 @@ import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts
 import { registerListeners } from '../slack/listeners/routes.ts';
 import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
 import { createCredentialDelivery } from '../slack/publisher/direct-messages.ts';
+import type { PublisherIntervals } from '../slack/publisher/intervals.ts';
 import { createPublisher } from '../slack/publisher/publisher.ts';
 import { createDiagnosticChecks } from './doctor.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
@@ -93,6 +94,7 @@ export interface SlackAppOptions {
   readonly ocpConnections: OcpClientPool;
   readonly log: Logger;
   readonly ocpPanelUrl?: string | undefined;
+  readonly publisherIntervals: PublisherIntervals;
   /** Shortens the rate limit window in tests. */
   readonly rateLimitWindowMs?: number | undefined;
 }
@@ -148,7 +150,10 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     passwordAttempts: createPasswordAttemptLimiter(),
     fetchCardLink: createCardLinkFetcher(engineContext, clients),
   };
-  const publish = createPublisher(context, queue, engineContext);
+  const publish = createPublisher(context, queue, {
+    monotonicClock: engineContext.monotonicClock,
+    timeouts: { ...engineContext.timeouts, ...options.publisherIntervals },
+  });
   registerListeners(app, context);
 
   return {

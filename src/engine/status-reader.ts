@@ -60,7 +60,7 @@ function collectObservations(
   { id, migrations }: MigrationRequest,
 ): RequestObservations {
   const { clock, monotonicClock, timeouts } = engine;
-  const time = { now: monotonicClock.now().getTime(), wallClock: clock.now(), timeouts };
+  const time = { monotonicMs: monotonicClock.now().getTime(), wallClock: clock.now(), timeouts };
   return {
     migrations: migrations.map((_, index) => toMigrationObservation(getMemory(engine, id, index), time)),
     hasInternalError: engine.internalErrors.isBlocking(id),

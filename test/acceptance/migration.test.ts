@@ -12,9 +12,9 @@
 
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { DEFAULT_APP_TIMEOUTS } from '../../src/app/timeouts.ts';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
-import { DEFAULT_TIMEOUTS } from '../../src/domain/planner/timeouts.ts';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
 import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/text/icons.ts';
@@ -45,7 +45,7 @@ import { FIELDS } from '../support/slack/ids.ts';
 let isLegacyOcp = false;
 const app = await startAppHarness({
   // With the harness's short interval, the periodic card refresh would hide a missing thread update.
-  timeouts: { cardRefreshMs: DEFAULT_TIMEOUTS.cardRefreshMs },
+  timeouts: { cardRefreshMs: DEFAULT_APP_TIMEOUTS.cardRefreshMs },
   wrapOcp(ocp) {
     const { hasMoveOutOptions, moveOut } = ocp;
     return {

@@ -12,9 +12,9 @@ const MAX_BACKOFF_MS = 5 * 60_000;
 
 /** Whether a migration has been held up for long enough to stall. An unmanaged cluster is not monitored, so it has less time. */
 export function hasDelayLasted(context: PlannerContext, since = context.memory.delay?.since): boolean {
-  const { migration, timeouts, now } = context;
+  const { migration, timeouts, monotonicMs } = context;
   const limitMs = hasUnmanagedCluster(migration) ? timeouts.unmanagedStallAfterMs : timeouts.stallAfterMs;
-  return since !== undefined && isOverdue(context, now - since, limitMs);
+  return since !== undefined && isOverdue(context, monotonicMs - since, limitMs);
 }
 
 /**
@@ -29,9 +29,9 @@ export function isOverdue({ memory, timeouts }: PlannerContext, waitedMs: number
 
 /** Notes a failure for the card, and tries again shortly. */
 export function planRetry(
-  { migration, memory, timeouts, now }: PlannerContext,
+  { migration, memory, timeouts, monotonicMs }: PlannerContext,
   failure: Failure,
-  since = now,
+  since = monotonicMs,
 ): Plan {
   return {
     waitMs: migration.stallReason === undefined ? timeouts.retryDelayMs : timeouts.stalledPollMs,
@@ -61,17 +61,17 @@ export function getResponsibleOcp({ request, migration: { operation } }: Planner
 
 /** Returns the backoff after one more write that was not sent. It doubles, because each attempt stores events. */
 export function extendBackoff(
-  { memory: { backoff }, now }: PlannerContext,
+  { memory: { backoff }, monotonicMs }: PlannerContext,
   failure: Failure,
   retryAfterMs = 0,
 ): MigrationMemory['backoff'] {
   const intervalMs = Math.max(retryAfterMs, Math.min(2 * (backoff?.intervalMs ?? 0), MAX_BACKOFF_MS));
-  return { failure, since: backoff?.since ?? now, intervalMs, until: now + intervalMs };
+  return { failure, since: backoff?.since ?? monotonicMs, intervalMs, until: monotonicMs + intervalMs };
 }
 
 /** Waits out the backoff; `undefined` once a write may be sent again. */
 export function planBackoff(context: PlannerContext): Plan | undefined {
   const { backoff } = context.memory;
-  if (backoff === undefined || context.now > backoff.until) return undefined;
+  if (backoff === undefined || context.monotonicMs > backoff.until) return undefined;
   return planOutage(context, backoff.failure, backoff.since);
 }

@@ -25,7 +25,7 @@ export function observeHosts(
   context: PlannerContext,
   observation: DetailedObservation,
 ): { readonly hosts?: HostObservation; readonly hostWait?: Timer | undefined } {
-  const { request, migration, snapshot, memory, timeouts, now } = context;
+  const { request, migration, snapshot, memory, timeouts, monotonicMs } = context;
   const { source, target } = request.spec;
   const clusters = listClustersForHostCheck(migration);
   if (clusters.length === 0) return { hostWait: memory.hostWait };
@@ -42,14 +42,14 @@ export function observeHosts(
     );
   // The other OCPs are read only if, going by the source alone, a host would be deleted.
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
-  const others = context.ocps
+  const others = context.ocpNames
     .filter((ocp) => needsOtherOcps && ocp !== source)
     .map((ocp) => toReadSource(context, ocp, false));
   const remaining = classify(omitUnreadableThirdOcps(readListingsWithHosts(snapshot, others), target));
 
   const condition = JSON.stringify([clusters, migration.hostDeletion.requests.length]);
   const hostWait = remaining.some(isBlockingHost)
-    ? trackCondition(condition, now, memory.hostWait)
+    ? trackCondition(condition, monotonicMs, memory.hostWait)
     : undefined;
   const waitedMs = hostWait === undefined ? 0 : snapshot.startedAt - hostWait.since;
   const hosts = {

@@ -145,9 +145,9 @@ function needsLists(context: PlannerContext): boolean {
 }
 
 /** A task says nothing about other clusters and OCPs, so the lists are read as often as for a waiting migration. */
-function areListsDue({ memory, timeouts, now }: PlannerContext): boolean {
+function areListsDue({ memory, timeouts, monotonicMs }: PlannerContext): boolean {
   const { surprises = [], locatedAt = Number.NEGATIVE_INFINITY } = memory;
-  return surprises.length > 0 || now - locatedAt >= timeouts.waitingPollMs;
+  return surprises.length > 0 || monotonicMs - locatedAt >= timeouts.waitingPollMs;
 }
 
 /** Reports all locations as unknown until an unexpected observation has been confirmed. */
@@ -165,10 +165,13 @@ function debounce(context: PlannerContext, { observation, memory }: ObservationR
   };
 }
 
-function trackSurprises({ migration, memory, now }: PlannerContext, observation: Observation): Timer[] {
+function trackSurprises(
+  { migration, memory, monotonicMs }: PlannerContext,
+  observation: Observation,
+): Timer[] {
   return listSurprises(migration, observation).map(
     (condition) =>
-      memory.surprises?.find((timer) => timer.condition === condition) ?? { condition, since: now },
+      memory.surprises?.find((timer) => timer.condition === condition) ?? { condition, since: monotonicMs },
   );
 }
 
@@ -207,7 +210,7 @@ function keepMoves({ migration, memory }: PlannerContext, locations: ClusterLoca
 
 /** Combines what the OCPs report. */
 function locateClusters(context: PlannerContext): ObservationResult {
-  const { migration, memory, now } = context;
+  const { migration, memory, monotonicMs } = context;
   const sourceAndTarget = askSourceAndTarget(context);
   const thirdOcpReports = askThirdOcps(context, listSoughtClusters(context, sourceAndTarget));
   const reports = [...sourceAndTarget, ...thirdOcpReports];
@@ -239,7 +242,7 @@ function locateClusters(context: PlannerContext): ObservationResult {
       thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
       databaseStates: { ...memory.databaseStates, ...getDatabaseStates(sourceAndTarget) },
       consoleTask: findConsoleTask(migration, sourceAndTarget),
-      locatedAt: now,
+      locatedAt: monotonicMs,
     },
   };
 }

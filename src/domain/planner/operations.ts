@@ -43,7 +43,7 @@ export function planMoveOut(context: PlannerContext, operation: Operation): Plan
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
   const listed = requireEntry(snapshot, ocp, clusterSpec);
-  const sources = context.ocps.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
+  const sources = context.ocpNames.map((name) => toReadSource(context, name, [ocp, target].includes(name)));
   const facts = readClusterFacts(snapshot, sources, listed);
   if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
   const { cluster } = facts;

@@ -52,11 +52,11 @@ export interface PlannerContext extends Pass {
   readonly migration: Migration;
   readonly memory: MigrationMemory;
   /** The names of the configured OCPs. */
-  readonly ocps: readonly string[];
+  readonly ocpNames: readonly string[];
   readonly timeouts: Timeouts;
   readonly calendar: Calendar;
   /** In milliseconds on the monotonic clock, for durations. */
-  readonly now: number;
+  readonly monotonicMs: number;
   /** For timestamps and schedules. */
   readonly wallClock: Date;
   /** Set while a check of an earlier cluster may be about to pause the request. */
@@ -89,8 +89,8 @@ export function store(...events: readonly MigrationEvent[]): Plan {
 export const REFRESH: Plan = { commands: [{ kind: 'refresh', keepsPrechecks: true }] };
 
 /** Whether a slow precheck has left the other reads too old to act on. One refresh is enough, however long it takes. */
-export function isOutdated({ isRefreshed, snapshot, timeouts, now }: PlannerContext): boolean {
-  return !isRefreshed && now - snapshot.startedAt > timeouts.snapshotAgeMs;
+export function isOutdated({ isRefreshed, snapshot, timeouts, monotonicMs }: PlannerContext): boolean {
+  return !isRefreshed && monotonicMs - snapshot.startedAt > timeouts.snapshotAgeMs;
 }
 
 /** Plans to end a stall. That begins a new attempt, which repeats the checks. */

@@ -65,7 +65,7 @@ export function planPreparation(context: PlannerContext): Plan | undefined {
  * @returns `undefined` if the migration is stalled for another reason.
  */
 export function planRecheck(context: PlannerContext): Plan | undefined {
-  const { migration, memory, timeouts, now } = context;
+  const { migration, memory, timeouts, monotonicMs } = context;
   const { stallReason, history } = migration;
   const previous = history.stall?.failure;
   if (mayHaveLeftSource(migration) || isFailedLogin(previous)) return undefined;
@@ -74,12 +74,12 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
     waitMs: timeouts.stalledPollMs,
     memory: { recheckTimerStartedAt: time },
   });
-  const { recheckTimerStartedAt = now } = memory;
-  if (now - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
+  const { recheckTimerStartedAt = monotonicMs } = memory;
+  if (monotonicMs - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
 
   const checked = deriveIfKnown(() => runPreparationChecks(context));
   // After a failed read the migration stays blocked, for the reason that is already on its card.
-  if (checked === undefined) return waitFrom(now);
+  if (checked === undefined) return waitFrom(monotonicMs);
   if (!('failure' in checked)) return planNewAttempt();
   const { failure } = checked;
   // A rejected SSH credential is deleted and then reported as missing. Comparing the causes would report it twice.
@@ -88,7 +88,7 @@ export function planRecheck(context: PlannerContext): Plan | undefined {
     (failure.kind !== undefined || failure.cause?.code === previous?.cause?.code);
   // A failed login is always recorded. Otherwise the checks would repeat it, and could lock the account.
   return isSame && !isFailedLogin(failure)
-    ? waitFrom(now)
+    ? waitFrom(monotonicMs)
     : store({ type: 'stalled', reason: 'blocked', failure });
 }
 
@@ -104,7 +104,7 @@ interface CheckedCluster {
  */
 export function runPreparationChecks(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
   const { request, migration, snapshot } = context;
-  const sources = context.ocps.map((ocp) => ({ ocp }));
+  const sources = context.ocpNames.map((ocp) => ({ ocp }));
   const { source: ocp } = request.spec;
   const checked: CheckedCluster[] = [];
   for (const clusterSpec of listSpecsInSource(migration)) {

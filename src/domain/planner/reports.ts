@@ -93,8 +93,8 @@ export function askThirdOcps(
   context: PlannerContext,
   clusterSpecs: readonly ClusterSpec[],
 ): PresenceReport[] {
-  const { request, migration, snapshot, ocps } = context;
-  const names = new Set([...ocps, ...(migration.sightings ?? []).map(({ ocp }) => ocp)]);
+  const { request, migration, snapshot, ocpNames } = context;
+  const names = new Set([...ocpNames, ...(migration.sightings ?? []).map(({ ocp }) => ocp)]);
   const thirdOcps = [...names].filter((ocp) => ocp !== request.spec.source && ocp !== request.spec.target);
   return readEach(thirdOcps, (ocp) =>
     readEach(clusterSpecs, (clusterSpec) => {

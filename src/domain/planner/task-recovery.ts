@@ -67,7 +67,7 @@ function readCause(
 
 /** Plans the pending recovery action. It is sent at most once. */
 export function planTaskRecovery(context: PlannerContext): Plan {
-  const { migration, timeouts, now } = context;
+  const { migration, timeouts, monotonicMs } = context;
   const { operation, destination } = migration;
   if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
   const task = readOperationTask(context, operation) ?? readListedTask(context, operation);
@@ -95,7 +95,7 @@ export function planTaskRecovery(context: PlannerContext): Plan {
       { kind: 'recover-task', ocp, action, taskId: task.id, subtaskIds },
       { type: 'operation-deferred', pendingAction, skip: skip && [...skip] },
     ),
-    memory: { recoverySentAt: now },
+    memory: { recoverySentAt: monotonicMs },
   };
 }
 

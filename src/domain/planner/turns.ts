@@ -42,13 +42,13 @@ export function findLane(context: Schedule): Lane | undefined {
 
 /** Returns how long until one of a lane's migrations is due. All are then observed together, so that they share the reads. */
 export function getTimeUntilWatch(
-  context: Omit<Schedule, 'index'> & { readonly now: number },
+  context: Omit<Schedule, 'index'> & { readonly monotonicMs: number },
   lane: Lane,
   memory: Memory,
 ): number {
-  const { now } = context;
+  const { monotonicMs } = context;
   const waitTimes = context.request.migrations.flatMap((_, index) =>
-    findLane({ ...context, index }) === lane ? (memory[index]?.dueAt ?? now) - now : [],
+    findLane({ ...context, index }) === lane ? (memory[index]?.dueAt ?? monotonicMs) - monotonicMs : [],
   );
   return Math.min(...waitTimes);
 }

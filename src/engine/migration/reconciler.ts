@@ -137,7 +137,11 @@ function summarize({
 }
 
 function readClocks({ clock, monotonicClock, schedulePolicy }: EngineContext) {
-  return { wallClock: clock.now(), now: monotonicClock.now().getTime(), calendar: schedulePolicy.calendar };
+  return {
+    wallClock: clock.now(),
+    monotonicMs: monotonicClock.now().getTime(),
+    calendar: schedulePolicy.calendar,
+  };
 }
 
 /** Collects the planner's input for the migration at this index. */
@@ -149,7 +153,7 @@ export function createPlannerContext(engine: EngineContext, pass: Pass, index: n
     migration: getMigration(pass.request, index),
     memory: getMemory(engine, pass.request.id, index),
     isAwaitingSecondRead: isAwaitingSecondRead(engine, pass.request.id),
-    ocps: engine.ocps.map(({ name }) => name),
+    ocpNames: engine.ocps.map(({ name }) => name),
     timeouts: engine.timeouts,
   };
 }
@@ -192,6 +196,11 @@ function noteStorageError(
 ): void {
   if (!isStorageError(error)) return;
   const memory = getMemory(engine, request.id, index);
-  saveMemory(engine, request, index, noteStorageFailure(memory, toFailure(error), readClocks(engine).now));
+  saveMemory(
+    engine,
+    request,
+    index,
+    noteStorageFailure(memory, toFailure(error), readClocks(engine).monotonicMs),
+  );
   engine.scheduler.enqueuePublish(request.id);
 }

@@ -20,6 +20,7 @@ import { createPublisherAlert } from './alerts.ts';
 import { addContentFallback } from './content-fallback.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
+import type { PublisherIntervals } from './intervals.ts';
 import type { EditResult, Thread } from './thread.ts';
 import { collectPosts, syncThread } from './thread.ts';
 import type { PlannedMessage } from './thread-plan.ts';
@@ -42,7 +43,10 @@ const isSameCursor = (a: Cursor, b: Cursor) =>
 export function createPublisher(
   slack: SlackContext,
   messageQueue: MessageQueue,
-  { monotonicClock, timeouts }: { readonly monotonicClock: Clock; readonly timeouts: Timeouts },
+  {
+    monotonicClock,
+    timeouts,
+  }: { readonly monotonicClock: Clock; readonly timeouts: Timeouts & PublisherIntervals },
 ): (id: string) => Promise<Date | undefined> {
   const { engine, admins, clock } = slack;
   const queue = addContentFallback(messageQueue, (error) => reportError(slack, 'message', error));

@@ -3,8 +3,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runShutdownHooks, startMoveout } from '../../../src/app/app.ts';
 import { connectStorage } from '../../../src/app/storage.ts';
+import { DEFAULT_APP_TIMEOUTS } from '../../../src/app/timeouts.ts';
 import { loadConfig } from '../../../src/config/config.ts';
-import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { buildRequest } from '../../support/domain/request-builder.ts';
@@ -91,7 +91,7 @@ describe('a running Moveout', () => {
       callbacks.onLost();
     };
 
-    await startMoveout({ ...options, timeouts: { ...DEFAULT_TIMEOUTS, monitorCacheMs: 0 } });
+    await startMoveout({ ...options, timeouts: { ...DEFAULT_APP_TIMEOUTS, monitorCacheMs: 0 } });
 
     // A healthy standby is `waiting`. The startup has deleted the secret, and a lost lease is fatal.
     expect(healthAsStandby).toMatchObject({ status: 'waiting' });

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../../src/app/app.ts';
 import { refreshFollowUps } from '../../../src/app/engine.ts';
 import { openOcps } from '../../../src/app/ocp-factory.ts';
+import type { AppTimeouts } from '../../../src/app/timeouts.ts';
+import { DEFAULT_APP_TIMEOUTS } from '../../../src/app/timeouts.ts';
 import { loadConfig } from '../../../src/config/config.ts';
 import { listFollowUps } from '../../../src/domain/follow-up/open-follow-ups.ts';
-import type { Timeouts } from '../../../src/domain/planner/timeouts.ts';
-import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { DAY_MS, getLastMorning } from '../../../src/domain/schedule/calendar.ts';
 import type { RequestPhase, RequestStatus } from '../../../src/domain/status/status.ts';
 import type { EngineContext } from '../../../src/engine/context.ts';
@@ -36,7 +36,7 @@ import { memoizeOcpReads } from './memoized-reads.ts';
 import { reconcileUntilIdle } from './reconciliation.ts';
 
 const FAST_TIMEOUTS = {
-  ...DEFAULT_TIMEOUTS,
+  ...DEFAULT_APP_TIMEOUTS,
   taskPollMs: 20,
   stalledPollMs: 100,
   retryDelayMs: 50,
@@ -61,7 +61,7 @@ export interface AppHarnessOptions {
   /** Lets node-cron schedule the hourly check. By default, the test triggers it. */
   readonly useRealCron?: true;
   /** Overrides for the shortened test timeouts. */
-  readonly timeouts?: Partial<Timeouts>;
+  readonly timeouts?: Partial<AppTimeouts>;
   /** The bot reaches Slack only through this HTTP proxy. */
   readonly proxy?: URL;
   /** The Slack workspace. Defaults to the example. */

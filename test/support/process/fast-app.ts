@@ -3,7 +3,7 @@
  * before a stall. The deadlines of calls and the leader lease are unchanged, so a busy machine does not miss them.
  */
 import { type AppOptions, startMoveout as startWithOptions } from '../../../src/app/app.ts';
-import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
+import { DEFAULT_APP_TIMEOUTS } from '../../../src/app/timeouts.ts';
 
 export { runShutdownHooks } from '../../../src/app/app.ts';
 
@@ -12,7 +12,7 @@ export function startMoveout(options: AppOptions) {
   return startWithOptions({
     ...options,
     timeouts: {
-      ...DEFAULT_TIMEOUTS,
+      ...DEFAULT_APP_TIMEOUTS,
       taskPollMs: 200,
       stalledPollMs: 1_000,
       retryDelayMs: 500,

@@ -158,9 +158,9 @@ export function buildPlannerContext(
     snapshot: { scope: {}, startedAt: wallClock.getTime(), reads },
     result: sent && response && { ...sent, ...response },
     isRefreshed: situation.isRefreshed,
-    ocps,
+    ocpNames: ocps,
     timeouts: DEFAULT_TIMEOUTS,
-    now: wallClock.getTime() + readSeconds * 1_000,
+    monotonicMs: wallClock.getTime() + readSeconds * 1_000,
     wallClock,
   };
 }

@@ -443,19 +443,22 @@ describe('a takeover that a busy OCP has turned away', () => {
   ]);
 
   it('waits for more than five minutes if OCP asks for that', () => {
-    const { memory, now } = runPlanner({ given: READY_TO_TAKE_OVER, later: [askToWait(400)] }).context;
+    const { memory, monotonicMs } = runPlanner({
+      given: READY_TO_TAKE_OVER,
+      later: [askToWait(400)],
+    }).context;
 
-    expect(memory.backoff?.until).toBe(now + 400_000);
+    expect(memory.backoff?.until).toBe(monotonicMs + 400_000);
   });
 
   // OCP asks for no wait after the second attempt, and twice the first one would be 800 seconds.
   it('doubles its wait to at most five minutes', () => {
-    const { memory, now } = runPlanner({
+    const { memory, monotonicMs } = runPlanner({
       given: READY_TO_TAKE_OVER,
       later: [askToWait(400), { atSecond: 401 }, WRITE_NOT_SENT],
     }).context;
 
-    expect(memory.backoff?.until).toBe(now + 5 * 60_000);
+    expect(memory.backoff?.until).toBe(monotonicMs + 5 * 60_000);
   });
 });
 

@@ -27,6 +27,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Engine } from '../../../../src/ports/engine.ts';
 import type { Cursor } from '../../../../src/ports/storage.ts';
 import type { SlackContext } from '../../../../src/slack/context.ts';
+import { DEFAULT_PUBLISHER_INTERVALS } from '../../../../src/slack/publisher/intervals.ts';
 import { createPublisher } from '../../../../src/slack/publisher/publisher.ts';
 import type { MessageContent } from '../../../../src/slack/text/blocks.ts';
 import { runStory, type StoryDriver } from '../../../support/stories/story.ts';
@@ -124,7 +125,7 @@ function startPublisher(builder: ExampleBuilder, driver: StoryDriver) {
       },
       stop() {},
     },
-    { monotonicClock: clock, timeouts },
+    { monotonicClock: clock, timeouts: { ...timeouts, ...DEFAULT_PUBLISHER_INTERVALS } },
   );
   return async (nextCondition: string) => {
     condition = nextCondition;
