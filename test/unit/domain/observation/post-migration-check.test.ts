@@ -12,7 +12,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StrategyStates } from '../../../../src/domain/backup/strategy-state.ts';
 import type { RequestSpec } from '../../../../src/domain/events/events.ts';
-import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/check-reading.ts';
+import { checkCluster, listExpectedOcps } from '../../../../src/domain/observation/post-migration-check.ts';
 import { ON, TENANT_STRATEGY } from '../../../support/domain/backups.ts';
 import { OFFLINE_HOST, PAYMENTS_HOST, REPLICA_SPEC } from '../../../support/domain/clusters.ts';
 import {
