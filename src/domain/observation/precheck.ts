@@ -1,5 +1,6 @@
 /** The rules for an OCP's takeover precheck: through which hosts to try it, and what its result means. */
 
+import { uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import type { ClusterSummary } from '../cluster/cluster.ts';
 import { getClusterKey, isMovedOut, mayHaveKey } from '../cluster/cluster.ts';
@@ -54,27 +55,50 @@ export function isConclusive({ certainty }: Failure, { cluster }: PrecheckResult
   return certainty === undefined ? cluster !== undefined : certainty === 'definite';
 }
 
+/** The settings with which an OCP adds the hosts that it does not know, or why Moveout cannot give it any. */
+type NewHostResolution =
+  /** `params` is `undefined` if the OCP already knows every host. */
+  | { readonly kind: 'resolved'; readonly params: TakeoverParams['newHosts'] }
+  | { readonly kind: 'failed'; readonly failure: Failure };
+
+const DEFAULT_SSH_PORT = 22;
+
 /**
- * Builds the settings for the hosts that OCP must add. It accepts only one SSH credential and port for all of
- * them.
+ * Builds the settings for the hosts that an OCP must add during a takeover.
+ *
+ * OCP accepts only one SSH credential, host type and SSH port for all of them ("Take over a cluster").
  */
 export function resolveNewHostParams(
-  ocp: string,
+  ocpName: string,
   clusterSpec: ClusterSpec,
   { unknownHosts }: PrecheckResult,
-  { hosts = {} }: RequestSecrets,
-): TakeoverParams['newHosts'] | Failure {
-  if (unknownHosts.length === 0) return undefined;
-  const { credentialId, hostTypeId } = hosts[ocp] ?? {};
-  const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
-  const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
-  const subject = { ocp, hosts: unknownHosts };
+  secrets: RequestSecrets,
+): NewHostResolution {
+  if (unknownHosts.length === 0) return { kind: 'resolved', params: undefined };
+
+  // A user chooses the credential and the host type. A missing credential has the kind of a wrong one, so that an
+  // operator is asked for it.
+  const { credentialId, hostTypeId } = secrets.hosts?.[ocpName] ?? {};
+  const subject = { ocp: ocpName, hosts: unknownHosts };
   if (credentialId === undefined) {
-    return { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' };
+    return {
+      kind: 'failed',
+      failure: { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' },
+    };
   }
-  if (hostTypeId === undefined) return { cause: { code: 'host-type-missing', ...subject } };
-  if (otherPorts.length > 0) return { cause: { code: 'ssh-ports-differ', ...subject } };
-  return { credentialId, typeId: hostTypeId, sshPort };
+  if (hostTypeId === undefined) {
+    return { kind: 'failed', failure: { cause: { code: 'host-type-missing', ...subject } } };
+  }
+
+  // The port is the one that the source reported. The request has none for a host that was added since.
+  const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
+  const sshPorts = uniq(newHosts.map((host) => host.sshPort));
+  if (sshPorts.length > 1) {
+    return { kind: 'failed', failure: { cause: { code: 'ssh-ports-differ', ...subject } } };
+  }
+
+  const sshPort = sshPorts[0] ?? DEFAULT_SSH_PORT;
+  return { kind: 'resolved', params: { credentialId, typeId: hostTypeId, sshPort } };
 }
 
 export function findPrecheckFailure(

@@ -55,12 +55,17 @@ export async function runPrecheck(
       lastFailure = result;
       continue;
     }
-    const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
-    // `newHosts` may be a failure that says what the new hosts lack.
-    const verdict = findPrecheckFailure(ocp.name, clusterSpec, result, stage) ?? newHosts;
-    if (verdict === undefined || 'sshPort' in verdict) {
-      return { ...params, newHosts: verdict, conflicts: result.conflicts ?? [] };
+
+    // Even if OCP has no objection, Moveout may lack the settings for the hosts that OCP must add.
+    let verdict = findPrecheckFailure(ocp.name, clusterSpec, result, stage);
+    if (verdict === undefined) {
+      const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
+      if (newHosts.kind === 'resolved') {
+        return { ...params, newHosts: newHosts.params, conflicts: result.conflicts ?? [] };
+      }
+      verdict = newHosts.failure;
     }
+
     if (isConclusive(verdict, result)) return explainRejection(ocp, clusterSpec, verdict);
     lastFailure = verdict;
     if (verdict.kind !== undefined) firstGuess ??= verdict;

@@ -204,8 +204,10 @@ describe('the settings with which an OCP adds the hosts that it does not know', 
   });
   // The requester has chosen both settings for sh, only a credential for bj, and nothing for hz.
   const secrets = { hosts: { sh: { credentialId: 3, hostTypeId: 5 }, bj: { credentialId: 4 } } };
-  const resolveSettings = (ocp: string, unknownHosts: string[]) =>
-    resolveNewHostParams(ocp, clusterSpec, buildPrecheckResult({ unknownHosts }), secrets);
+  const resolveSettings = (ocp: string, unknownHosts: string[]) => {
+    const result = resolveNewHostParams(ocp, clusterSpec, buildPrecheckResult({ unknownHosts }), secrets);
+    return result.kind === 'resolved' ? result.params : result.failure;
+  };
 
   it('are not needed if it knows every host', () => {
     expect(resolveSettings('hz', [])).toBeUndefined();
