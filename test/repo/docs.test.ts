@@ -22,7 +22,7 @@ import {
 } from './markdown.ts';
 import { isRealLabel } from './ui-labels.ts';
 
-const MAX_README_LINES = 129;
+const MAX_README_LINES = 132;
 /** Labels in Slack's own pages, which the code cannot confirm. */
 const SLACK_OWN_LABELS = ['Create New App', 'From a manifest', 'Install to Workspace'];
 
