@@ -7,11 +7,11 @@ import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';
 import { encodeSelection } from '../form/model.ts';
 import { OPEN_FORM_ACTION_ID } from '../form/view.ts';
+import { loadListedRequests } from '../listed-requests.ts';
 import { buildButton } from '../text/blocks.ts';
+import { checkViewAccess } from '../view-access.ts';
 import { NEW_REQUEST_LABEL, renderHome, renderRestrictedHome } from '../views/commands/app-home.ts';
 import { loadOverview } from './overview.ts';
-import { loadListedRequests } from './request-list.ts';
-import { checkViewAccess } from './view-access.ts';
 
 const MAX_RECENT_REQUESTS = 5;
 

@@ -22,13 +22,13 @@ import { buildSection, formatLink } from '../text/blocks.ts';
 import { formatOutdatedCard } from '../text/errors.ts';
 import { compact } from '../text/mrkdwn.ts';
 import type { RequestView } from '../text/view-context.ts';
+import { authorizeViewer } from '../view-access.ts';
 import { SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
 import { formatDetails } from '../views/modals/details.ts';
 import { formatTask } from '../views/modals/task.ts';
 import { formatStaleClickNotice } from '../views/thread/alerts.ts';
 import { prepareClosing, prepareConfirmation, recordDecision } from './decisions.ts';
 import { deliverSummary } from './summary.ts';
-import { authorizeViewer } from './view-access.ts';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
 

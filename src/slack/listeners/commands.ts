@@ -14,13 +14,14 @@ import { reportError } from '../client/error-reporter.ts';
 import type { ListenerContext } from '../context.ts';
 import { createRequestView } from '../context.ts';
 import { openForm } from '../form/loader.ts';
+import { loadListedRequests } from '../listed-requests.ts';
 import { buildMessage, buildSection, type MessageContent } from '../text/blocks.ts';
 import type { SubcommandName } from '../text/usage.ts';
+import { authorizeViewer, checkViewAccess } from '../view-access.ts';
 import { listMatchingClusters, renderClusterList } from '../views/commands/cluster-list.ts';
 import { renderDoctorReport, renderHelp, SKIPPED_RECORDS_WARNING } from '../views/commands/commands.ts';
 import { HISTORY_LIMIT, renderHistory } from '../views/commands/history.ts';
 import { loadOverview } from './overview.ts';
-import { loadListedRequests } from './request-list.ts';
 import {
   explainNoMatch,
   findNamedOcp,
@@ -29,7 +30,6 @@ import {
   loadRequestById,
 } from './status.ts';
 import { deliverSummary } from './summary.ts';
-import { authorizeViewer, checkViewAccess } from './view-access.ts';
 
 interface Subcommand {
   readonly name: SubcommandName;

@@ -15,6 +15,7 @@ import {
   validateTakeoverInputs,
 } from '../form/fields/takeover.ts';
 import { checkCredentials, rejectPasswords } from '../form/password-check.ts';
+import { recheckFollowUps } from '../listed-requests.ts';
 import { type ModalHeader, rejectInputs } from '../modals/lifecycle.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, getTextValue, type ViewState } from '../modals/view-state.ts';
@@ -37,7 +38,6 @@ import {
   PROXIES_BLOCK_ID,
   renderClosingInputs,
 } from '../views/modals/follow-up-confirmation.ts';
-import { recheckFollowUps } from './request-list.ts';
 
 /** An action that the user `userId` takes on the request `id`. */
 type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;

@@ -3,8 +3,8 @@
 import { countRetirementProgress, listCurrentSources } from '../../domain/inventory/retirement-progress.ts';
 import { isSettled } from '../../domain/request/request.ts';
 import type { ListenerContext } from '../context.ts';
+import { loadListedRequests } from '../listed-requests.ts';
 import type { Overview } from '../views/commands/overview.ts';
-import { loadListedRequests } from './request-list.ts';
 
 /** Reads the OCPs' lists and all requests, including the archived ones. */
 export async function loadOverview(slack: ListenerContext): Promise<Overview> {

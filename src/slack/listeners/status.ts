@@ -8,6 +8,12 @@ import type { ListenerContext } from '../context.ts';
 import { createViewContext } from '../context.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { renderSelectAllButton } from '../form/view.ts';
+import {
+  loadListedRequest,
+  loadListedRequests,
+  loadRequestsWithFollowUps,
+  recheckFollowUps,
+} from '../listed-requests.ts';
 import { buildMessage, type MessageContent } from '../text/blocks.ts';
 import { escapeText } from '../text/mrkdwn.ts';
 import { filterFollowUps } from '../text/view-context.ts';
@@ -21,12 +27,6 @@ import { renderDecommissionReport, renderMissingVerdict } from '../views/command
 import { renderFollowUps } from '../views/commands/follow-ups.ts';
 import { renderStatusOverview } from '../views/commands/status-overview.ts';
 import { loadOverview } from './overview.ts';
-import {
-  loadListedRequest,
-  loadListedRequests,
-  loadRequestsWithFollowUps,
-  recheckFollowUps,
-} from './request-list.ts';
 
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
 export async function handleStatusCommand(slack: ListenerContext, query: string): Promise<MessageContent> {

@@ -1,9 +1,9 @@
 /** Access checks for commands and buttons that only read. */
 
-import type { RoleDenial } from '../../domain/actions/permissions.ts';
-import type { ListenerContext } from '../context.ts';
-import { formatAccessDenied } from '../text/errors.ts';
-import { formatChannel } from '../text/mrkdwn.ts';
+import type { RoleDenial } from '../domain/actions/permissions.ts';
+import type { ListenerContext } from './context.ts';
+import { formatAccessDenied } from './text/errors.ts';
+import { formatChannel } from './text/mrkdwn.ts';
 
 type ViewerRole = 'viewer' | 'member';
 

@@ -1,12 +1,12 @@
 /** Gathers what a list shows about requests. */
 
 import pTimeout from 'p-timeout';
-import { listFollowUps } from '../../domain/follow-up/open-follow-ups.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
-import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
-import { reportError } from '../client/error-reporter.ts';
-import { createRequestView, type ListenerContext } from '../context.ts';
-import type { ListedRequest } from '../views/commands/request-list.ts';
+import { listFollowUps } from '../domain/follow-up/open-follow-ups.ts';
+import type { MigrationRequest } from '../domain/request/request.ts';
+import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
+import { reportError } from './client/error-reporter.ts';
+import { createRequestView, type ListenerContext } from './context.ts';
+import type { ListedRequest } from './views/commands/request-list.ts';
 
 /** Returns a request's view together with the link to its card. */
 export async function loadListedRequest(
