@@ -2,6 +2,7 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
+import { logOcpProblems } from '../doctor/ocp-checks.ts';
 import type { EngineContext } from '../engine/context.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
@@ -14,7 +15,6 @@ import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import { createEngineContext, refreshFollowUps, startHeartbeat } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
 import { guardWithLease } from './lease-guard.ts';
-import { logOcpProblems } from './ocp-checks.ts';
 import {
   type OcpClientPool,
   type OcpTransportFactory,

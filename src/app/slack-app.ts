@@ -2,6 +2,8 @@
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
 import { toConsoleUrl } from '../config/ocp-config.ts';
+import { createDiagnosticChecks } from '../doctor/doctor.ts';
+import { logSlackProblems } from '../doctor/slack-checks.ts';
 import type { EngineContext, EngineServices } from '../engine/context.ts';
 import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
@@ -30,9 +32,7 @@ import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
 import { createCredentialDelivery } from '../slack/publisher/direct-messages.ts';
 import type { PublisherIntervals } from '../slack/publisher/intervals.ts';
 import { createPublisher } from '../slack/publisher/publisher.ts';
-import { createDiagnosticChecks } from './doctor.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
-import { logSlackProblems } from './slack-checks.ts';
 
 const BACKGROUND_TIMEOUT_MS = 20_000;
 

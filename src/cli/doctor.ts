@@ -1,8 +1,8 @@
-import { createDiagnosticChecks } from '../app/doctor.ts';
 import { systemMonotonicClock } from '../app/ocp-factory.ts';
 import { connectStorage } from '../app/storage.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
+import { createDiagnosticChecks } from '../doctor/doctor.ts';
 import {
   type CheckResult,
   createSkippedCheck,

@@ -7,9 +7,9 @@
 
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createSlackChecks } from '../../src/app/slack-checks.ts';
 import { createSlackClients } from '../../src/cli/doctor.ts';
 import { loadConfig } from '../../src/config/config.ts';
+import { createSlackChecks } from '../../src/doctor/slack-checks.ts';
 import { runChecks } from '../../src/lib/diagnostics.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';

@@ -80,6 +80,7 @@ const LAYERS: readonly Layer[] = [
   ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/ids.ts', ...VIEW_FOLDERS] })),
   ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
   { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },
+  { name: 'doctor', imports: [...ADAPTER, 'config', 'ocp', 'storage', 'slack'] },
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
   { name: 'simulators/ocp-panel.ts', imports: [] },
   { name: 'simulators/slack', imports: ['simulators/ocp-panel.ts'] },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { REQUIRED_SCOPES } from '../../src/app/slack-checks.ts';
+import { REQUIRED_SCOPES } from '../../src/doctor/slack-checks.ts';
 
 const manifest: unknown = parse(readFileSync('manifest.yml', 'utf8'));
 

@@ -9,7 +9,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { createOcpChecks } from '../../src/app/ocp-checks.ts';
+import { createOcpChecks } from '../../src/doctor/ocp-checks.ts';
 import { groupResults, runChecks } from '../../src/lib/diagnostics.ts';
 import { delayBySeconds } from '../support/stories/ocp-variation.ts';
 import {

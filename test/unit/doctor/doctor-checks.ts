@@ -1,7 +1,7 @@
 /** Runs doctor's checks against stand-ins for Slack and the OCPs, which have only what those checks read. */
 import { onTestFinished, vi } from 'vitest';
-import { createDiagnosticChecks, type DiagnosticOptions } from '../../../src/app/doctor.ts';
 import { loadConfig } from '../../../src/config/config.ts';
+import { createDiagnosticChecks, type DiagnosticOptions } from '../../../src/doctor/doctor.ts';
 import { type CheckResult, type DiagnosticCheck, runChecks } from '../../../src/lib/diagnostics.ts';
 
 type DoctorSetup = Partial<Record<keyof DiagnosticOptions, object>>;

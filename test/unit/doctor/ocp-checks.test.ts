@@ -5,8 +5,8 @@
  * the result of the named check, or `undefined` if there is no such check.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { findReadProblems, logOcpProblems } from '../../../src/app/ocp-checks.ts';
 import { loadConfig } from '../../../src/config/config.ts';
+import { findReadProblems, logOcpProblems } from '../../../src/doctor/ocp-checks.ts';
 import type { Failure } from '../../../src/domain/failure/failure.ts';
 import { createLogger } from '../../../src/observability/logger.ts';
 import { type OcpClient, OcpError } from '../../../src/ports/ocp-client.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createStorageChecks } from '../../../src/app/storage-checks.ts';
+import { createStorageChecks } from '../../../src/doctor/storage-checks.ts';
 import { type CheckResult, runChecks } from '../../../src/lib/diagnostics.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
 import { replaceBuiltin } from '../../support/system/builtin-mock.ts';
