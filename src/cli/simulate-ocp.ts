@@ -2,13 +2,13 @@
 import { mkdir } from 'node:fs/promises';
 import { ConfigError } from '../config/env.ts';
 import { formatEnvLine } from '../config/env-file.ts';
+import { readOcpServerConfig } from '../config/simulator-config.ts';
 import { formatError } from '../lib/errors.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { getErrorCode } from '../ports/errors.ts';
 import { openOcpSimulators } from '../simulators/ocp/factory.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../simulators/ocp/operations/credentials.ts';
-import { readOcpServerConfig } from '../simulators/ocp/server/config.ts';
 import { startOcpServer } from '../simulators/ocp/server/server.ts';
 
 /** Starts both servers. If that fails, prints the reason and exits. */

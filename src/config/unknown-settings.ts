@@ -3,8 +3,8 @@ import leven from 'leven';
 import { isLikelyTypo } from '../domain/cluster/cluster.ts';
 import { sortBy } from '../lib/sorting.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
-import { OCP_SIMULATOR_SETTING_NAMES } from '../simulators/ocp/server/config.ts';
 import { findUnlistedOcps, listOcpSettingNames } from './ocp-config.ts';
+import { OCP_SIMULATOR_SETTING_NAMES } from './simulator-config.ts';
 
 const INVISIBLE_CHARACTERS = /[\p{C}\u00A0]/gu;
 

@@ -80,6 +80,7 @@ const LAYERS: readonly Layer[] = [
   ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/ids.ts', ...VIEW_FOLDERS] })),
   ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
   { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },
+  { name: 'config', imports: [...ADAPTER, 'ocp', 'observability'] },
   { name: 'doctor', imports: [...ADAPTER, 'config', 'ocp', 'storage', 'slack'] },
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
   { name: 'simulators/ocp-panel.ts', imports: [] },
@@ -91,12 +92,12 @@ const LAYERS: readonly Layer[] = [
   },
   {
     name: 'simulators/ocp',
-    imports: [...ADAPTER, 'ocp', 'observability', 'config', 'simulators/ocp-panel.ts'],
+    imports: [...ADAPTER, 'ocp', 'observability', 'simulators/ocp-panel.ts'],
   },
 ];
 
 /** These wire the other layers together, and may import anything. */
-const COMPOSITION = ['app', 'cli', 'config', 'tools', 'main.ts'];
+const COMPOSITION = ['app', 'cli', 'tools', 'main.ts'];
 
 /** Returns a file's path within src/, such as `engine/scheduler.ts`. */
 function toSourcePath(file: string): string {

@@ -1,12 +1,7 @@
 /** Reads and validates the environment variables of `moveout simulate-ocp`. */
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import {
-  createConfigError,
-  createIntegerSchema,
-  formatConfigIssues,
-  normalizeEnv,
-} from '../../../config/env.ts';
+import { createConfigError, createIntegerSchema, formatConfigIssues, normalizeEnv } from './env.ts';
 
 const environmentSchema = z.object({
   OCP_HOST: z.string().default('127.0.0.1'),
