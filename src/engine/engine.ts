@@ -19,7 +19,11 @@ import { checkSecrets } from './takeover/secret-check.ts';
 /** Binds the use cases and queries to a context. Only the display queries use cached OCP responses. */
 export function createEngine(context: EngineContext): Engine {
   const { requestStore, ocps } = context;
-  const display = { ...context, ocps: ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) };
+
+  // In this context, each client's reads are replaced with the ones that may return a recent response again.
+  const cachingClients = ocps.map((client) => ({ ...client, ...client.recent }));
+  const display = { ...context, ocps: cachingClients };
+
   return {
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
@@ -36,15 +40,15 @@ export function createEngine(context: EngineContext): Engine {
 
     hasSkippedRecords: () => requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
     checkFollowUps: () => checkFollowUps(context),
-    assessOcp: (ocp) => assessOcp(context, getOcpByName(context, ocp)),
+    assessOcp: (ocpName) => assessOcp(context, getOcpByName(context, ocpName)),
 
     ocps,
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
-    fetchPreselection: (ocp, keys) => fetchPreselection(display, getOcpByName(display, ocp), keys),
+    fetchPreselection: (ocpName, keys) => fetchPreselection(display, getOcpByName(display, ocpName), keys),
     fetchSelectedFacts: (...args) => fetchSelectedFacts(context, ...args),
-    hasSshCredential: (ocp) => hasSshCredential(getOcpByName(context, ocp), COMMAND_TIMEOUT_MS),
-    fetchTargetRequirements: (ocp, clusters) =>
-      fetchTargetRequirements(display, getOcpByName(display, ocp), clusters),
+    hasSshCredential: (ocpName) => hasSshCredential(getOcpByName(context, ocpName), COMMAND_TIMEOUT_MS),
+    fetchTargetRequirements: (ocpName, clusters) =>
+      fetchTargetRequirements(display, getOcpByName(display, ocpName), clusters),
   };
 }

@@ -31,40 +31,61 @@ export function createInternalErrors({
   monotonicClock,
   scheduler,
 }: InternalErrorsOptions): InternalErrors {
+  /** How often each distinct error has occurred, and when it last did on the monotonic clock. */
   const occurrences = new Map<string, { readonly times: number; readonly lastMs: number }>();
+  /** The queues whose latest run ended with an internal error, by request ID. */
   const blockedQueues = new Map<string, Set<QueueName>>();
   let lastInternalMs = Number.NEGATIVE_INFINITY;
 
-  function countOccurrence(key: string, nowMs: number): number {
+  /** Counts an error, and returns how often it has occurred. Errors that have stopped occurring are forgotten. */
+  function countOccurrence(key: string, monotonicMs: number): number {
     for (const [otherKey, { lastMs }] of occurrences) {
-      if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(otherKey);
+      if (monotonicMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(otherKey);
     }
+
     const times = (occurrences.get(key)?.times ?? 0) + 1;
-    occurrences.set(key, { times, lastMs: nowMs });
+    occurrences.set(key, { times, lastMs: monotonicMs });
     return times;
   }
 
+  /** Logs a bug as an error, and an operational error, such as an OCP's outage, as a warning. */
   function report(operation: string, error: unknown, fields: LogFields = {}): void {
-    const nowMs = monotonicClock.now().getTime();
+    const monotonicMs = monotonicClock.now().getTime();
+
+    // A call to an OCP that Moveout could not even build is a bug too.
     const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
-    if (isInternal) lastInternalMs = nowMs;
-    const { stack, ...details } = describeError(error);
+    if (isInternal) lastInternalMs = monotonicMs;
+
     // Two bugs can have the same code, so the place that threw tells them apart.
+    const { stack, ...details } = describeError(error);
     const topFrame = isInternal ? /^\s+at .*/m.exec(stack)?.[0] : undefined;
-    const times = countOccurrence([operation, fields.request, details.code, topFrame].join(), nowMs);
-    if (!Number.isInteger(Math.log2(times))) return;
+    const errorKey = [operation, fields.request, details.code, topFrame].join();
+
+    // An error that recurs with every retry must not flood the log. Only occurrences 1, 2, 4, 8 and so on are logged.
+    const times = countOccurrence(errorKey, monotonicMs);
+    const isPowerOfTwo = Number.isInteger(Math.log2(times));
+    if (!isPowerOfTwo) return;
+
     if (isInternal) log.error('internal error', { operation, ...fields, ...details, times, stack });
     else log.warn(`${operation} failed`, { ...fields, ...details, times });
   }
 
+  /** Notes whether a queue's latest run ended with an internal error, and has the card show any change. */
   function setBlocked(requestId: string, queueName: QueueName, isBlocked: boolean): void {
-    const queues = blockedQueues.get(requestId) ?? new Set();
     // The publisher cannot show its own error on the card. It posts an alert instead.
-    if (queueName === 'publish' || queues.has(queueName) === isBlocked) return;
+    if (queueName === 'publish') return;
+
+    const queues = blockedQueues.get(requestId) ?? new Set();
+    const wasBlocked = queues.has(queueName);
+    if (isBlocked === wasBlocked) return;
+
     if (isBlocked) queues.add(queueName);
     else queues.delete(queueName);
+
+    // A request has an entry only while one of its queues is blocked.
     if (queues.size > 0) blockedQueues.set(requestId, queues);
     else blockedQueues.delete(requestId);
+
     scheduler.enqueuePublish(requestId);
   }
 

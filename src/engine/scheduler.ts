@@ -34,13 +34,21 @@ export interface Scheduler extends SchedulerPort {
   stop(): Promise<void>;
 }
 
+/** A time in milliseconds on both clocks: the wall clock can be set back, and the monotonic one stops during sleep. */
+interface DueTime {
+  readonly wallClockMs: number;
+  readonly monotonicMs: number;
+}
+
+/** One queue of one request. It exists only while it is running or has a due time. */
 interface QueueEntry {
   readonly queueName: QueueName;
+  /** The request's ID. */
   readonly id: string;
   running?: Promise<void> | undefined;
+  /** Whether it must run, or run once more after the current reconciliation. */
   isEnqueued: boolean;
-  /** The due time on both clocks: the wall clock can be set back, and the monotonic one stops during sleep. */
-  due?: { readonly at: number; readonly monotonicAt: number } | undefined;
+  due?: DueTime | undefined;
   /** The error that keeps recurring, and when it first occurred on the monotonic clock. */
   failure?: { readonly errorCode: string; readonly since: number } | undefined;
 }
@@ -59,54 +67,68 @@ export function createScheduler({
   const entries = new Map<string, QueueEntry>();
   let isStopped = false;
 
+  /** Starts a queue. If it is already running, it runs once more afterward. */
   function enqueue(queueName: QueueName, id: string): void {
     if (isStopped) return;
+
     const key = `${queueName} ${id}`;
     const entry = entries.get(key) ?? { queueName, id, isEnqueued: false };
     entries.set(key, entry);
+
     entry.isEnqueued = true;
     entry.running ??= drain(key, entry);
   }
 
+  /** Reconciles a queue until no further run has been asked for. */
   async function drain(key: string, entry: QueueEntry): Promise<void> {
     // Yielding lets the caller finish first, and merges its repeated calls into one reconciliation.
     await Promise.resolve();
+
     while (entry.isEnqueued && !isStopped) {
       entry.isEnqueued = false;
       entry.due = await reconcileOnce(entry);
     }
+
     entry.running = undefined;
     if (entry.due === undefined) entries.delete(key);
   }
 
-  async function reconcileOnce(entry: QueueEntry): Promise<QueueEntry['due']> {
+  /** Runs one reconciliation, and returns when the next is due. After an error, that is the time of the retry. */
+  async function reconcileOnce(entry: QueueEntry): Promise<DueTime | undefined> {
     const { queueName, id } = entry;
     try {
-      const due = await reconcile(queueName, id);
+      const dueAt = await reconcile(queueName, id);
       entry.failure = undefined;
-      return due && computeDueTime(due.getTime() - clock.now().getTime());
+      if (dueAt === undefined) return undefined;
+      return computeDueTime(dueAt.getTime() - clock.now().getTime());
     } catch (error) {
-      // `reconcile` has already logged the error.
+      // `reconcile` has already logged the error. The backoff starts again if it differs from the previous one.
       const errorCode = getErrorCode(error);
-      const now = monotonicClock.now().getTime();
-      const since = entry.failure?.errorCode === errorCode ? entry.failure.since : now;
+      const monotonicMs = monotonicClock.now().getTime();
+      const since = entry.failure?.errorCode === errorCode ? entry.failure.since : monotonicMs;
       entry.failure = { errorCode, since };
+
       // Adding the elapsed time doubles the delay with each retry. Counting attempts instead would let a burst of
       // events during a brief outage postpone the next one for too long.
-      return computeDueTime(Math.min(INITIAL_BACKOFF_MS + now - since, MAX_BACKOFF_MS));
+      return computeDueTime(Math.min(INITIAL_BACKOFF_MS + monotonicMs - since, MAX_BACKOFF_MS));
     }
   }
 
-  function computeDueTime(ms: number): QueueEntry['due'] {
-    return { at: clock.now().getTime() + ms, monotonicAt: monotonicClock.now().getTime() + ms };
+  function computeDueTime(delayMs: number): DueTime {
+    return {
+      wallClockMs: clock.now().getTime() + delayMs,
+      monotonicMs: monotonicClock.now().getTime() + delayMs,
+    };
   }
 
+  /** Starts each idle queue whose time has come on either clock. */
   function enqueueDue(): void {
-    const [now, monotonicNow] = [clock.now().getTime(), monotonicClock.now().getTime()];
+    const wallClockMs = clock.now().getTime();
+    const monotonicMs = monotonicClock.now().getTime();
+
     for (const { queueName, id, due, running } of entries.values()) {
-      if (running === undefined && due !== undefined && (due.at <= now || due.monotonicAt <= monotonicNow)) {
-        enqueue(queueName, id);
-      }
+      if (running !== undefined || due === undefined) continue;
+      if (due.wallClockMs <= wallClockMs || due.monotonicMs <= monotonicMs) enqueue(queueName, id);
     }
   }
 

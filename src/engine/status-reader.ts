@@ -1,6 +1,6 @@
 /** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
 
-import { isInProgress, isPending } from '../domain/migration/migration.ts';
+import { isInProgress, isPending, type Migration } from '../domain/migration/migration.ts';
 import { toMigrationObservation } from '../domain/planner/memory.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { RequestObservations } from '../domain/status/observations.ts';
@@ -19,8 +19,11 @@ export type StatusSources = Clocks &
     'timeouts' | 'memories' | 'internalErrors' | 'checkMemories' | 'proxyMemories' | 'schedulePolicy'
   >;
 
+/** Derives a request's status from its events and the latest observations. */
 export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
   const context = { ...engine.schedulePolicy, now: engine.clock.now() };
+
+  // The checks of OBProxies count even if they could not be stored.
   const proxyChecks = { ...request.proxyChecks, ...engine.proxyMemories.get(request.id)?.unstoredChecks };
   return deriveRequestStatus({ ...request, proxyChecks }, collectObservations(engine, request), context);
 }
@@ -35,23 +38,27 @@ export async function loadStatusReport(
   return createStatusReport(statuses, engine.requestStore.hasSkippedActive());
 }
 
-/** Returns what the engine is doing for a request now. */
+/** Returns what the engine is doing for a request now, from which the publisher decides how often to update Slack. */
 export function getActivity(engine: StatusSources, { id, migrations }: MigrationRequest): RequestActivity {
+  // The planner's memory knows of a stall that has begun since the caller loaded the request.
   const hasStall = migrations.some(
     ({ outcome }, index) =>
       outcome === undefined && getMemory(engine, id, index).migration?.stallReason !== undefined,
   );
-  // A failing read becomes a warning without an event, even before the migration has started.
-  const active = migrations.filter(
-    (migration, index) =>
-      isInProgress(migration) || (isPending(migration) && getMemory(engine, id, index).delay !== undefined),
-  );
-  const activePace = active.every(({ stallReason }) => stallReason !== undefined) ? 'stalled' : 'running';
-  return {
-    pace: active.length === 0 ? 'idle' : activePace,
-    hasStall,
-    requestCount: engine.memories.size,
-  };
+
+  // A migration that has not started counts as active while it retries a read, because that failure turns into
+  // a warning on the card without any event.
+  const activeMigrations = migrations.filter((migration, index) => {
+    const isDelayed = getMemory(engine, id, index).delay !== undefined;
+    return isInProgress(migration) || (isPending(migration) && isDelayed);
+  });
+
+  return { pace: getPace(activeMigrations), hasStall, requestCount: engine.memories.size };
+}
+
+function getPace(activeMigrations: readonly Migration[]): RequestActivity['pace'] {
+  if (activeMigrations.length === 0) return 'idle';
+  return activeMigrations.every(({ stallReason }) => stallReason !== undefined) ? 'stalled' : 'running';
 }
 
 /** Returns what was last observed about a request. */

@@ -18,43 +18,53 @@ import type { EngineContext } from '../context.ts';
 import { evaluate } from '../observation/snapshot-reader.ts';
 
 /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
-export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<DecommissionAssessment> {
+export async function assessOcp(engine: EngineContext, client: OcpClient): Promise<DecommissionAssessment> {
   const { requestStore } = engine;
-  const active = await requestStore.listActive();
-  const ended = await requestStore.listEnded(Number.POSITIVE_INFINITY);
+  const ocpName = client.name;
+  const activeRequests = await requestStore.listActive();
+  const endedRequests = await requestStore.listEnded(Number.POSITIVE_INFINITY);
+  const allRequests = [...activeRequests, ...endedRequests];
 
-  // Each OCP gets as much time as in a migration. Without its list, the clusters that it took over would seem lost.
-  const ocps = engine.ocps.map(({ name }) => ({ ocp: name }));
+  // Read every OCP's clusters, and this one's other resources. Each OCP gets as much time as in a migration,
+  // because without its list, the clusters that it took over would seem lost.
+  const sources = engine.ocps.map(({ name }) => ({ ocp: name }));
   const readLists = (snapshot: Snapshot) => ({
-    listings: readEach(ocps, (source) => readListing(snapshot, source)),
-    clusters: read(snapshot, { kind: 'clusters', ocp: ocp.name }),
+    listings: readEach(sources, (source) => readListing(snapshot, source)),
+    clusters: read(snapshot, { kind: 'clusters', ocp: ocpName }),
   });
   const [{ listings, clusters }, resources] = await Promise.all([
     evaluate(engine, readLists),
-    ocp.fetchResources(),
+    client.fetchResources(),
   ]);
 
+  // This OCP may still list stale records, which are recognized by comparing them with the clusters in other OCPs
+  // and those of ended requests.
   // The status in a spec is out of date, and must not suggest that another OCP manages the cluster.
-  const formerClusters = ended
+  const managedClusters = listManagedClusters(listings);
+  const clustersElsewhere = managedClusters.filter((cluster) => cluster.ocp !== ocpName);
+  const formerClusters = endedRequests
     .flatMap(({ spec }) => spec.migrations.flat())
     .map((cluster) => ({ ...cluster, addresses: listServerAddresses(cluster), status: '' }));
-  const listed = listManagedClusters(listings);
-  const elsewhere = listed.filter((cluster) => cluster.ocp !== ocp.name);
-  const remaining = listRemainingResources(clusters, resources, [...elsewhere, ...formerClusters]);
+  const remaining = listRemainingResources(clusters, resources, [...clustersElsewhere, ...formerClusters]);
+
+  // A request needs its source and its target until it has ended and has no follow-ups.
+  const unsettledRequests = activeRequests.filter(
+    (request) => !isSettled(request) && [request.spec.source, request.spec.target].includes(ocpName),
+  );
+
+  // A new request could include these of the remaining clusters.
+  const { eligible } = partitionByEligibility(remaining.clusters, activeRequests);
+  const eligibleKeys = eligible.flat().map(getClusterKey).sort(naturalCollator.compare);
+
   const facts = {
-    ocp: ocp.name,
+    ocp: ocpName,
     remaining,
     isArbitrationUnknown: resources.arbitration === undefined,
-    unsettledRequests: active.filter(
-      (request) => !isSettled(request) && [request.spec.source, request.spec.target].includes(ocp.name),
-    ),
-    strayClusters: findStrayClusters(ocp.name, [...active, ...ended], listed),
+    unsettledRequests,
+    strayClusters: findStrayClusters(ocpName, allRequests, managedClusters),
     hasSkippedRecords: requestStore.hasSkippedActive() || requestStore.hasSkippedArchived(),
-    eligibleKeys: partitionByEligibility(remaining.clusters, active)
-      .eligible.flat()
-      .map(getClusterKey)
-      .sort(naturalCollator.compare),
+    eligibleKeys,
   };
-  const progress = countRetirementProgress(ocp.name, [...active, ...ended], listings);
+  const progress = countRetirementProgress(ocpName, allRequests, listings);
   return { ...facts, progress, listings, verdict: assessDecommission(facts) };
 }

@@ -15,12 +15,12 @@ import { appendEvents } from '../request/event-writer.ts';
 /** A result that differs from the stored one. */
 type ProxyChange = Extract<EventBody, { type: 'proxy-checked' }>;
 
-/** Checks the OBProxies that these requests watch, with one read of each OCP's lists. */
+/** Reads where the watched OBProxies of these requests are, and stores the results that have changed. */
 export async function checkProxies(
   engine: EngineContext,
   requests: readonly MigrationRequest[],
 ): Promise<void> {
-  const ocps = engine.ocps.map(({ name }) => name);
+  const ocpNames = engine.ocps.map(({ name }) => name);
   const subjects = requests.flatMap((request) =>
     listWatchedProxies(engine, request).map((proxy) => ({
       request,
@@ -29,45 +29,63 @@ export async function checkProxies(
       lastCheck: request.proxyChecks[proxy.name],
     })),
   );
+
+  // All OBProxies are checked on one snapshot, so that each OCP's lists are read only once.
   const readings = await evaluate(engine, (snapshot) =>
     readEach(subjects, (subject) => {
-      const check = checkProxy(snapshot, ocps, subject);
+      const check = checkProxy(snapshot, ocpNames, subject);
       const isInSource = deriveIfKnown(() => isProxyInSource(snapshot, subject.source, subject.proxy));
-      // A source that was removed from the settings will never answer.
-      return { ...subject, check, hasFailed: isInSource === undefined && ocps.includes(subject.source) };
+
+      // A source that was removed from the settings will never answer, so its silence is no reason to ask again.
+      const hasSourceFailed = isInSource === undefined && ocpNames.includes(subject.source);
+      return { ...subject, check, hasSourceFailed };
     }),
   );
 
-  for (const request of new Set(subjects.map((subject) => subject.request))) {
+  // Each request stores its changed results, and remembers the OBProxies whose check must be repeated.
+  const checkedRequests = new Set(subjects.map((subject) => subject.request));
+  for (const request of checkedRequests) {
     const changes: ProxyChange[] = [];
     const unread: string[] = [];
     const ownReadings = readings.filter((reading) => reading.request === request);
-    for (const { proxy, check, lastCheck, hasFailed } of ownReadings) {
-      if (hasFailed && mustRepeatCheck(engine, request, proxy)) unread.push(proxy.name);
-      if (check === undefined || isDeepStrictEqual(check, lastCheck)) continue;
-      changes.push({ type: 'proxy-checked', proxy: proxy.name, check });
+    for (const { proxy, check, lastCheck, hasSourceFailed } of ownReadings) {
+      if (hasSourceFailed && mustRepeatCheck(engine, request, proxy)) unread.push(proxy.name);
+
+      const hasChanged = check !== undefined && !isDeepStrictEqual(check, lastCheck);
+      if (hasChanged) changes.push({ type: 'proxy-checked', proxy: proxy.name, check });
     }
     await storeChanges(engine, request, changes, unread);
   }
 }
 
-/** Whether an OBProxy may have left unnoticed, so that its watch must not end with a failed read of the source. */
+/**
+ * Whether an OBProxy must be checked again soon, after a check in which the source could not be read.
+ *
+ * That is so if it may have left the source unnoticed. Otherwise, a request could end and be archived during the
+ * source's outage, and no one would hear that its OBProxy is in no OCP.
+ */
 function mustRepeatCheck(
   { proxyMemories }: EngineContext,
   request: MigrationRequest,
   { name, requestedClusters }: ProxySpec,
 ): boolean {
+  // It is already known to have left.
   if (request.proxyChecks[name]?.isInSource === false) return false;
 
   // A user who closes this follow-up has given the OBProxy up, perhaps together with the source.
   if (includesFollowUp(request.closedFollowUps, { kind: 'obproxy-left-behind', proxy: name })) return false;
 
+  // A doubt from an earlier check remains until a read succeeds.
   const memory = proxyMemories.get(request.id);
   if (memory?.unread.includes(name) || memory?.missingSince.has(name)) return true;
+
+  // A check since the request's end has left no doubt.
   if (memory?.stage === 'ended') return false;
 
-  const departed = request.migrations.flatMap(({ history }) => history.departed);
-  return request.requestedProxies.includes(name) || requestedClusters.some((key) => departed.includes(key));
+  // It may have left if Moveout has asked for its move-out, or if one of its clusters has left.
+  const departedKeys = request.migrations.flatMap(({ history }) => history.departed);
+  const hasClusterLeft = requestedClusters.some((key) => departedKeys.includes(key));
+  return request.requestedProxies.includes(name) || hasClusterLeft;
 }
 
 /** Returns how long until a request's OBProxies must be read again; `undefined` if the hourly check is enough. */
@@ -75,9 +93,11 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   const watched = listWatchedProxies(engine, request);
   if (watched.length === 0) return undefined;
 
+  // A check is due at once if none has run in the request's current stage, or if the last one could not be stored.
   const memory = engine.proxyMemories.get(request.id);
   if (memory?.stage !== getStage(request) || memory.unstoredChecks !== undefined) return 0;
 
+  // An open request polls its OBProxies. An ended one does so only while one is in doubt or may move soon.
   const isInDoubt = memory.missingSince.size > 0 || memory.unread.length > 0;
   const isUrgent = isInDoubt || watched.some((proxy) => mayMoveSoon(request, proxy));
   if (hasEnded(request) && !isUrgent) return undefined;
@@ -86,38 +106,51 @@ export function getProxyCheckDelayMs(engine: EngineContext, request: MigrationRe
   return Math.max(0, dueAt - engine.monotonicClock.now().getTime());
 }
 
-/** Whether an OBProxy awaits its takeover in the target, or someone may still act on a withdrawn request for its move-out. */
+/** Whether someone may be about to move an OBProxy in a console. */
 function mayMoveSoon(
   { spec, proxyChecks, requestedProxies }: MigrationRequest,
   { name }: ProxySpec,
 ): boolean {
   const check = proxyChecks[name];
+
+  // One that has left the source awaits its takeover, if there is a target.
   if (check?.isInSource === false) return spec.target !== undefined;
+
+  // Once Moveout has asked for a move-out, someone may still do it, even if Moveout has withdrawn that request.
   return requestedProxies.includes(name) && !check?.hasLeft;
 }
 
-/** A check is due whenever this changes. */
+/** Returns where a request stands as far as its OBProxies are concerned. A check is due whenever this changes. */
 function getStage(request: MigrationRequest): ProxyMemory['stage'] {
   if (hasEnded(request)) return 'ended';
   return request.proxyWait === undefined ? 'open' : 'waiting';
 }
 
-/** Lists all OBProxies until they were checked after the request's end, and then those that have a follow-up or may get one. */
+/** Lists the OBProxies of a request that still need checking. */
 function listWatchedProxies(
   { proxyMemories }: EngineContext,
   request: MigrationRequest,
 ): readonly ProxySpec[] {
   const { proxies = [] } = request.spec;
   const memory = proxyMemories.get(request.id);
+
+  // All are watched until a check has run after the request's end, and its results are stored.
   if (memory?.stage !== 'ended' || memory.unstoredChecks !== undefined) return proxies;
 
-  const open = listFollowUps(request).map(({ proxy }) => proxy);
+  // After that, only those are watched that have a follow-up, or may get one from the next read.
+  const namesWithFollowUp = listFollowUps(request).map(({ proxy }) => proxy);
   return proxies.filter(
-    ({ name }) => open.includes(name) || memory.missingSince.has(name) || memory.unread.includes(name),
+    ({ name }) =>
+      namesWithFollowUp.includes(name) || memory.missingSince.has(name) || memory.unread.includes(name),
   );
 }
 
-/** Stores the changes that can be believed. OCP's lists can be stale, so an unexpected disappearance must last a minute. */
+/**
+ * Stores the changed results that can be believed, and remembers what the next check needs to know.
+ *
+ * @param unread The names of the OBProxies whose check must be repeated.
+ * @throws The storage's error. The status then shows the results from memory.
+ */
 async function storeChanges(
   engine: EngineContext,
   request: MigrationRequest,
@@ -125,18 +158,23 @@ async function storeChanges(
   unread: readonly string[],
 ): Promise<void> {
   const readAt = engine.monotonicClock.now().getTime();
+
+  // OCP's lists can be stale, so an unexpected disappearance counts only once it has lasted a minute.
+  // Any other change counts at once.
   const missingSince = new Map<string, number>();
   const confirmed: ProxyChange[] = [];
   for (const change of changes) {
-    const since = engine.proxyMemories.get(request.id)?.missingSince.get(change.proxy) ?? readAt;
-    const isLoss = isUnexpectedLoss(request, change);
-    if (isLoss) missingSince.set(change.proxy, since);
-    if (!isLoss || readAt - since >= engine.timeouts.debounceMs) confirmed.push(change);
+    if (isUnexpectedLoss(request, change)) {
+      const since = engine.proxyMemories.get(request.id)?.missingSince.get(change.proxy) ?? readAt;
+      missingSince.set(change.proxy, since);
+      if (readAt - since < engine.timeouts.debounceMs) continue;
+    }
+    confirmed.push(change);
   }
 
   const memory = { stage: getStage(request), readAt, missingSince, unread };
   try {
-    // Another check may have stored a newer result meanwhile, which this one would overwrite.
+    // A result is dropped if another check has stored one since this one began, because that may be newer.
     await appendEvents(engine, request, {
       decide: (current) => ({
         events: confirmed.filter(({ proxy }) =>
@@ -145,15 +183,16 @@ async function storeChanges(
       }),
     });
   } catch (error) {
-    // Users must hear of an OBProxy in no OCP even while the disk is full.
+    // Users must hear of an OBProxy in no OCP even while the disk is full, so the results are published from memory.
     const unstoredChecks = Object.fromEntries(confirmed.map(({ proxy, check }) => [proxy, check]));
     engine.proxyMemories.set(request.id, { ...memory, unstoredChecks });
     engine.scheduler.enqueuePublish(request.id);
     throw error;
   }
 
+  // A disappearance that is stored needs no timer anymore.
   for (const { proxy } of confirmed) missingSince.delete(proxy);
-  engine.proxyMemories.set(request.id, memory);
+  engine.proxyMemories.set(request.id, { ...memory, missingSince });
 }
 
 /** Whether an OBProxy has just vanished from every OCP, other than by the move-out that Moveout asked for. */

@@ -26,7 +26,7 @@ import { executeCommands } from './executor.ts';
 const MAX_ROUNDS = 10_000;
 
 /**
- * Reconciles the migrations of one lane. They share a snapshot until one of them writes or runs a precheck.
+ * Advances each migration in one lane of a request (active, blocked or waiting) until it has to wait.
  *
  * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
  * @throws The first migration's storage error or internal error, once the others have been reconciled.
@@ -38,29 +38,45 @@ export async function reconcileMigrations(
 ): Promise<Date | undefined> {
   const request = (await engine.requestStore.read(requestId))?.request;
   if (request === undefined) return undefined;
-  const memory = engine.memories.get(requestId) ?? {};
-  const idleMs = lane === 'active' ? 0 : getTimeUntilWatch({ ...readClocks(engine), request }, lane, memory);
-  const toDueTime = (ms: number) => (Number.isFinite(ms) ? getTimeAfter(engine, ms) : undefined);
-  if (idleMs > 0) return toDueTime(idleMs);
 
+  // Every change to the request runs this queue, but blocked and waiting migrations are observed only when one is due.
+  if (lane !== 'active') {
+    const memory = engine.memories.get(requestId) ?? {};
+    const idleMs = getTimeUntilWatch({ ...readClocks(engine), request }, lane, memory);
+    if (idleMs > 0) return toDueTime(engine, idleMs);
+  }
+
+  // The planner is asked about every migration, and observes only those of this lane. Each migration hands
+  // its snapshot to the next, so that they share the reads of each OCP's lists.
   let waitMs = Number.POSITIVE_INFINITY;
   let shared: Pass = { request, snapshot: startSnapshot(engine) };
   const errors: unknown[] = [];
   for (const index of request.migrations.keys()) {
     try {
       const { pass, plan } = await runMigration(engine, shared, index, lane);
+      if (plan.waitMs !== undefined) waitMs = Math.min(waitMs, plan.waitMs);
+
+      // A precheck can be slow, which leaves the other reads too old to hand on.
       const hasRunPrecheck = getPrechecks(pass.snapshot).size > 0;
       shared = { request: pass.request, snapshot: hasRunPrecheck ? startSnapshot(engine) : pass.snapshot };
-      waitMs = Math.min(waitMs, plan.waitMs ?? waitMs);
     } catch (error) {
+      // One migration's error must not hold up the others, so it is thrown only at the end.
       noteStorageError(engine, request, index, error);
       errors.push(error);
+
+      // The migration may have stored events or made writes before it failed, so the next one starts afresh.
       const stored = await engine.requestStore.read(requestId);
       shared = { request: stored?.request ?? request, snapshot: startSnapshot(engine) };
     }
   }
+
   if (errors.length > 0) throw errors[0];
-  return toDueTime(waitMs);
+  return toDueTime(engine, waitMs);
+}
+
+/** Returns when a wait ends; `undefined` if it is infinite. */
+function toDueTime(engine: EngineContext, waitMs: number): Date | undefined {
+  return Number.isFinite(waitMs) ? getTimeAfter(engine, waitMs) : undefined;
 }
 
 /**
@@ -83,13 +99,21 @@ async function runMigration(
     const plan = planMigration(context, lane);
     logObservation(engine, context, plan);
     saveMemory(engine, request, index, plan.memory ?? {});
+
+    // Slack shows some observations that no event records, such as an OCP that has stopped responding.
     // The publisher may run between two plans, so a change counts even if a later plan reverses it.
-    needsPublishing ||= !isDeepStrictEqual(summarize(plan.memory), summarize(context.memory));
+    if (!isDeepStrictEqual(pickPublishedFacts(plan.memory), pickPublishedFacts(context.memory))) {
+      needsPublishing = true;
+    }
+
+    // A plan without commands means that the migration has to wait.
     if (plan.commands === undefined) {
       if (needsPublishing) engine.scheduler.enqueuePublish(request.id);
       return { pass, plan };
     }
-    pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
+
+    const executed = await executeCommands(engine, pass, index, plan.commands);
+    pass = await reloadRequest(engine, executed, index);
   }
 
   throw new Error(`The planner did not wait within ${MAX_ROUNDS} rounds for migration ${index}.`);
@@ -101,13 +125,17 @@ function logObservation(
   { request, migration }: PlannerContext,
   { basis, commands }: Plan,
 ): void {
+  if (basis === undefined) return;
+
   // A plan that needs more reads is made again, so its observation would be logged twice.
-  if (basis === undefined || commands?.[0]?.kind === 'observe') return;
+  if (commands?.[0]?.kind === 'observe') return;
+
   const { reports, task, transition } = basis;
   const classifications = reports.map(({ key, ocp, presence }) => {
     const reason = presence.kind === 'unknown' ? ` (${presence.reason})` : '';
     return `${key} in ${ocp}: ${presence.kind}${reason}`;
   });
+
   log.debug('observed', {
     request: request.id,
     clusters: migration.clusters.join(', '),
@@ -117,25 +145,29 @@ function logObservation(
   });
 }
 
-/** Reads the request again, because commands take time. If someone else has changed the migration, it starts afresh. */
-async function reload(engine: EngineContext, pass: Pass, index: number): Promise<Pass> {
-  const { request } = (await engine.requestStore.read(pass.request.id)) ?? pass;
-  return isDeepStrictEqual(request.migrations[index], pass.request.migrations[index])
-    ? { ...pass, request }
-    : { request, snapshot: startSnapshot(engine) };
+/** Reads the request again before the next plan, because a user may have acted while the commands ran. */
+async function reloadRequest(engine: EngineContext, pass: Pass, index: number): Promise<Pass> {
+  const stored = await engine.requestStore.read(pass.request.id);
+  const request = stored?.request ?? pass.request;
+  if (isDeepStrictEqual(request.migrations[index], pass.request.migrations[index]))
+    return { ...pass, request };
+
+  // Someone else has changed this migration. The reads and the last result may predate that, so they are dropped.
+  return { request, snapshot: startSnapshot(engine) };
 }
 
 /** Returns the part of a memory whose change Slack must show even without an event. */
-function summarize({
-  locations,
-  missingClusters,
-  inconclusiveOcps,
-  delay,
-  consoleTask,
-}: MigrationMemory = {}) {
-  return [locations, missingClusters, inconclusiveOcps, delay?.failure.ocp, consoleTask?.id];
+function pickPublishedFacts(memory: MigrationMemory = {}) {
+  return {
+    locations: memory.locations,
+    missingClusters: memory.missingClusters,
+    inconclusiveOcps: memory.inconclusiveOcps,
+    delayingOcp: memory.delay?.failure.ocp,
+    consoleTaskId: memory.consoleTask?.id,
+  };
 }
 
+/** Returns the planner's view of time: both clocks, and the calendar. */
 function readClocks({ clock, monotonicClock, schedulePolicy }: EngineContext) {
   return {
     wallClock: clock.now(),
@@ -165,29 +197,40 @@ export function saveMemory(
   index: number,
   memory: MigrationMemory,
 ): void {
-  const { id } = request;
+  // The engine keeps a memory only for the requests that it is working on.
   if (!request.isApproved || hasEnded(request)) return;
+
+  const { id } = request;
   const before = getMemory(engine, id, index);
   engine.memories.set(id, { ...engine.memories.get(id), [index]: memory });
+
+  // The memory is saved after every plan, so a step or an outage is logged only if it differs from the last one.
   const { transition } = memory;
   const fields = { request: id, clusters: getMigration(request, index).clusters.join(', ') };
   if (transition !== undefined && transition !== before.transition) {
     engine.log.info('next step', { ...fields, transition });
   }
+
   const outage = getOutageLogFields(memory);
   if (outage !== undefined && !isDeepStrictEqual(outage, getOutageLogFields(before))) {
     engine.log.warn('migration delayed', { ...fields, ...outage });
   }
 }
 
-/** Names what delays a migration, unless it is an OCP's normal lag behind an operation. */
+/** Returns the OCP and the cause of a migration's delay; `undefined` if there is no delay that is worth a warning. */
 function getOutageLogFields({ delay }: MigrationMemory) {
-  const cause = delay?.failure.cause?.code;
+  if (delay === undefined) return undefined;
+
+  // It is normal for an OCP to lag behind an operation.
+  const cause = delay.failure.cause?.code;
   const isLag = cause === 'operation-unlisted' || cause === 'result-unlisted' || cause === 'cluster-busy';
-  if (delay === undefined || isLag) return undefined;
-  return { ocp: delay.failure.ocp, cause: cause ?? (delay.isStorage ? 'storage-failed' : 'call-failed') };
+  if (isLag) return undefined;
+
+  const defaultCause = delay.isStorage ? 'storage-failed' : 'call-failed';
+  return { ocp: delay.failure.ocp, cause: cause ?? defaultCause };
 }
 
+/** If the error comes from the storage, remembers it as a delay, so that the card shows it without an event. */
 function noteStorageError(
   engine: EngineContext,
   request: MigrationRequest,
@@ -195,12 +238,9 @@ function noteStorageError(
   error: unknown,
 ): void {
   if (!isStorageError(error)) return;
+
   const memory = getMemory(engine, request.id, index);
-  saveMemory(
-    engine,
-    request,
-    index,
-    noteStorageFailure(memory, toFailure(error), readClocks(engine).monotonicMs),
-  );
+  const { monotonicMs } = readClocks(engine);
+  saveMemory(engine, request, index, noteStorageFailure(memory, toFailure(error), monotonicMs));
   engine.scheduler.enqueuePublish(request.id);
 }

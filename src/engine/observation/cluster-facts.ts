@@ -6,31 +6,45 @@ import { groupWithStandbys, MAX_CLUSTERS_PER_REQUEST } from '../../domain/invent
 import { readClusterFacts } from '../../domain/observation/cluster-facts.ts';
 import { readListing } from '../../domain/observation/presence.ts';
 import { read, readEach } from '../../domain/observation/snapshot.ts';
+import type { ClusterFacts } from '../../domain/preflight/preflight.ts';
 import { PreconditionError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
 import { evaluate } from './snapshot-reader.ts';
 
+/** The facts of the selected clusters by migration, or the clusters themselves if one request cannot hold them all. */
+type SelectedFacts =
+  | { readonly migrations: readonly (readonly ClusterFacts[])[] }
+  | { readonly tooMany: readonly ClusterSummary[] };
+
 /**
- * Reads the facts of an OCP's clusters with these keys, grouped into migrations, unless they exceed a request's limit.
+ * Reads what the preflight checks need to know about the clusters that a user has selected in an OCP.
  *
+ * @param withStandbys Whether the standbys of a selected primary are included even if `keys` lacks them.
  * @throws {OcpError} If that OCP cannot be read.
  * @throws {PreconditionError} If a cluster has just disappeared.
  */
 export function fetchSelectedFacts(
   engine: EngineContext,
-  ocp: string,
+  ocpName: string,
   keys: readonly string[],
   withStandbys: boolean,
-) {
+): Promise<SelectedFacts> {
   const sources = engine.ocps.map(({ name }) => ({ ocp: name }));
+
   return evaluate(engine, (snapshot) => {
-    const listed = read(snapshot, { kind: 'clusters', ocp }).filter((cluster) => !isMovedOut(cluster));
+    // Find the clusters in the OCP's list, without its stale records, and group them into migrations.
+    const listed = read(snapshot, { kind: 'clusters', ocp: ocpName }).filter(
+      (cluster) => !isMovedOut(cluster),
+    );
     const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
     const selected = groupWithStandbys(named, withStandbys ? listed : []);
+
+    // The details take several reads for each cluster, so the limit is checked first.
     if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
+
     const requireFacts = (cluster: ClusterSummary) => {
       const facts = readClusterFacts(snapshot, sources, cluster);
-      if (facts === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp } });
+      if (facts === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocpName } });
       return facts;
     };
     return { migrations: readEach(selected, (migration) => readEach(migration, requireFacts)) };

@@ -1,3 +1,4 @@
+import type { TaskReport } from '../../domain/cluster/task.ts';
 import { toOperationTask } from '../../domain/planner/tasks.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { findActiveMigrationIndex, getMigration, getOcpName } from '../../domain/request/request.ts';
@@ -6,19 +7,32 @@ import { getMemory } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 
 /** Fetches the OCP task of the active or latest migration. If OCP cannot be read, reports its last observed state. */
-export async function fetchTaskReport(engine: EngineContext, request: MigrationRequest) {
+export async function fetchTaskReport(
+  engine: EngineContext,
+  request: MigrationRequest,
+): Promise<TaskReport & { readonly error?: unknown }> {
   const { id, spec, migrations } = request;
+
+  // The report is about the active migration, or else the last one that has started, or else the first.
   const lastStartedIndex = migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
-  const migrationIndex = findActiveMigrationIndex(request) ?? Math.max(0, lastStartedIndex);
+  const fallbackIndex = lastStartedIndex === -1 ? 0 : lastStartedIndex;
+  const migrationIndex = findActiveMigrationIndex(request) ?? fallbackIndex;
   const migration = getMigration(request, migrationIndex);
-  const operation = migration.history.task;
-  if (operation === undefined) return { migrationIndex };
-  const ocp = getOcpName(spec, operation.intent.ocp);
+
+  const storedTask = migration.history.task;
+  if (storedTask === undefined) return { migrationIndex };
+
+  const ocpName = getOcpName(spec, storedTask.intent.ocp);
   try {
-    const task = await getOcpByName(engine, ocp).fetchTask(operation.id);
-    return { migrationIndex, ocp, task: task && toOperationTask(migration, operation.intent, task) };
+    const task = await getOcpByName(engine, ocpName).fetchTask(storedTask.id);
+    return {
+      migrationIndex,
+      ocp: ocpName,
+      task: task && toOperationTask(migration, storedTask.intent, task),
+    };
   } catch (error) {
+    // What the planner last saw is still useful. The error tells the user that it may be out of date.
     const { task } = getMemory(engine, id, migrationIndex);
-    return { migrationIndex, ocp, task, error };
+    return { migrationIndex, ocp: ocpName, task, error };
   }
 }

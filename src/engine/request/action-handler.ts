@@ -1,6 +1,6 @@
 /** Handles a user's action on a request: observes the OCPs if the action requires it, and stores the decision. */
 
-import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
+import { ACTIONS, type CurrentLocations, needsOcpCheck } from '../../domain/actions/actions.ts';
 import type { ActionDecision } from '../../domain/actions/decision.ts';
 import { type ActionInput, type Denial, decideAction } from '../../domain/actions/decision.ts';
 import type { Actor } from '../../domain/actions/permissions.ts';
@@ -38,21 +38,26 @@ export async function prepareAction(
   userId: string,
   kind: ActionKind,
 ): Promise<ActionPreparation | { readonly denial: Denial }> {
+  const actor = await fetchActor(engine, userId);
   const denial =
-    checkPermission(request.spec.requester, kind, await fetchActor(engine, userId)) ??
-    (await checkRequester(engine, request, kind));
+    checkPermission(request.spec.requester, kind, actor) ?? (await checkRequester(engine, request, kind));
   if (denial !== undefined) return { denial };
+
   // The confirmation of an action that is no longer available would describe something that cannot happen.
-  if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind)) {
-    return { denial: 'action-unavailable' };
-  }
+  const isAvailable = getRequestStatus(engine, request).actions.some((action) => action.kind === kind);
+  if (!isAvailable) return { denial: 'action-unavailable' };
+
+  // The user must know if an OCP that may manage the clusters by now cannot be asked.
   const unreachableOcps = await findUnreachableOcps(engine, request, kind);
+
+  // An action that leads to a takeover, such as a rollback, also asks for what the receiving OCP needs.
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return { unreachableOcps };
 
   const { role, clusterSpecs: clusters } = takeover;
-  const ocp = getOcpByName(engine, getOcpName(request.spec, role));
-  return { unreachableOcps, clusters, prompts: await fetchRecoveryPrompts(engine, request, ocp, clusters) };
+  const client = getOcpByName(engine, getOcpName(request.spec, role));
+  const prompts = await fetchRecoveryPrompts(engine, request, client, clusters);
+  return { unreachableOcps, clusters, prompts };
 }
 
 /**
@@ -70,51 +75,71 @@ export async function handleAction(
   secrets?: RequestSecrets,
 ): Promise<ActionResult> {
   const [actor, stored] = await Promise.all([fetchActor(engine, userId), requireRequest(engine, requestId)]);
+
+  // If the request changes before the events are stored, for example by another click, the action is decided again.
   const result = await appendEvents<Denial>(engine, stored, {
     actor: userId,
     async decide(request) {
       const decision = await decideOnFreshData(engine, request, action, actor);
       if ('denial' in decision) return decision;
+
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
       if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
-      const toChecks = await runDueChecks(engine, request, decision.events);
-      const checks = action.kind === 'cancel' ? markMissingClusters(engine, request) : toChecks(request);
-      // Resume would otherwise end a pause that its own check has caused.
-      return {
-        events: action.kind === 'resume' ? [...decision.events, ...checks] : [...checks, ...decision.events],
-      };
+
+      // An action that ends a migration or a pause is stored together with a check of the clusters.
+      const buildCheckEvents = await runDueChecks(engine, request, decision.events);
+      const checkEvents =
+        action.kind === 'cancel' ? markMissingClusters(engine, request) : buildCheckEvents(request);
+
+      // A check can pause the request. It must follow a Resume, which would otherwise end that new pause too.
+      if (action.kind === 'resume') return { events: [...decision.events, ...checkEvents] };
+      return { events: [...checkEvents, ...decision.events] };
     },
   });
-  // A concurrent change may have denied the action after its secrets were saved, and they may be unneeded by now.
+
+  // A concurrent change may have denied the action after its secrets were saved. The request's reconciler deletes
+  // them if they are not needed.
   if (result.denial !== undefined && secrets !== undefined) engine.scheduler.enqueue(requestId);
   return result;
 }
 
-/** Marks the waiting clusters that seem to have just left as unknown, so that Moveout still checks them after a cancellation. */
+/**
+ * Returns the events that mark a cluster's location as unknown, for each migration that has not started and has an
+ * unexpected observation that is not confirmed yet.
+ *
+ * Suppose that hz has just stopped listing `payments`, and the request is canceled before a second read. The unknown
+ * location makes Moveout keep checking the cluster, which may be unmanaged.
+ */
 function markMissingClusters(engine: EngineContext, { id, migrations }: MigrationRequest): EventBody[] {
-  return migrations
-    .filter((migration, index) => isPending(migration) && getMemory(engine, id, index).surprises?.length)
+  const doubtfulMigrations = migrations.filter((migration, index) => {
+    const { surprises = [] } = getMemory(engine, id, index);
+    return isPending(migration) && surprises.length > 0;
+  });
+
+  // A check without `ocps` means that the location is unknown.
+  return doubtfulMigrations
     .flatMap(({ clusters }) => clusters)
     .map((cluster) => ({ type: 'cluster-checked', cluster, check: { hasLeft: false, backups: {} } }));
 }
 
+/** Decides an action with what the clock, the OCPs and Slack say now, since the card may be out of date. */
 async function decideOnFreshData(
   engine: EngineContext,
   request: MigrationRequest,
   action: ActionInput,
   actor: Actor,
 ): Promise<ActionDecision> {
+  // An approval after the deadline is too late, even if the expiry has not been stored yet.
   const approvalDeadline = getApprovalDeadline(request, engine.schedulePolicy.approvalTtlMs);
   if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline) {
     return { denial: 'action-unavailable' };
   }
-  const decision = decideAction(
-    request,
-    action,
-    actor,
-    await fetchCurrentLocations(engine, request, action.kind),
-  );
+
+  const locationsByIndex = await fetchCurrentLocations(engine, request, action.kind);
+  const decision = decideAction(request, action, actor, locationsByIndex);
   if ('denial' in decision || decision.events.length === 0) return decision;
+
+  // Slack is asked about the requester's account only if the action would otherwise take effect.
   const denial = await checkRequester(engine, request, action.kind);
   return denial === undefined ? decision : { denial };
 }
@@ -126,20 +151,32 @@ async function checkRequester(
   kind: ActionKind,
 ): Promise<Denial | undefined> {
   if (kind !== 'approve') return undefined;
+
   const status = await users.fetchAccountStatus(request.spec.requester);
   return status === 'active' ? undefined : `requester-${status}`;
 }
 
 /** Returns the names of the OCPs that may manage the cluster by now, and do not respond in time. */
-async function findUnreachableOcps(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
+async function findUnreachableOcps(
+  engine: EngineContext,
+  request: MigrationRequest,
+  kind: ActionKind,
+): Promise<string[]> {
   if (!needsOcpCheck(request, kind)) return [];
 
   const locationsByIndex = await fetchCurrentLocations(engine, request, kind);
   return [...locationsByIndex.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
-/** Observes the migrations that an action affects. What that shows is remembered, like any other observation. */
-async function fetchCurrentLocations(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
+/**
+ * Reads where the clusters are that an action affects, and returns that by migration index. The planner's memory
+ * is updated too, as after any other observation.
+ */
+async function fetchCurrentLocations(
+  engine: EngineContext,
+  request: MigrationRequest,
+  kind: ActionKind,
+): Promise<Map<number, CurrentLocations>> {
   const indexes = ACTIONS[kind].listObserved?.(request) ?? [];
   const results = await evaluate(engine, (snapshot) =>
     readEach(indexes, (index) => {
@@ -147,6 +184,7 @@ async function fetchCurrentLocations(engine: EngineContext, request: MigrationRe
       return { index, ...observeForAction(context, kind) };
     }),
   );
+
   for (const { index, memory } of results) {
     saveMemory(engine, request, index, { ...getMemory(engine, request.id, index), ...memory });
   }

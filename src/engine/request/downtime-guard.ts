@@ -18,11 +18,16 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
   const { heartbeatStore, requestStore, clock } = engine;
   const lastHeartbeat = await heartbeatStore.read();
   const now = clock.now();
+
+  // The difference counts in both directions, because the clock may have been set back.
   const downtimeMs =
     lastHeartbeat === undefined
       ? Number.POSITIVE_INFINITY
       : Math.abs(now.getTime() - Date.parse(lastHeartbeat));
+
+  // This also runs before each event of a pending migration, so a fresh heartbeat is not written again.
   if (downtimeMs < HEARTBEAT_INTERVAL_MS / 2) return false;
+
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
   if (wasDown) {
     for (const request of await requestStore.listActive()) {
@@ -33,11 +38,15 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
       });
     }
   }
+
+  // The heartbeat comes last. If a pause cannot be stored, the next attempt still sees the downtime.
   await heartbeatStore.write(now.toISOString());
   return wasDown;
 }
 
 /**
+ * Whether a request has migrations that could start without anyone having heard of the downtime.
+ *
  * A request that awaits approval needs no pause, because it cannot start without a new decision. One that is
  * paused for another reason does, so that whoever resumes it knows about the downtime.
  */

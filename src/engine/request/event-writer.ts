@@ -6,13 +6,19 @@ import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
 
 /** The events to store, which may be none, or the reason why they must not be stored. */
-type Verdict<Reason> = { readonly events: readonly EventBody[] } | { readonly denial: Reason };
+type AppendDecision<Reason> = { readonly events: readonly EventBody[] } | { readonly denial: Reason };
 
 interface AppendOptions<Reason> {
   /** A Slack user ID. Defaults to Moveout itself. */
   readonly actor?: string;
   /** After a concurrent change, it is called again with the current state. */
-  decide(request: MigrationRequest): Verdict<Reason> | Promise<Verdict<Reason>>;
+  decide(request: MigrationRequest): AppendDecision<Reason> | Promise<AppendDecision<Reason>>;
+}
+
+/** The request as it is after an append, and the reason if its events were refused. */
+export interface AppendOutcome<Reason> {
+  readonly request: MigrationRequest;
+  readonly denial?: Reason;
 }
 
 /**
@@ -26,19 +32,23 @@ export async function appendEvents<Reason = never>(
   engine: Pick<EngineContext, 'requestStore' | 'scheduler' | 'clock'>,
   request: MigrationRequest,
   options: AppendOptions<Reason>,
-): Promise<{ readonly request: MigrationRequest; readonly denial?: Reason }> {
+): Promise<AppendOutcome<Reason>> {
   const { actor = 'moveout', decide } = options;
-  const verdict = await decide(request);
-  if ('denial' in verdict) return { request, denial: verdict.denial };
-  if (verdict.events.length === 0) return { request };
+  const decision = await decide(request);
+  if ('denial' in decision) return { request, denial: decision.denial };
+  if (decision.events.length === 0) return { request };
 
   const at = engine.clock.now().toISOString();
-  const events = verdict.events.map((event) => ({ ...event, at, actor }));
+  const events = decision.events.map((event) => ({ ...event, at, actor }));
   const result = await engine.requestStore.append(request, events).catch((error: unknown) => {
+    // The events may have been stored after all, and the reconcilers must then act on them.
     if (error instanceof WriteOutcomeUnknownError) engine.scheduler.enqueue(request.id);
     throw error;
   });
+
+  // Someone else has changed the request first, so the decision is made again on the current state.
   if ('conflict' in result) return appendEvents(engine, result.conflict.request, options);
+
   engine.scheduler.enqueue(request.id);
   return { request: result.appended.request };
 }

@@ -15,50 +15,61 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 
+const TENANT_READ_CONCURRENCY = 4;
+
 /**
- * Preselects an OCP's next clusters. Only those whose tenants rule out a metadata cluster qualify.
+ * Proposes the clusters for an OCP's next request, and gives the reason for each one that it omits.
+ *
+ * A metadata cluster is never proposed, so a cluster qualifies only once its tenants rule out that it is one.
  *
  * @param keys If given, only the migrations that contain one of these clusters are considered.
  */
 export async function fetchPreselection(
   engine: Pick<EngineContext, 'requestStore'>,
-  ocp: OcpClient,
+  client: OcpClient,
   keys?: readonly string[],
 ): Promise<Preselection> {
   const requests = await engine.requestStore.listActive();
-  const [listed, resources] = await Promise.all([ocp.listClusters(), ocp.fetchResources()]);
+  const [listed, resources] = await Promise.all([client.listClusters(), client.fetchResources()]);
+
+  // Group the clusters into migrations, and set aside those that cannot be requested, such as locked ones.
   const isConsidered = (migration: readonly ClusterSummary[]) =>
     keys === undefined || containsAnyCluster(migration, keys);
   const partition = partitionByEligibility(listed, requests);
   const eligible = partition.eligible.filter(isConsidered);
   const ineligible = partition.ineligible.filter(({ migration }) => isConsidered(migration));
 
-  const queue = new PQueue({ concurrency: 4 });
+  // Reading a cluster's tenants may reveal a reason to omit it, which then applies to its whole migration.
+  const queue = new PQueue({ concurrency: TENANT_READ_CONCURRENCY });
   const checked = new Set<ClusterSummary>();
   const reasons = new Map<ClusterSummary, OmissionReason>();
   async function checkTenants(cluster: ClusterSummary): Promise<void> {
-    const tenantNames = await ocp.listTenantNames(cluster.id).catch(ignoreOperationalError);
+    const tenantNames = await client.listTenantNames(cluster.id).catch(ignoreOperationalError);
     const { kind } = assessMetadataSuspicion(cluster, tenantNames);
     checked.add(cluster);
-    if (kind !== 'none') reasons.set(cluster, kind === 'suspected' ? 'suspected-metadata' : 'tenants-unread');
+    if (kind === 'none') return;
+    reasons.set(cluster, kind === 'suspected' ? 'suspected-metadata' : 'tenants-unread');
   }
   const findReason = (migration: readonly ClusterSummary[]) =>
     migration.map((cluster) => reasons.get(cluster)).find((reason) => reason !== undefined);
+
+  // Tenants are read only for the batch that fits into one request. A cluster that drops out makes room for another,
+  // so this repeats until the whole batch has been checked.
   const ordered = orderMigrations(eligible, resources);
-  // Tenants are read only for the batch. A cluster that drops out makes room for one that is still unchecked.
-  for (;;) {
-    const candidates = ordered.filter((migration) => findReason(migration) === undefined);
-    const batch = selectFirstBatch(candidates);
+  let batch = selectFirstBatch(ordered);
+  while (true) {
     const unchecked = batch.flat().filter((cluster) => !checked.has(cluster));
-    if (unchecked.length > 0) {
-      await queue.addAll(unchecked.map((cluster) => () => checkTenants(cluster)));
-      continue;
-    }
-    const omitted = ordered
-      .filter((migration) => !batch.includes(migration))
-      .map((migration) => ({ migration, reason: findReason(migration) ?? ('over-limit' as const) }));
-    return { ocp: ocp.name, batch, omitted: [...ineligible, ...omitted], resources };
+    if (unchecked.length === 0) break;
+
+    await queue.addAll(unchecked.map((cluster) => () => checkTenants(cluster)));
+    batch = selectFirstBatch(ordered.filter((migration) => findReason(migration) === undefined));
   }
+
+  // A migration that is left out for no reason of its own did not fit.
+  const omitted = ordered
+    .filter((migration) => !batch.includes(migration))
+    .map((migration) => ({ migration, reason: findReason(migration) ?? ('over-limit' as const) }));
+  return { ocp: client.name, batch, omitted: [...ineligible, ...omitted], resources };
 }
 
 /** Counts the clusters that a new request could include, by OCP name. */

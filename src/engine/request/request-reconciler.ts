@@ -18,46 +18,66 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
   const stored = await engine.requestStore.read(requestId);
   if (stored === undefined) return undefined;
   const { request } = stored;
+
   await deleteUnneededSecrets(engine.secretStore, request);
   const recheckAt = await runRechecks(engine, request);
+
+  // An ended request has no deadlines. It is archived once no further check is due.
   if (hasEnded(request)) {
     engine.memories.delete(requestId);
     return recheckAt ?? archiveWhenDone(engine, request);
   }
+
+  // Store the reminder or the expiry whose time has come. It is looked up on the current state, so that a request
+  // that was approved a moment ago does not expire.
   const now = engine.clock.now();
   const { approvalTtlMs } = engine.schedulePolicy;
   await appendEvents(engine, request, {
     decide(current) {
       const deadline = findNextDeadline(current, now, approvalTtlMs);
-      return { events: deadline !== undefined && deadline.at <= now ? [deadline.event] : [] };
+      const isDue = deadline !== undefined && deadline.at <= now;
+      return { events: isDue ? [deadline.event] : [] };
     },
   });
-  const deadline = findNextDeadline(request, now, approvalTtlMs)?.at;
-  return deadline !== undefined && (recheckAt === undefined || deadline < recheckAt) ? deadline : recheckAt;
+
+  // The next run is at the next deadline or the next check, whichever comes first.
+  const deadlineAt = findNextDeadline(request, now, approvalTtlMs)?.at;
+  if (deadlineAt === undefined) return recheckAt;
+  if (recheckAt === undefined) return deadlineAt;
+  return deadlineAt < recheckAt ? deadlineAt : recheckAt;
 }
 
 /** Runs the checks that cannot wait for the hourly one, and returns when to look again; `undefined` if there are none. */
 async function runRechecks(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   const clusterDelayMs = getRecheckDelayMs(engine, request);
   const proxyDelayMs = getProxyCheckDelayMs(engine, request);
+
+  // The check of the follow-ups includes the OBProxies.
   if (clusterDelayMs === 0) {
     await checkFollowUps(engine, [request]);
   } else if (proxyDelayMs === 0) {
     await checkProxies(engine, [request]);
   }
 
+  // After a check, its delay of zero brings on another run, which computes the delays from the new results.
   const delays = [clusterDelayMs, proxyDelayMs].filter((delayMs) => delayMs !== undefined);
   return delays.length === 0 ? undefined : getTimeAfter(engine, Math.min(...delays));
 }
 
-/** Archives an ended request once it has no follow-ups, and its card and thread are up to date. */
+/**
+ * Archives an ended request once it has no follow-ups, and its card and thread are up to date.
+ *
+ * @returns When to try again if Slack is behind, and otherwise `undefined`.
+ */
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   if (!isSettled(request)) return undefined;
+
+  // Slack is behind if an event has not been posted, the channel rejects messages, or an alert awaits its all-clear.
   const { id, seq } = request;
   const { postedSeq, isRedirected, alerts = {} } = await engine.requestStore.loadCursor(id);
-  if (postedSeq < seq || isRedirected || Object.keys(alerts).length > 0) {
-    return getTimeAfter(engine, engine.timeouts.stalledPollMs);
-  }
+  const isSlackBehind = postedSeq < seq || isRedirected || Object.keys(alerts).length > 0;
+  if (isSlackBehind) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
+
   await engine.requestStore.archive(id);
   engine.checkMemories.delete(id);
   engine.proxyMemories.delete(id);

@@ -8,32 +8,44 @@ import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts
 import type { PasswordProvider } from '../../ports/runtime.ts';
 import type { EngineContext } from '../context.ts';
 
+/** What the password command has returned for some clusters. */
+interface ProvidedPasswords {
+  readonly secrets: RequestSecrets;
+  /** Why a password that a cluster needs was not provided, by cluster key. */
+  readonly missing: Readonly<Record<string, FailedCheck>>;
+}
+
 /**
- * Fetches the root@sys and proxyro@sys passwords of each cluster. The command may fail for proxyro@sys, unless the
- * cluster is proxied and `known` lacks that password too.
+ * Fetches the root@sys and proxyro@sys passwords of each cluster from the password command.
  *
- * @returns The fetched passwords, and in `missing` the reason for each failure, by cluster key.
+ * @param known The secrets that were entered or stored. The command need not know a proxyro@sys password among them.
  */
 export async function fetchProvidedPasswords(
   readPassword: PasswordProvider,
   { source, proxied = [] }: Pick<RequestSpec, 'source' | 'proxied'>,
   clusterSpecs: readonly ClusterSpec[],
   known: RequestSecrets,
-) {
+): Promise<ProvidedPasswords> {
   const rootPasswords: Record<string, string> = {};
   const proxyroPasswords: Record<string, string> = {};
   const missing: Record<string, FailedCheck> = {};
+
   const fetchPasswords = async (clusterSpec: ClusterSpec) => {
     const key = getClusterKey(clusterSpec);
     try {
       rootPasswords[key] = await readPassword(source, clusterSpec, 'root@sys');
       proxyroPasswords[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
     } catch (error) {
+      // A command that fails throws a PreconditionError. Anything else is a bug.
       if (!(error instanceof PreconditionError)) throw error;
+
+      // Every cluster needs its root@sys password, but only one behind an OBProxy needs that of proxyro@sys.
       const needsProxyro = proxied.includes(key) && known['proxyro@sys']?.[key] === undefined;
-      if (!(key in rootPasswords) || needsProxyro) missing[key] = { failure: error.failure };
+      const lacksRoot = !(key in rootPasswords);
+      if (lacksRoot || needsProxyro) missing[key] = { failure: error.failure };
     }
   };
+
   await Promise.all(clusterSpecs.map(fetchPasswords));
   return { secrets: { 'root@sys': rootPasswords, 'proxyro@sys': proxyroPasswords }, missing };
 }
@@ -42,9 +54,10 @@ export async function fetchProvidedPasswords(
 export async function findProvidedProxyroPasswords(
   { readPassword }: Pick<EngineContext, 'readPassword'>,
   clusters: readonly ClusterSummary[],
-) {
+): Promise<string[]> {
   if (readPassword === undefined) return [];
-  // The form asks for any password that the command does not return.
+
+  // A failure is ignored, because the form asks for any password that the command does not return.
   const passwords = await Promise.all(
     clusters.map((cluster) =>
       readPassword(cluster.ocp, cluster, 'proxyro@sys', true).catch(ignoreOperationalError),

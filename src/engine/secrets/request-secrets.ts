@@ -1,6 +1,7 @@
 /** Keeps a request's secrets in the secret store, and deletes each after its last use. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { uniqBy } from 'es-toolkit';
 import PQueue from 'p-queue';
 import type { BackupStrategy } from '../../domain/backup/backup-strategy.ts';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/failure/failure.ts';
@@ -8,8 +9,7 @@ import { isUnfinished } from '../../domain/migration/migration.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import type { SentSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets, type RequestSecrets, secretsSchema } from '../../domain/request/secrets.ts';
-import { groupBy } from '../../lib/grouping.ts';
-import { ignoreOperationalError } from '../../ports/errors.ts';
+import { OperationalError } from '../../ports/errors.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 
@@ -25,6 +25,7 @@ export async function loadRequestSecrets(
 /** Serializes updates, because each must read what the previous one wrote. */
 const updateQueues = new WeakMap<SecretStore, PQueue>();
 
+/** Reads a request's secrets, changes them with `update`, and stores the result. If none remain, it deletes the record. */
 function updateSecrets(
   secretStore: SecretStore,
   requestId: string,
@@ -32,19 +33,28 @@ function updateSecrets(
 ): Promise<void> {
   const queue = updateQueues.get(secretStore) ?? new PQueue({ concurrency: 1 });
   updateQueues.set(secretStore, queue);
+
   return queue.add(async () => {
     const stored = await loadRequestSecrets(secretStore, requestId);
     const updated = omitEmptyFields(update(stored));
+
     // Skipping a no-op also protects secrets that were encrypted with another bot token, and so appear empty.
     if (isDeepStrictEqual(updated, omitEmptyFields(stored))) return;
-    await (Object.keys(updated).length === 0
-      ? secretStore.delete(requestId)
-      : secretStore.put(requestId, JSON.stringify(updated)));
+
+    if (Object.keys(updated).length === 0) await secretStore.delete(requestId);
+    else await secretStore.put(requestId, JSON.stringify(updated));
   });
 }
 
-const omitEmptyFields = (secrets: RequestSecrets) =>
-  Object.fromEntries(Object.entries(secrets).filter(([, value = {}]) => Object.keys(value).length > 0));
+/** Drops the fields that hold no secret. The encryption key is a string, and every other field is a record. */
+function omitEmptyFields(secrets: RequestSecrets): Record<string, unknown> {
+  const filledFields = Object.entries(secrets).filter(([, value]) => {
+    if (value === undefined) return false;
+    if (typeof value === 'string') return value !== '';
+    return Object.keys(value).length > 0;
+  });
+  return Object.fromEntries(filledFields);
+}
 
 /** Merges secrets into those that are stored for a request. */
 export async function addSecrets(
@@ -55,7 +65,7 @@ export async function addSecrets(
   await updateSecrets(secretStore, requestId, (stored) => mergeSecrets(stored, secrets));
 }
 
-/** Saves a cluster's backup settings. An earlier strategy stays unless it was read again, because it may be unreadable now. */
+/** Saves a cluster's backup strategies before a move-out deletes them. They are secrets, because they may contain storage keys. */
 export function saveBackupSettings(
   secretStore: SecretStore,
   requestId: string,
@@ -63,9 +73,13 @@ export function saveBackupSettings(
   strategies: readonly BackupStrategy[],
 ): Promise<void> {
   return updateSecrets(secretStore, requestId, (stored) => {
-    const versions = groupBy([...strategies, ...(stored.strategies?.[cluster] ?? [])], ({ scope }) => scope);
-    if (versions.length === 0) return stored;
-    return { ...stored, strategies: { ...stored.strategies, [cluster]: versions.map(([newest]) => newest) } };
+    // A strategy that was read again replaces the saved one of its scope. Any other saved one stays, because it may
+    // only be unreadable now.
+    const saved = stored.strategies?.[cluster] ?? [];
+    const merged = uniqBy([...strategies, ...saved], ({ scope }) => scope);
+    if (merged.length === 0) return stored;
+
+    return { ...stored, strategies: { ...stored.strategies, [cluster]: merged } };
   });
 }
 
@@ -76,18 +90,26 @@ export async function deleteUnneededSecrets(
 ): Promise<void> {
   const { id, migrations, spec } = request;
   if (hasEnded(request)) return secretStore.delete(id);
+
   const unfinished = migrations.filter(isUnfinished);
+
+  // The encryption key is needed only to export credential files.
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
     clusters.some((key) => !(key in history.credentialFiles)),
   );
-  const openClusters = unfinished.flatMap(({ clusters }) => clusters);
+
+  // A cluster's passwords and strategies stay until its migration has ended, because it may still be rolled back.
+  const unfinishedKeys = unfinished.flatMap(({ clusters }) => clusters);
+
+  // The settings for new hosts are needed for a takeover: by the target, or by the source in a rollback.
   const mayTakeOver =
     spec.target !== undefined || unfinished.some(({ destination }) => destination === 'source');
+
   await updateSecrets(secretStore, id, (stored) => ({
     key: hasUndeliveredCredentials ? stored.key : undefined,
-    'root@sys': pickClusters(openClusters, stored['root@sys']),
-    'proxyro@sys': pickClusters(openClusters, stored['proxyro@sys']),
-    strategies: pickClusters(openClusters, stored.strategies),
+    'root@sys': pickClusters(unfinishedKeys, stored['root@sys']),
+    'proxyro@sys': pickClusters(unfinishedKeys, stored['proxyro@sys']),
+    strategies: pickClusters(unfinishedKeys, stored.strategies),
     hosts: mayTakeOver ? stored.hosts : undefined,
   }));
 }
@@ -105,18 +127,25 @@ export async function deleteRejectedSecret(
   requestId: string,
   sent: SentSecrets,
   { kind, certainty }: Failure,
-) {
+): Promise<void> {
+  // The failure must blame a secret, and be more than a guess.
   const field = kind && SECRET_FIELD_BY_FAILURE[kind];
   if (field === undefined || certainty !== 'definite') return;
+
   await updateSecrets(secretStore, requestId, (stored) => {
+    // Of the settings for this OCP's new hosts, only the SSH credential was rejected. The host type stays.
     if (field === 'hosts') {
-      const { credentialId, ...hostType } = stored.hosts?.[sent.ocp] ?? {};
-      const wasSent =
-        credentialId !== undefined && credentialId === sent.secrets.hosts?.[sent.ocp]?.credentialId;
-      return wasSent ? { ...stored, hosts: { ...stored.hosts, [sent.ocp]: hostType } } : stored;
+      const { credentialId, ...otherSettings } = stored.hosts?.[sent.ocp] ?? {};
+      const sentCredentialId = sent.secrets.hosts?.[sent.ocp]?.credentialId;
+      if (credentialId === undefined || credentialId !== sentCredentialId) return stored;
+      return { ...stored, hosts: { ...stored.hosts, [sent.ocp]: otherSettings } };
     }
-    const { [sent.cluster]: password, ...others } = stored[field] ?? {};
-    return password === sent.secrets[field]?.[sent.cluster] ? { ...stored, [field]: others } : stored;
+
+    // Otherwise, the field is an account such as root@sys, and only this cluster's password was rejected.
+    const { [sent.cluster]: password, ...otherPasswords } = stored[field] ?? {};
+    const sentPassword = sent.secrets[field]?.[sent.cluster];
+    if (password !== sentPassword) return stored;
+    return { ...stored, [field]: otherPasswords };
   });
 }
 
@@ -131,10 +160,16 @@ export async function deleteStaleSecrets({
   for (const requestId of await secretStore.listIds()) {
     const isNeeded = await requestStore.read(requestId).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
-      // An unreadable request keeps its secrets, because it may be restored from a backup. The store logs it.
-      (error: unknown) => ignoreOperationalError(error) ?? true,
+      (error: unknown) => {
+        // An unreadable request keeps its secrets, because it may be restored from a backup. The store logs it.
+        if (error instanceof OperationalError) return true;
+        throw error;
+      },
     );
+    if (isNeeded) continue;
+
     // Secrets that cannot be decrypted are kept, because an instance with another bot token may need them.
-    if (!isNeeded && (await secretStore.get(requestId)) !== undefined) await secretStore.delete(requestId);
+    const canDecrypt = (await secretStore.get(requestId)) !== undefined;
+    if (canDecrypt) await secretStore.delete(requestId);
   }
 }

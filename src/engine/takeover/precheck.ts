@@ -23,7 +23,10 @@ import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets
 const GIVE_UP_POLL_MS = 1_000;
 
 /**
- * Runs the OCP's precheck, trying one host after another until the result is conclusive.
+ * Asks an OCP whether it could take a cluster over.
+ *
+ * OCP logs in to the cluster through one of its hosts. That host may be down, so a few are tried in turn, until
+ * the result is conclusive.
  *
  * @param shouldGiveUp Asked every second while OCP has not responded.
  * @returns The parameters for the takeover, or why it is not possible.
@@ -31,7 +34,7 @@ const GIVE_UP_POLL_MS = 1_000;
  * cause.
  */
 export async function runPrecheck(
-  ocp: OcpClient,
+  client: OcpClient,
   clusterSpec: ClusterSpec,
   secrets: RequestSecrets,
   stage: PrecheckStage,
@@ -42,85 +45,112 @@ export async function runPrecheck(
     rootSysPassword: secrets['root@sys']?.[key] ?? '',
     proxyroPassword: secrets['proxyro@sys']?.[key],
   };
-  let lastFailure: Failure | OcpError = { cause: { code: 'hosts-unreported', ocp: ocp.name, cluster: key } };
-  let firstGuess: Failure | undefined;
+
+  // Without any host to try, the failure is that the cluster has none.
+  let lastFailure: Failure | OcpError = {
+    cause: { code: 'hosts-unreported', ocp: client.name, cluster: key },
+  };
+  let firstProbableCause: Failure | undefined;
+
   for (const { address, sqlPort } of selectPrecheckHosts(clusterSpec)) {
     const params = { address, port: sqlPort, ...login };
-    const result = await waitUnless(shouldGiveUp, fetchPrecheckResult(ocp, params));
+    const result = await waitUnless(shouldGiveUp, fetchPrecheckResult(client, params));
+
+    // The caller has given up waiting, so no further host is tried.
     if (result === undefined) {
-      lastFailure = createTimeoutError(ocp.name);
+      lastFailure = createTimeoutError(client.name);
       break;
     }
+
+    // The call got no clear response, which may be the fault of this host.
     if (result instanceof OcpError) {
       lastFailure = result;
       continue;
     }
 
     // Even if OCP has no objection, Moveout may lack the settings for the hosts that OCP must add.
-    let verdict = findPrecheckFailure(ocp.name, clusterSpec, result, stage);
-    if (verdict === undefined) {
-      const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
+    let hostFailure = findPrecheckFailure(client.name, clusterSpec, result, stage);
+    if (hostFailure === undefined) {
+      const newHosts = resolveNewHostParams(client.name, clusterSpec, result, secrets);
       if (newHosts.kind === 'resolved') {
         return { ...params, newHosts: newHosts.params, conflicts: result.conflicts ?? [] };
       }
-      verdict = newHosts.failure;
+      hostFailure = newHosts.failure;
     }
 
-    if (isConclusive(verdict, result)) return explainRejection(ocp, clusterSpec, verdict);
-    lastFailure = verdict;
-    if (verdict.kind !== undefined) firstGuess ??= verdict;
+    // Another host is tried only if it could get a different result. A failure with a kind names a probable cause.
+    if (isConclusive(hostFailure, result)) return explainRejection(client, clusterSpec, hostFailure);
+    lastFailure = hostFailure;
+    if (hostFailure.kind !== undefined) firstProbableCause ??= hostFailure;
   }
-  // A host that is down must not hide a probably wrong password, which counts toward the guess limit.
-  const failure = firstGuess ?? lastFailure;
+
+  // No host was conclusive. A probable cause is reported first, so that a later host that is down cannot hide
+  // a wrong password, which counts toward the limit on guesses.
+  const failure = firstProbableCause ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
-  return explainRejection(ocp, clusterSpec, failure);
+  return explainRejection(client, clusterSpec, failure);
 }
 
-async function waitUnless<Result>(shouldGiveUp: () => Promise<boolean>, pending: Promise<Result>) {
-  for (;;) {
+/** Waits for a result, and asks every second whether to give up. Returns `undefined` if it has given up. */
+async function waitUnless<Result>(
+  shouldGiveUp: () => Promise<boolean>,
+  pending: Promise<Result>,
+): Promise<Result | undefined> {
+  while (true) {
+    // With `message: false`, a timeout resolves to `undefined` instead of throwing.
     const result = await pTimeout(pending, { milliseconds: GIVE_UP_POLL_MS, message: false });
-    if (result !== undefined || (await shouldGiveUp())) return result;
+    if (result !== undefined) return result;
+    if (await shouldGiveUp()) return undefined;
   }
 }
 
-/** Ends a migration's precheck at its deadline, or once a change such as an operator's decision makes it useless. */
-function limitPrecheck(
+/**
+ * Returns the function that tells a migration's precheck when to stop waiting: at its deadline, or once a change to
+ * the migration, such as an operator's decision, makes the result useless.
+ */
+function createGiveUpCheck(
   { monotonicClock, timeouts, requestStore }: EngineContext,
   request: MigrationRequest,
   key: string,
-) {
+): () => Promise<boolean> {
   const deadline = monotonicClock.now().getTime() + timeouts.precheckMs;
   const getChangeSeq = ({ migrations }: MigrationRequest) =>
     migrations.find(({ clusters }) => clusters.includes(key))?.history.changeSeq;
+
   return async () => {
     const current = (await requestStore.read(request.id))?.request ?? request;
-    return monotonicClock.now().getTime() >= deadline || getChangeSeq(current) !== getChangeSeq(request);
+    const isOverdue = monotonicClock.now().getTime() >= deadline;
+    const hasMigrationChanged = getChangeSeq(current) !== getChangeSeq(request);
+    return isOverdue || hasMigrationChanged;
   };
 }
 
+/** Completes a precheck's failure. If the OCP says that it already has the cluster, its list may show a stale record. */
 async function explainRejection(
-  ocp: OcpClient,
+  client: OcpClient,
   clusterSpec: ClusterSpec,
   failure: Failure,
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists') {
-    return { failure: explainStaleRecord(await ocp.listClusters(), clusterSpec, failure) };
+    return { failure: explainStaleRecord(await client.listClusters(), clusterSpec, failure) };
   }
-  return { failure: { ...failure, ocp: ocp.name } };
+  return { failure: { ...failure, ocp: client.name } };
 }
 
 /** Calls the precheck. A rejection becomes an invalid result, and an error with an unknown outcome is returned. */
 async function fetchPrecheckResult(
-  ocp: OcpClient,
+  client: OcpClient,
   params: TakeoverParams,
 ): Promise<PrecheckResult | OcpError> {
   try {
-    return await ocp.precheckTakeover(params);
+    return await client.precheckTakeover(params);
   } catch (error) {
     if (!(error instanceof OcpError) || error.outcome === 'not-sent') throw error;
-    return error.outcome === 'unknown'
-      ? error
-      : { valid: false, objections: [error.failure], unknownHosts: [] };
+
+    // The error is returned instead of thrown, so that the caller can try another host.
+    if (error.outcome === 'unknown') return error;
+
+    return { valid: false, objections: [error.failure], unknownHosts: [] };
   }
 }
 
@@ -132,21 +162,32 @@ async function fetchPrecheckResult(
  */
 export async function precheckWithStoredSecrets(
   { engine, request }: { readonly engine: EngineContext; readonly request: MigrationRequest },
-  ocp: OcpClient,
+  client: OcpClient,
   clusterSpec: ClusterSpec,
   stage: PrecheckStage,
 ): Promise<TakeoverParams | FailedCheck> {
   const key = getClusterKey(clusterSpec);
   const { spec } = request;
   const stored = await loadRequestSecrets(engine.secretStore, request.id);
-  const missing = findMissingPassword(stored, key, spec.proxied?.includes(key) === true);
-  const check = async (secrets: RequestSecrets) => {
-    const result = await runPrecheck(ocp, clusterSpec, secrets, stage, limitPrecheck(engine, request, key));
-    const sent = { cluster: key, ocp: ocp.name, secrets };
+
+  const precheckWith = async (secrets: RequestSecrets) => {
+    const result = await runPrecheck(
+      client,
+      clusterSpec,
+      secrets,
+      stage,
+      createGiveUpCheck(engine, request, key),
+    );
+    const sent = { cluster: key, ocp: client.name, secrets };
     if ('failure' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);
     return result;
   };
-  const firstResult = missing ?? (await check(stored));
+
+  // The first attempt uses the stored secrets. If a password is missing, it fails without asking OCP.
+  const isProxied = spec.proxied?.includes(key) === true;
+  const missingPassword = findMissingPassword(stored, key, isProxied);
+  const firstResult = missingPassword ?? (await precheckWith(stored));
+
   // The password command runs only for a missing or rejected password. It cannot fix an SSH credential.
   const isPasswordWrong =
     'failure' in firstResult &&
@@ -157,16 +198,20 @@ export async function precheckWithStoredSecrets(
   const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], stored);
   const providerFailure = provided.missing[key];
   if (providerFailure !== undefined) {
-    return missing ? { failure: { ...missing.failure, ...providerFailure.failure } } : firstResult;
+    // The command's failure explains a missing password, but must not hide that OCP has rejected a stored one.
+    if (missingPassword === undefined) return firstResult;
+    return { failure: { ...missingPassword.failure, ...providerFailure.failure } };
   }
 
-  const secondResult = await check(mergeSecrets(stored, provided.secrets));
-  // Secrets that were encrypted with another bot token must not be overwritten.
+  // The second attempt uses the command's passwords.
+  const secondResult = await precheckWith(mergeSecrets(stored, provided.secrets));
+
+  // Secrets that exist but seem empty were encrypted with another bot token, and must not be overwritten.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
+  if ('failure' in secondResult || isUndecryptable) return secondResult;
+
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
-  if (!('failure' in secondResult || isUndecryptable)) {
-    await addSecrets(engine.secretStore, request.id, provided.secrets);
-  }
+  await addSecrets(engine.secretStore, request.id, provided.secrets);
   return secondResult;
 }

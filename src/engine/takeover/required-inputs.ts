@@ -1,5 +1,7 @@
 /** Reads from an OCP what it needs for a takeover. */
 
+import { difference, partition, uniq } from 'es-toolkit';
+import type { BackupSupport } from '../../domain/backup/backup-strategy.ts';
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { listSpecHosts } from '../../domain/cluster/spec-hosts.ts';
@@ -25,85 +27,100 @@ import { loadRequestSecrets } from '../secrets/request-secrets.ts';
  */
 async function fetchTakeoverRequirements(
   { requestStore }: Pick<EngineContext, 'requestStore'>,
-  ocp: OcpClient,
+  client: OcpClient,
   clusters: readonly (ClusterSpec | Cluster)[],
   proxied: readonly string[],
 ): Promise<Omit<TakeoverPrompts, 'passwords'>> {
-  const { known: knownHosts, ...hostOptions } = await ocp.fetchHostOptions();
+  // The OCP must add the hosts that it does not know yet. The form has live clusters, and a recovery has their specs.
+  const { known: knownHosts, ...hostOptions } = await client.fetchHostOptions();
   const hosts = clusters.flatMap((cluster) => ('hosts' in cluster ? cluster.hosts : listSpecHosts(cluster)));
-  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
+  const newHosts = difference(uniq(hosts.map(({ address }) => address)), knownHosts);
 
+  // A primary that an OBProxy serves needs its proxyro password. The requests are asked as well as the cluster.
   // The source forgets the links of an OBProxy that has moved out, but the request that recorded it does not.
   const requests = await requestStore.listActive();
   const proxiedKeys = [...proxied, ...requests.flatMap(listProxiedClusters)];
-  const isProxied = (cluster: ClusterSpec | Cluster) =>
-    proxiedKeys.includes(getClusterKey(cluster)) || (listLinkedProxies([cluster])?.length ?? 0) > 0;
+  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
+  const [proxiedPrimaries, unlinkedPrimaries] = partition(primaries, (cluster) => {
+    const linkedProxies = listLinkedProxies([cluster]) ?? [];
+    return proxiedKeys.includes(getClusterKey(cluster)) || linkedProxies.length > 0;
+  });
+
+  // An OCP that manages nothing else may still list its own metadata cluster.
+  const isOcpEmpty = (await client.listClusters()).length < 2;
 
   return {
-    ocp: ocp.name,
+    ocp: client.name,
     hostOptions,
     clusters: clusters.map(getClusterKey),
-    proxied: primaries.filter(isProxied).map(getClusterKey),
-    unlinked: primaries.filter((cluster) => !isProxied(cluster)).map(getClusterKey),
-    newHosts: [...new Set(hosts.map(({ address }) => address))].filter(
-      (address) => !knownHosts.includes(address),
-    ),
-    // An OCP that manages nothing else may still list its own metadata cluster.
-    isOcpEmpty: (await ocp.listClusters()).length < 2,
+    proxied: proxiedPrimaries.map(getClusterKey),
+    unlinked: unlinkedPrimaries.map(getClusterKey),
+    newHosts,
+    isOcpEmpty,
   };
 }
 
 /** Whether an OCP lists an SSH credential; `undefined` if the list cannot be read in time. */
-export async function hasSshCredential(ocp: OcpClient, timeoutMs: number): Promise<boolean | undefined> {
-  const options = await withOcpTimeout(ocp.name, ocp.fetchHostOptions(), timeoutMs).catch(
+export async function hasSshCredential(client: OcpClient, timeoutMs: number): Promise<boolean | undefined> {
+  const options = await withOcpTimeout(client.name, client.fetchHostOptions(), timeoutMs).catch(
     ignoreOperationalError,
   );
-  return options?.credentials && options.credentials.length > 0;
+  if (options?.credentials === undefined) return undefined;
+  return options.credentials.length > 0;
 }
 
 /** Reads what the form must know about its target OCP. It asks for no password that the password command provides. */
 export async function fetchTargetRequirements(
   engine: Pick<EngineContext, 'readPassword' | 'requestStore'>,
-  ocp: OcpClient,
+  client: OcpClient,
   clusters: readonly Cluster[],
-) {
+): Promise<{ readonly takeoverRequirements: TakeoverPrompts; readonly backupSupport: BackupSupport }> {
+  // A cluster for which the password command has a proxyro password is treated as proxied.
   const provided = await findProvidedProxyroPasswords(engine, clusters);
-  const requirements = await fetchTakeoverRequirements(engine, ocp, clusters, provided);
+  const requirements = await fetchTakeoverRequirements(engine, client, clusters, provided);
+
+  // With a password command, the form asks for no root password, and only for the proxyro passwords that it lacks.
   const { clusters: keys } = requirements;
   const passwords: PasswordPrompt[] = [
     { account: 'root@sys', clusters: engine.readPassword ? [] : keys, isRequired: true },
-    { account: 'proxyro@sys', clusters: keys.filter((key) => !provided.includes(key)), isRequired: false },
+    { account: 'proxyro@sys', clusters: difference(keys, provided), isRequired: false },
   ];
+
   return {
     takeoverRequirements: { ...requirements, passwords },
-    backupSupport: await ocp.fetchBackupSupport(),
+    backupSupport: await client.fetchBackupSupport(),
   };
 }
 
-/** Reads the inputs of a recovery action. A password that Moveout lacks is required. */
+/** Reads what an operator must enter for an action that makes this OCP take clusters over, such as a rollback. */
 export async function fetchRecoveryPrompts(
   engine: EngineContext,
   { id, spec, migrations }: MigrationRequest,
-  ocp: OcpClient,
+  client: OcpClient,
   clusterSpecs: readonly ClusterSpec[],
 ): Promise<TakeoverPrompts> {
-  const requirements = await fetchTakeoverRequirements(engine, ocp, clusterSpecs, spec.proxied ?? []);
+  const requirements = await fetchTakeoverRequirements(engine, client, clusterSpecs, spec.proxied ?? []);
   const { clusters, proxied } = requirements;
   const stored = await loadRequestSecrets(engine.secretStore, id);
+
+  // Every cluster needs its root password. It needs that of proxyro if it is proxied, or if its migration has
+  // stalled because this OCP demanded it.
   const demanded = migrations
     .filter(
       ({ history: { stall } }) =>
-        stall?.failure?.kind === 'wrong-proxyro-password' && stall.failure.ocp === ocp.name,
+        stall?.failure?.kind === 'wrong-proxyro-password' && stall.failure.ocp === client.name,
     )
     .flatMap((migration) => migration.clusters);
+  const neededKeys = { 'root@sys': clusters, 'proxyro@sys': [...proxied, ...demanded] };
 
-  const needed = { 'root@sys': clusters, 'proxyro@sys': [...proxied, ...demanded] };
+  // An input is required only if a password that is needed is not stored, and no password command can provide it.
   const passwords = listRecoveryPasswords(clusters, stored).map((prompt) => {
     const { account } = prompt;
     const isMissing = prompt.clusters.some(
-      (key) => needed[account].includes(key) && stored[account]?.[key] === undefined,
+      (key) => neededKeys[account].includes(key) && stored[account]?.[key] === undefined,
     );
     return { ...prompt, isRequired: isMissing && engine.readPassword === undefined };
   });
-  return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[ocp.name] };
+
+  return { ...requirements, passwords, chosenHostSettings: stored.hosts?.[client.name] };
 }

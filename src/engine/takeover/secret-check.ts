@@ -3,9 +3,9 @@ import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
+import type { DatabaseAccount } from '../../domain/failure/database-account.ts';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/failure/failure.ts';
 import type { PrecheckResult } from '../../domain/observation/precheck.ts';
-import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
 import type {
   ClusterRejection,
@@ -19,6 +19,8 @@ import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from './precheck.ts';
 
+const PRECHECK_CONCURRENCY = 4;
+
 /** The result for one cluster. An accepted cluster has no failure, and carries the warnings that the precheck added. */
 interface ClusterVerdict {
   readonly clusterSpec: ClusterSpec;
@@ -26,66 +28,101 @@ interface ClusterVerdict {
 }
 
 /**
- * Runs the takeover precheck for every cluster. The resulting migrations carry the warnings that it adds.
+ * Verifies the secrets that a user has entered, by running the takeover precheck for every cluster. It stores
+ * nothing. The resulting migrations carry the warnings that the precheck adds.
  *
  * @throws {OcpError} If the OCP is unreachable.
  */
 export async function checkSecrets(engine: EngineContext, input: SecretCheck): Promise<SecretCheckResult> {
   const { prompts, migrations, spec, requestId } = input;
   const { readPassword, secretStore } = engine;
-  const target = getOcpByName(engine, prompts.ocp);
-  const provided =
-    spec &&
-    readPassword &&
-    (await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets));
+  const client = getOcpByName(engine, prompts.ocp);
+
+  // Collect the secrets to try. Entered ones override those of the password command, which runs only for the form.
+  // For an action on an existing request, its stored secrets supply the rest.
+  const usesPasswordCommand = spec !== undefined && readPassword !== undefined;
+  const provided = usesPasswordCommand
+    ? await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets)
+    : undefined;
   const newSecrets = mergeSecrets(provided?.secrets ?? {}, input.secrets);
   const stored = requestId === undefined ? {} : await loadRequestSecrets(secretStore, requestId);
   const secrets = mergeSecrets(stored, newSecrets);
+
   const precheckCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
-    const missing = provided?.missing[getClusterKey(clusterSpec)];
     // This stage waives objections that the move-out resolves. That is safe for a recovery action too, which uses
     // only the wrong passwords of this result.
     const stage = { kind: 'before-move-out', clusterCount } as const;
-    const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
-    if ('failure' in check) return { clusterSpec, ...check };
-    const warnings = [...clusterSpec.warnings, ...listWarnings(target.name, check)];
+
+    // OCP is not asked about a cluster for which the password command has failed.
+    const commandFailure = provided?.missing[getClusterKey(clusterSpec)];
+    const check = commandFailure ?? (await runPrecheck(client, clusterSpec, secrets, stage));
+    if ('failure' in check) return { clusterSpec, failure: check.failure };
+
+    const warnings = [...clusterSpec.warnings, ...listWarnings(client.name, check)];
     return { clusterSpec: { ...clusterSpec, warnings } };
   };
-  const queue = new PQueue({ concurrency: 4 });
+
+  // Check a few clusters at a time. The verdicts stay grouped by migration.
+  const queue = new PQueue({ concurrency: PRECHECK_CONCURRENCY });
   const verdicts = await Promise.all(
     migrations.map((migration) =>
       queue.addAll(migration.map((cluster) => () => precheckCluster(cluster, migration.length))),
     ),
   );
-  const rejections = verdicts.flat().flatMap((verdict) => toRejection(verdict, prompts, secrets) ?? []);
-  const wrongPasswords = rejections.filter(
-    (rejection): rejection is PasswordRejection => 'account' in rejection,
+
+  // A wrong password is shown at its input, where the user can correct it. Any other failure rejects the cluster,
+  // and so does a wrong password that has no input, because it comes from the password command.
+  const wrongPasswords: PasswordRejection[] = [];
+  const rejections: ClusterRejection[] = [];
+  for (const { clusterSpec, failure } of verdicts.flat()) {
+    if (failure === undefined) continue;
+
+    const cluster = getClusterKey(clusterSpec);
+    const account = findPromptedAccount(prompts, cluster, failure);
+    if (account === undefined) {
+      rejections.push({ cluster, failure });
+    } else {
+      wrongPasswords.push({
+        cluster,
+        failure,
+        account,
+        isOmitted: secrets[account]?.[cluster] === undefined,
+      });
+    }
+  }
+
+  // Only a password that the user has just entered counts toward the limit on guesses.
+  const hasGuess = wrongPasswords.some(
+    ({ account, cluster }) => input.secrets[account]?.[cluster] !== undefined,
   );
+
   return {
     migrations: verdicts.map((migration) => migration.map(({ clusterSpec }) => clusterSpec)),
     secrets: newSecrets,
     wrongPasswords,
-    rejections: rejections.filter((rejection) => !('account' in rejection)),
-    hasGuess: wrongPasswords.some(({ account, cluster }) => input.secrets[account]?.[cluster] !== undefined),
+    rejections,
+    hasGuess,
   };
 }
 
-/** A wrong password that has no input, because it comes from the password command, is an ordinary rejection. */
-function toRejection(
-  { clusterSpec, failure }: ClusterVerdict,
+/** Returns the account whose password a failure blames, if the dialog has an input for it and this cluster. */
+function findPromptedAccount(
   { passwords }: TakeoverPrompts,
-  secrets: RequestSecrets,
-): ClusterRejection | PasswordRejection | undefined {
-  if (failure === undefined) return undefined;
-  const cluster = getClusterKey(clusterSpec);
-  const field = failure.kind && SECRET_FIELD_BY_FAILURE[failure.kind];
-  const account = passwords.find(
-    (prompt) => prompt.account === field && prompt.clusters.includes(cluster),
-  )?.account;
-  if (account === undefined) return { cluster, failure };
-  return { cluster, failure, account, isOmitted: secrets[account]?.[cluster] === undefined };
+  cluster: string,
+  failure: Failure,
+): DatabaseAccount | undefined {
+  const blamedField = failure.kind && SECRET_FIELD_BY_FAILURE[failure.kind];
+  const prompt = passwords.find(
+    ({ account, clusters }) => account === blamedField && clusters.includes(cluster),
+  );
+  return prompt?.account;
 }
 
-function listWarnings(ocp: string, { conflicts = [] }: Pick<PrecheckResult, 'conflicts'>): ClusterWarning[] {
-  return conflicts.length > 0 ? [{ code: 'service-name-conflict', ocp, serviceNames: conflicts }] : [];
+/** Warns about the tenant service names that already exist in the OCP, and become invalid after the takeover. */
+function listWarnings(
+  ocpName: string,
+  { conflicts = [] }: Pick<PrecheckResult, 'conflicts'>,
+): ClusterWarning[] {
+  if (conflicts.length === 0) return [];
+  return [{ code: 'service-name-conflict', ocp: ocpName, serviceNames: conflicts }];
 }
