@@ -24,6 +24,8 @@ export interface FollowUpRule {
   readonly isUnknown: boolean;
   /** Whether it is a reason to post the checklist. Otherwise, the card is enough. */
   readonly needsChecklist: boolean;
+  /** Whether it is normal until its request has ended, so that it does not make a paused request a warning. */
+  readonly isExpectedUntilEnd?: true;
   /** What differs if the request only moves clusters out, and so leaves the rest to its users. */
   readonly withoutTarget?: { readonly urgency?: 'warning'; readonly needsReason?: false };
 }
@@ -102,6 +104,8 @@ const FOLLOW_UP_RULES: Readonly<Record<FollowUpKind, FollowUpRule>> = {
     needsReason: true,
     isUnknown: false,
     needsChecklist: true,
+    // An OBProxy that follows its clusters is meant to stay in the source until the request has ended.
+    isExpectedUntilEnd: true,
   },
   'obproxy-requested': {
     topic: 'obproxy',
@@ -194,6 +198,12 @@ export function isAboutLocation({ kind }: FollowUpRef): boolean {
   return FOLLOW_UP_RULES[kind].topic === 'location';
 }
 
+/** Whether a follow-up says that an operator is finishing the migration in the consoles. */
+export function isAboutHandOff({ kind }: FollowUpRef): boolean {
+  return FOLLOW_UP_RULES[kind].topic === 'hand-off';
+}
+
+/** Whether a follow-up says that a check could not tell where a cluster is, or whether its backups are on. */
 export function isUnknown({ kind }: FollowUpRef): boolean {
   return FOLLOW_UP_RULES[kind].isUnknown;
 }

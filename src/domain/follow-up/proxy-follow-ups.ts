@@ -1,5 +1,6 @@
 /** Derives what each of a request's OBProxies still needs, from its latest check. */
 
+import { uniq } from 'es-toolkit';
 import type { ClusterCheck } from '../cluster/cluster-check.ts';
 import { isInNoOcp, isSameServer, type ProxyCheck, type ProxySpec } from '../cluster/proxy.ts';
 import type { RequestSpec } from '../events/events.ts';
@@ -27,11 +28,14 @@ export function deriveProxyFollowUps(request: ProxyState): FollowUp[] {
   });
 }
 
+/** Returns what an OBProxy still needs; `undefined` if it can stay where it is. */
 function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | undefined {
   const check = request.proxyChecks[proxy.name];
 
+  // The source has the OBProxy. That is fine unless another OCP has it too, a cluster has left without it, or Moveout
+  // has asked for its move-out.
   if (check === undefined || check.isInSource) {
-    const hasSecondOcp = check?.servers.some(({ ocp }) => ocp !== request.spec.source);
+    const hasSecondOcp = check?.servers.some((server) => server.ocp !== request.spec.source);
     if (hasSecondOcp) return 'obproxy-mismatch';
     if (proxy.requestedClusters.some((key) => hasLeftSource(request, key))) return 'obproxy-left-behind';
     if (!request.requestedProxies.includes(proxy.name)) return undefined;
@@ -39,11 +43,13 @@ function classifyProxy(request: ProxyState, proxy: ProxySpec): FollowUpKind | un
     // It has left and is back in the source, which is judged below like any other takeover.
   }
 
+  // Being in no OCP is normal while its clusters are on their way. It is also no alarm without a target, because an
+  // OCP that Moveout cannot see may have taken it over.
   if (isInNoOcp(check)) {
-    // Without a target, an OCP that Moveout cannot see may have taken it over.
     const isAlarming = request.spec.target !== undefined && hasStalledOrEnded(request);
     return isAlarming ? 'obproxy-unmanaged' : 'obproxy-out';
   }
+
   return isTakenOver(proxy, check) ? undefined : 'obproxy-mismatch';
 }
 
@@ -58,16 +64,18 @@ function hasLeftSource({ spec, migrations, checks }: ProxyState, key: string): b
   );
 }
 
+/** Whether the migrations have stopped: one is stalled, or all are blocked or have ended. A pause does not count. */
 function hasStalledOrEnded({ migrations }: ProxyState): boolean {
   const started = migrations.filter(isInProgress);
   if (started.length > 0) return started.some(({ stallReason }) => stallReason !== undefined);
   return !migrations.some(isReadyToStart);
 }
 
-/** Whether one OCP runs every recorded server, and has the OBProxy's clusters. */
+/** Whether one OCP runs every recorded server of an OBProxy, and manages the clusters that it serves. */
 function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boolean {
-  const [ocp, ...otherOcps] = new Set(servers.map((server) => server.ocp));
-  if (ocp === undefined || otherOcps.length > 0) return false;
+  const ocpNames = uniq(servers.map((server) => server.ocp));
+  if (ocpNames.length !== 1) return false;
+  const [ocpName] = ocpNames;
 
   const running = servers.filter(({ status }) => status === 'RUNNING');
   const runsAllServers = proxy.servers.every((recorded) =>
@@ -75,13 +83,12 @@ function isTakenOver(proxy: ProxySpec, { servers, clusters }: ProxyCheck): boole
   );
 
   // A metadata cluster never moves, and a cluster outside the request that no OCP lists may have been deleted.
-  const expected = proxy.serves
+  const listedKeys = clusters.map(({ key }) => key);
+  const expectedKeys = proxy.serves
     .filter((key) => !proxy.metadataClusters.includes(key))
-    .filter(
-      (key) => proxy.requestedClusters.includes(key) || clusters.some((cluster) => cluster.key === key),
-    );
-  const hasAllClusters = expected.every((key) =>
-    clusters.some((cluster) => cluster.key === key && cluster.ocp === ocp),
+    .filter((key) => proxy.requestedClusters.includes(key) || listedKeys.includes(key));
+  const hasAllClusters = expectedKeys.every((key) =>
+    clusters.some((cluster) => cluster.key === key && cluster.ocp === ocpName),
   );
 
   return runsAllServers && hasAllClusters;

@@ -1,5 +1,6 @@
 /** Works out what is left in an OCP, and whether it can be decommissioned. */
 
+import { difference, uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import {
   type ClusterSummary,
@@ -9,6 +10,7 @@ import {
   type OcpListing,
   type Service,
 } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { includesFollowUp } from '../follow-up/follow-up.ts';
 import { holdsAnyLock, toLockKey } from '../request/cluster-locks.ts';
@@ -17,49 +19,58 @@ import type { OcpResources } from './ocp-resources.ts';
 import type { RetirementProgress } from './retirement-progress.ts';
 import { isStaleRecord } from './stale-record.ts';
 
+/** A cluster that may have run on an OCP's hosts before. If another OCP lists it, it has its `status` there. */
+type FormerCluster = Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses' | 'status'>;
+
+/** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
+interface RemainingResources {
+  readonly proxies: OcpResources['proxies'];
+  /** The addresses of its arbitration services. */
+  readonly arbitration: readonly string[];
+  readonly clusters: readonly ClusterSummary[];
+  /** The keys of the clusters that another OCP manages, and whose takeover here was left unfinished. */
+  readonly staleRecords: readonly string[];
+  /** Clusters and OBProxies that run on its hosts but are not listed. Moveout may lack permission to see them. */
+  readonly hidden: readonly string[];
+  /**
+   * Hosts without a cluster, which do not prevent decommissioning. `of` is the cluster that left the host behind, for
+   * example because it was offline.
+   */
+  readonly idleHosts: readonly { readonly name: string; readonly of: FormerCluster | undefined }[];
+}
+
 /**
  * Lists what an OCP still manages.
  *
  * @param listed The OCP's cluster list.
- * @param formerClusters Clusters that may have run on its hosts before. Those in another OCP have their `status`.
  */
 export function listRemainingResources(
   listed: readonly ClusterSummary[],
-  resources: OcpResources,
-  formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses' | 'status'>[] = [],
-) {
-  const { proxies, arbitration = [], hosts } = resources;
+  { proxies, arbitration = [], hosts }: OcpResources,
+  formerClusters: readonly FormerCluster[] = [],
+): RemainingResources {
+  // The list also has entries of clusters that the OCP does not manage: Moved Out records, and stale ones.
   const isStale = (entry: ClusterSummary) => isStaleRecord(entry, formerClusters);
-  const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
-  const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
+  const clusters = listed.filter((entry) => !isMovedOut(entry) && !isStale(entry));
+  const staleRecords = listed.filter(isStale).map(getClusterKey);
+
+  // The hosts report what runs on them, which reveals clusters and OBProxies that are missing from the lists.
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
-  const hostedNames = hosts.flatMap(({ services }) =>
-    services.filter(isClusterOrProxy).map(({ name }) => name),
-  );
-  const isIdle = (host: OcpResources['hosts'][number]) => listHostedClusters(host).length === 0;
-  return {
-    proxies,
-    arbitration,
-    clusters,
-    /** The keys of the clusters that another OCP manages, and whose takeover here was left unfinished. */
-    staleRecords: listed.filter(isStale).map(getClusterKey),
-    /**
-     * Clusters and OBProxies that run on its hosts but are not listed. Moveout's account may lack permission
-     * to see them.
-     */
-    hidden: [...new Set(hostedNames)].filter((name) => !listedNames.includes(name)),
-    /**
-     * Hosts without a cluster, which do not prevent decommissioning. `of` is the cluster that left the host
-     * behind, for example because it was offline.
-     */
-    idleHosts: hosts.filter(isIdle).map(({ name, address }) => ({
+  const hostedNames = hosts
+    .flatMap(({ services }) => services.filter(isClusterOrProxy))
+    .map(({ name }) => name);
+  const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
+  const hidden = difference(uniq(hostedNames), listedNames);
+
+  const idleHosts = hosts
+    .filter((host) => listHostedClusters(host).length === 0)
+    .map(({ name, address }) => ({
       name,
       of: formerClusters.find(({ addresses }) => addresses.includes(address)),
-    })),
-  };
+    }));
+
+  return { proxies, arbitration, clusters, staleRecords, hidden, idleHosts };
 }
-/** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
-type RemainingResources = ReturnType<typeof listRemainingResources>;
 
 /** A cluster that no OCP lists, or several `ocps`. */
 interface StrayCluster {
@@ -67,35 +78,59 @@ interface StrayCluster {
   readonly ocps: readonly string[];
 }
 
+/** A cluster, and a request that includes it. */
+interface ClusterInRequest {
+  readonly request: MigrationRequest;
+  readonly cluster: ClusterSpec;
+}
+
 /**
- * Looks up every cluster of the approved requests from an OCP, unless a request is still responsible for it.
+ * Finds the clusters that were to leave an OCP, and are not in exactly one OCP now although no request watches them.
  *
  * @param listed The clusters of all OCPs that have responded.
  */
 export function findStrayClusters(
-  ocp: string,
+  ocpName: string,
   requests: readonly MigrationRequest[],
   listed: readonly ClusterSummary[],
 ): StrayCluster[] {
-  const entries = sortBy(requests, ({ requestedAt }) => -Date.parse(requestedAt))
-    .filter(({ isApproved }) => isApproved)
-    .flatMap((request) => request.spec.migrations.flat().map((cluster) => ({ request, cluster })));
-  const newestEntries = entries
-    .filter(({ request }) => request.spec.source === ocp)
-    .map((entry) => entries.find(({ cluster }) => isSameCluster(entry.cluster, cluster)) ?? entry);
-  return [...new Set(newestEntries)].flatMap(({ request, cluster }) => {
+  const strays: StrayCluster[] = [];
+  for (const { request, cluster } of listRequestedClusters(ocpName, requests)) {
+    // An unfinished takeover does not manage the cluster. An entry that lacks its ID or addresses may be it, and counts.
+    const ocpNames = listed
+      .filter((entry) => entry.status !== 'TAKINGOVER' && isSameCluster(cluster, entry) !== false)
+      .map((entry) => entry.ocp);
+    if (ocpNames.length === 1) continue;
+
+    // A user may have confirmed that an OCP that Moveout cannot see has taken the cluster over.
     const key = getClusterKey(cluster);
-    const ocps = listed.flatMap((entry) =>
-      entry.status !== 'TAKINGOVER' && isSameCluster(cluster, entry) !== false ? entry.ocp : [],
-    );
-    const isTakeoverConfirmed =
-      ocps.length === 0 && includesFollowUp(request.closedFollowUps, { kind: 'unmanaged', cluster: key });
-    return ocps.length === 1 ||
-      isTakeoverConfirmed ||
-      holdsAnyLock(request, [toLockKey(cluster, request.spec.source)])
-      ? []
-      : { key, ocps };
-  });
+    const isTakeoverConfirmed = includesFollowUp(request.closedFollowUps, {
+      kind: 'unmanaged',
+      cluster: key,
+    });
+    if (ocpNames.length === 0 && isTakeoverConfirmed) continue;
+
+    // A request that still locks the cluster is migrating or watching it, and reports it itself.
+    if (holdsAnyLock(request, [toLockKey(cluster, request.spec.source)])) continue;
+
+    strays.push({ key, ocps: ocpNames });
+  }
+  return strays;
+}
+
+/** Lists each cluster of the approved requests from an OCP once, with the newest approved request that includes it. */
+function listRequestedClusters(ocpName: string, requests: readonly MigrationRequest[]): ClusterInRequest[] {
+  const approved = requests.filter(({ isApproved }) => isApproved);
+  const newestFirst = sortBy(approved, ({ requestedAt }) => -Date.parse(requestedAt));
+  const entries = newestFirst.flatMap((request) =>
+    request.spec.migrations.flat().map((cluster) => ({ request, cluster })),
+  );
+
+  // The newest request may have another source: `payments` went from hz to sh, and is now leaving sh.
+  const findNewestEntry = (entry: ClusterInRequest) =>
+    entries.find(({ cluster }) => isSameCluster(entry.cluster, cluster)) ?? entry;
+  const entriesFromOcp = entries.filter(({ request }) => request.spec.source === ocpName);
+  return uniq(entriesFromOcp.map(findNewestEntry));
 }
 
 /** Decides whether an OCP can be decommissioned. */
@@ -104,8 +139,14 @@ export function assessDecommission(
 ): DecommissionAssessment['verdict'] {
   const { remaining, unsettledRequests, strayClusters, hasSkippedRecords } = facts;
   const { proxies, arbitration, clusters, hidden } = remaining;
+
+  // A record that cannot be read may be an open request.
   if (hasSkippedRecords || unsettledRequests.length > 0) return 'no';
-  if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
+
+  // A single cluster may be the OCP's metadata cluster, which has to stay. Everything else must go first.
+  const hasOtherResources = proxies.length > 0 || arbitration.length > 0 || hidden.length > 0;
+  if (hasOtherResources || clusters.length > 1) return 'no';
+
   if (strayClusters.length > 0) return 'check-clusters';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

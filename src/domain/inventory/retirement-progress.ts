@@ -1,11 +1,12 @@
 /** Counts how many of an OCP's clusters have been migrated, across all requests. */
 
+import { uniq } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey, listManagedClusters, type OcpListing } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { looksLikeMetadataCluster } from '../cluster/metadata.ts';
-import { isAboutLocation } from '../follow-up/follow-up-rules.ts';
+import { isAboutHandOff, isAboutLocation } from '../follow-up/follow-up-rules.ts';
 import { listFollowUps } from '../follow-up/open-follow-ups.ts';
 import { hasSucceeded, isUnfinished } from '../migration/migration.ts';
 import { isSettled, type MigrationRequest } from '../request/request.ts';
@@ -31,20 +32,20 @@ interface Departure {
  * @param requests The active and the archived requests, in any order. A request may appear twice.
  */
 export function countRetirementProgress(
-  ocp: string,
+  ocpName: string,
   requests: readonly MigrationRequest[],
   listings: readonly OcpListing[],
 ): RetirementProgress {
-  const isReadable = listings.some((listing) => listing.ocp === ocp && 'clusters' in listing);
-  if (!isReadable) return { kind: 'unknown', ocp };
+  const isReadable = listings.some((listing) => listing.ocp === ocpName && 'clusters' in listing);
+  if (!isReadable) return { kind: 'unknown', ocp: ocpName };
 
   const listed = listManagedClusters(listings);
-  const remaining = listed.filter((cluster) => cluster.ocp === ocp && !isStaleRecord(cluster, listed));
+  const remaining = listed.filter((cluster) => cluster.ocp === ocpName && !isStaleRecord(cluster, listed));
   const movable = remaining.filter((cluster) => !looksLikeMetadataCluster(cluster));
 
   // A cluster that went back and left again is in several requests, and the newest one decides.
   const departures = sortNewestFirst(requests)
-    .filter(({ spec, isApproved }) => isApproved && spec.source === ocp)
+    .filter(({ spec, isApproved }) => isApproved && spec.source === ocpName)
     .flatMap(listDepartures);
   const departed: Departure[] = [];
   for (const departure of departures) {
@@ -57,21 +58,23 @@ export function countRetirementProgress(
   }
 
   const done = departed.filter(({ hasArrived }) => hasArrived).length;
-  return { kind: 'counted', ocp, done, total: departed.length + movable.length };
+  return { kind: 'counted', ocp: ocpName, done, total: departed.length + movable.length };
 }
 
 /** Lists the sources of the requests that are open or have follow-ups, or else that of the last approved one. */
 export function listCurrentSources(requests: readonly MigrationRequest[]): string[] {
   const unsettled = requests.filter((request) => !isSettled(request));
-  if (unsettled.length > 0) return [...new Set(unsettled.map(({ spec }) => spec.source))];
+  if (unsettled.length > 0) return uniq(unsettled.map(({ spec }) => spec.source));
 
   const last = sortNewestFirst(requests).find(({ isApproved }) => isApproved);
   return last === undefined ? [] : [last.spec.source];
 }
 
+/** Lists the clusters that a request has taken out of its source, or is going to. One that has returned is left out. */
 function listDepartures(request: MigrationRequest): Departure[] {
+  // Even after its migration, a cluster has not arrived while its location is in doubt or an operator is finishing it.
   const unplacedKeys = listFollowUps(request)
-    .filter((followUp) => isAboutLocation(followUp) || followUp.kind === 'hand-off')
+    .filter((followUp) => isAboutLocation(followUp) || isAboutHandOff(followUp))
     .map(({ cluster }) => cluster);
 
   const departures: Departure[] = [];

@@ -1,5 +1,6 @@
 /** Selects and orders the clusters for a request that migrates everything eligible in an OCP. */
 
+import { sortBy } from '../../lib/sorting.ts';
 import { naturalCollator } from '../../lib/text.ts';
 import {
   type ClusterSummary,
@@ -16,28 +17,42 @@ import type { OcpResources } from './ocp-resources.ts';
 /** The most clusters that one request may contain, including standbys. */
 export const MAX_CLUSTERS_PER_REQUEST = 50;
 
-type ClusterGroups = ReturnType<typeof groupWithStandbys>;
+/** The clusters of one migration: any standbys, and then their primary. */
+type MigrationClusters = ClusterSummary[];
+
+/** Several migrations, each as the list of its clusters. */
+type ClusterGroups = MigrationClusters[];
 
 /** Why "Select all" leaves a migration out. */
 export type OmissionReason = 'locked' | 'suspected-metadata' | 'tenants-unread' | 'status' | 'over-limit';
+
+interface OmittedMigration {
+  readonly migration: MigrationClusters;
+  readonly reason: OmissionReason;
+}
 
 /** What "Select all" proposes for an OCP. */
 export interface Preselection {
   readonly ocp: string;
   /** The preselected migrations, in order. */
   readonly batch: ClusterGroups;
-  readonly omitted: readonly { readonly migration: ClusterGroups[number]; readonly reason: OmissionReason }[];
+  readonly omitted: readonly OmittedMigration[];
   /** Determines the order of an edited selection. */
   readonly resources: OcpResources;
 }
 
 /** Groups the chosen clusters into migrations: each cluster is preceded by its standbys from `listed`. */
-export function groupWithStandbys(chosen: readonly ClusterSummary[], listed: readonly ClusterSummary[]) {
+export function groupWithStandbys(
+  chosen: readonly ClusterSummary[],
+  listed: readonly ClusterSummary[],
+): ClusterGroups {
   const listStandbys = ({ type, standbys }: ClusterSummary) => {
     const keys = type === 'STANDBY' ? [] : standbys.map(getClusterKey);
     // After a failover, two primaries may list each other as standbys.
     return listed.filter((cluster) => keys.includes(getClusterKey(cluster)) && cluster.type !== 'PRIMARY');
   };
+
+  // A chosen standby gets no migration of its own if it already moves with its primary.
   const includedStandbys = chosen.flatMap(listStandbys);
   return chosen
     .filter((cluster) => !includedStandbys.includes(cluster))
@@ -58,22 +73,28 @@ function findOmissionReason(
 export function partitionByEligibility(
   listed: readonly ClusterSummary[],
   requests: readonly MigrationRequest[],
-) {
+): { eligible: ClusterGroups; ineligible: OmittedMigration[] } {
   const lockKeys = requests.flatMap(listLockKeys);
   const candidates = listed.filter((cluster) => !isMovedOut(cluster));
-  const migrations = groupWithStandbys(candidates, candidates);
-  return {
-    eligible: migrations.filter((migration) => findOmissionReason(migration, lockKeys) === undefined),
-    ineligible: migrations.flatMap((migration) => {
-      const reason = findOmissionReason(migration, lockKeys);
-      return reason === undefined ? [] : [{ migration, reason }];
-    }),
-  };
+
+  const eligible: ClusterGroups = [];
+  const ineligible: OmittedMigration[] = [];
+  for (const migration of groupWithStandbys(candidates, candidates)) {
+    const reason = findOmissionReason(migration, lockKeys);
+    if (reason === undefined) eligible.push(migration);
+    else ineligible.push({ migration, reason });
+  }
+  return { eligible, ineligible };
 }
 
-/** Selects as many of the leading migrations as fit into one request. */
+/** Selects as many of the leading migrations as fit into one request. It neither splits nor skips one. */
 export function selectFirstBatch(ordered: ClusterGroups): ClusterGroups {
-  return ordered.filter((_, index) => ordered.slice(0, index + 1).flat().length <= MAX_CLUSTERS_PER_REQUEST);
+  const batch: ClusterGroups = [];
+  for (const migration of ordered) {
+    if (batch.flat().length + migration.length > MAX_CLUSTERS_PER_REQUEST) break;
+    batch.push(migration);
+  }
+  return batch;
 }
 
 /**
@@ -89,30 +110,43 @@ export function orderMigrations(
   firstKey?: string,
 ): ClusterGroups {
   const clusterKeysByHost = hosts.map(listHostedClusters);
-  const countHosts = (migration: ClusterGroups[number]) =>
-    clusterKeysByHost.filter((keys) => containsAnyCluster(migration, keys)).length;
-  const sorted = migrations
-    .map((migration) => ({
-      migration,
-      count: countHosts(migration),
-      name: migration.map(getClusterKey).at(-1) ?? '',
-    }))
-    .sort((a, b) => a.count - b.count || naturalCollator.compare(a.name, b.name))
-    .map(({ migration }) => migration);
+  const clusterKeysByProxy = proxies.map(({ serves }) => serves);
+  const smallestFirst = sortByHostCount(migrations, clusterKeysByHost);
 
-  const servedKeys = proxies.flatMap(({ serves }) => serves);
-  const first = sorted.find((migration) => {
+  // The canary moves to the front. A standby's OBProxy does not count, because the source does not retain its address.
+  const servedKeys = clusterKeysByProxy.flat();
+  const canary = smallestFirst.find((migration) => {
     if (firstKey !== undefined) return containsAnyCluster(migration, [firstKey]);
-    return containsAnyCluster(migration.slice(-1), servedKeys);
+    return servedKeys.includes(getPrimaryKey(migration));
   });
-  const ordered = first === undefined ? sorted : [first, ...sorted.filter((other) => other !== first)];
-  const groups = ordered.map((migration) => [migration]);
+  const ordered = sortBy(smallestFirst, (migration) => (migration === canary ? 0 : 1));
 
-  // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
-  const shared = [...clusterKeysByHost, ...proxies.map(({ serves }) => serves)].filter(
-    (keys) => keys.length > 1,
-  );
-  return shared.reduce(mergeNeighborGroups, groups).flat();
+  // Each migration starts as a group of its own, and every shared host or OBProxy pulls its groups together. Hosts are
+  // merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
+  let groups = ordered.map((migration) => [migration]);
+  for (const neighborKeys of [...clusterKeysByHost, ...clusterKeysByProxy]) {
+    if (neighborKeys.length > 1) groups = mergeNeighborGroups(groups, neighborKeys);
+  }
+  return groups.flat();
+}
+
+/** Sorts migrations by the number of their hosts, and equally large ones by the name of their primary. */
+function sortByHostCount(
+  migrations: ClusterGroups,
+  clusterKeysByHost: readonly (readonly string[])[],
+): ClusterGroups {
+  const sized = migrations.map((migration) => ({
+    migration,
+    hostCount: clusterKeysByHost.filter((keys) => containsAnyCluster(migration, keys)).length,
+    primaryKey: getPrimaryKey(migration),
+  }));
+  sized.sort((a, b) => a.hostCount - b.hostCount || naturalCollator.compare(a.primaryKey, b.primaryKey));
+  return sized.map(({ migration }) => migration);
+}
+
+/** Returns the key of a migration's last cluster, which is its primary unless it consists of a lone standby. */
+function getPrimaryKey(migration: MigrationClusters): string {
+  return migration.map(getClusterKey).at(-1) ?? '';
 }
 
 /** Whether one of a migration's clusters has one of these keys. */

@@ -1,5 +1,6 @@
 /** Parses and evaluates off-peak hours and change freezes in one time zone. */
 import { DateTime, IANAZone } from 'luxon';
+import { sortBy } from '../../lib/sorting.ts';
 import type { DayWindow } from '../events/events.ts';
 
 /** A period that includes `from` and excludes `to`. */
@@ -19,19 +20,22 @@ export interface Calendar {
 
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
+const MINUTES_PER_DAY = 1_440;
 
 /** Yields the off-peak periods within a range, minus freezes. It is lazy because time zone math is slow. */
 export function* listOffPeakRanges(calendar: Calendar, within: TimeRange): Generator<TimeRange> {
-  let current: TimeRange = { from: within.from, to: within.from };
-  for (const next of listDailyWindows(calendar, within)) {
-    // Windows that touch or overlap are merged, even across midnight.
-    if (next.from <= current.to) current = { from: current.from, to: maxDate(current.to, next.to) };
-    else {
-      yield* excludeFreezes(current, calendar.freeze);
-      current = next;
+  // Windows that touch or overlap are merged, even across midnight. A period is therefore complete only once a later
+  // window leaves a gap. The first period starts empty, and yields nothing if it stays so.
+  let period: TimeRange = { from: within.from, to: within.from };
+  for (const window of listDailyWindows(calendar, within)) {
+    if (window.from <= period.to) {
+      period = { from: period.from, to: maxDate(period.to, window.to) };
+    } else {
+      yield* excludeFreezes(period, calendar.freeze);
+      period = window;
     }
   }
-  yield* excludeFreezes(current, calendar.freeze);
+  yield* excludeFreezes(period, calendar.freeze);
 }
 
 /** Yields the configured windows day by day, without merging them. */
@@ -39,7 +43,9 @@ function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRan
   const today = DateTime.fromJSDate(within.from, { zone: timezone }).startOf('day');
   // A window that started yesterday may still be open.
   for (let day = today.minus({ days: 1 }); day.toJSDate() < within.to; day = day.plus({ days: 1 })) {
-    for (const window of offPeak.filter(({ weekday }) => weekday === day.weekday % 7)) {
+    // Luxon counts Sunday as 7, and the windows count it as 0.
+    const windowsOfDay = offPeak.filter(({ weekday }) => weekday === day.weekday % 7);
+    for (const window of windowsOfDay) {
       // Minutes beyond 1,440 roll over to the next day. The hour is set because daylight saving time makes some
       // days start at 01:00.
       const from = maxDate(day.set({ hour: 0, minute: window.from }).toJSDate(), within.from);
@@ -80,33 +86,40 @@ export function isValidTimezone(timezone: string): boolean {
   return UNAMBIGUOUS_TIMEZONE_PATTERN.test(timezone) && IANAZone.isValidZone(timezone);
 }
 
+/** The entries of a setting, or the text of the first one that is invalid. */
+type ParsedEntries<T> = readonly T[] | { readonly invalidEntry: string };
+
 /** Parses off-peak hours such as `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`, or returns the invalid entry. */
-export function parseOffPeak(text: string) {
+export function parseOffPeak(text: string): ParsedEntries<DayWindow> {
   return parseList(text, parseWindows);
 }
 
 /** Parses freeze dates such as `2026-11-11; 2026-12-24..2027-01-02` (inclusive), or returns the invalid entry. */
-export function parseFreeze(text: string, timezone: string) {
+export function parseFreeze(text: string, timezone: string): ParsedEntries<TimeRange> {
   return parseList(text, (entry) => parseDateRange(entry, timezone));
 }
 
 /**
- * Parses semicolon-separated entries and sorts them by `from`. `parseEntry` returns nothing for an invalid
- * one.
+ * Parses semicolon-separated entries, and sorts the results by `from`. A final semicolon is allowed.
+ *
+ * @param parseEntry Returns an empty list for an invalid entry.
  */
 function parseList<T extends { readonly from: Date | number }>(
   text: string,
   parseEntry: (entry: string) => readonly T[],
-): readonly T[] | { readonly invalidEntry: string } {
+): ParsedEntries<T> {
   const entries = text
     .replace(/;$/, '')
     .split(';')
     .map((entry) => entry.trim());
-  const invalid = entries.find((entry) => parseEntry(entry).length === 0);
-  if (invalid !== undefined) return { invalidEntry: invalid };
-  return entries.flatMap(parseEntry).sort((a, b) => Number(a.from) - Number(b.from));
+
+  const invalidEntry = entries.find((entry) => parseEntry(entry).length === 0);
+  if (invalidEntry !== undefined) return { invalidEntry };
+
+  return sortBy(entries.flatMap(parseEntry), ({ from }) => Number(from));
 }
 
+/** Parses a date, or a range that includes the whole of its last day. Returns an empty list if it is invalid. */
 function parseDateRange(entry: string, zone: string): readonly TimeRange[] {
   const dates = entry.split('..').map((date) => DateTime.fromFormat(date, 'yyyy-MM-dd', { zone }));
   const [first, last = first, ...extra] = dates;
@@ -114,21 +127,33 @@ function parseDateRange(entry: string, zone: string): readonly TimeRange[] {
   return [{ from: first.toJSDate(), to: last.plus({ days: 1 }).toJSDate() }];
 }
 
-/** Parses an entry such as `Mon-Fri 22:00-06:00`. An end before the start means the next day. */
+/** Parses an entry such as `Mon-Fri 22:00-06:00` into one window for each day. Empty if it is invalid. */
 function parseWindows(entry: string): readonly DayWindow[] {
-  const [, days = '', ...times] = WINDOW_PATTERN.exec(entry) ?? [];
-  const [hour = 0, minute = 0, endHour = 0, endMinute = 0] = times.map(Number);
-  const [from, end] = [hour * 60 + minute, endHour * 60 + endMinute];
-  const weekdays = days.split(',').map(parseWeekdays);
-  if (from >= 1_440 || end > 1_440 || from === end || weekdays.some((range) => range.length === 0)) return [];
-  return weekdays.flat().map((weekday) => ({ weekday, from, to: end > from ? end : end + 1_440 }));
+  const match = WINDOW_PATTERN.exec(entry);
+  if (match === null) return [];
+  const [, days = '', startHour, startMinute, endHour, endMinute] = match;
+
+  // Times are minutes after midnight. A window may end at 24:00, but not start then.
+  const from = Number(startHour) * 60 + Number(startMinute);
+  const end = Number(endHour) * 60 + Number(endMinute);
+  if (from >= MINUTES_PER_DAY || end > MINUTES_PER_DAY || from === end) return [];
+
+  const weekdayRanges = days.split(',').map(parseWeekdays);
+  if (weekdayRanges.some((range) => range.length === 0)) return [];
+
+  // An end before the start means the next day.
+  const to = end > from ? end : end + MINUTES_PER_DAY;
+  return weekdayRanges.flat().map((weekday) => ({ weekday, from, to }));
 }
 
-/** Parses a weekday or a range such as `Fri-Mon`. Returns an empty list if it is invalid. */
+/** Parses a weekday or a range such as `Fri-Mon` into numbers, with 0 for Sunday. Empty if it is invalid. */
 function parseWeekdays(range: string): number[] {
-  const [first = -1, last = first, ...extra] = range
-    .split('-')
-    .map((day) => WEEKDAYS.indexOf(day.toLowerCase()));
-  if (first < 0 || last < 0 || extra.length > 0) return [];
-  return Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, day) => (first + day) % 7);
+  const [firstName = '', lastName = firstName, ...extra] = range.toLowerCase().split('-');
+  if (!WEEKDAYS.includes(firstName) || !WEEKDAYS.includes(lastName) || extra.length > 0) return [];
+
+  // A range may continue into the next week.
+  const first = WEEKDAYS.indexOf(firstName);
+  const last = WEEKDAYS.indexOf(lastName);
+  const dayCount = ((last - first + 7) % 7) + 1;
+  return Array.from({ length: dayCount }, (_, offset) => (first + offset) % 7);
 }

@@ -24,16 +24,23 @@ export function findNextDeadline(
   now: Date,
   approvalTtlMs: number,
 ): Deadline | undefined {
-  const expired = { type: 'closed', outcome: 'expired' } as const;
   if (request.closed !== undefined) return undefined;
+  const expiry: LifecycleEvent = { type: 'closed', outcome: 'expired' };
+
+  // An approval is valid from the last approver's click on. Its expiry affects only migrations that have yet to start.
   if (request.isApproved) {
-    const validUntil = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
-    return request.migrations.some(isPending) ? { at: validUntil, event: expired } : undefined;
+    if (!request.migrations.some(isPending)) return undefined;
+    const approvedAtMs = Date.parse(request.approvals.at(-1)?.at ?? '');
+    return { at: new Date(approvedAtMs + APPROVAL_VALIDITY_MS), event: expiry };
   }
-  const closesAt = getApprovalDeadline(request, approvalTtlMs);
+
+  // The approvers are reminded once, unless the request expires before that or has already expired.
+  const expiresAt = getApprovalDeadline(request, approvalTtlMs);
   const remindAt = new Date(Date.parse(request.requestedAt) + REMIND_AFTER_MS);
-  const needsReminder = !request.isReminded && remindAt < closesAt && now < closesAt;
-  return needsReminder ? { at: remindAt, event: { type: 'reminded' } } : { at: closesAt, event: expired };
+  const needsReminder = !request.isReminded && remindAt < expiresAt && now < expiresAt;
+  if (needsReminder) return { at: remindAt, event: { type: 'reminded' } };
+
+  return { at: expiresAt, event: expiry };
 }
 
 /** Whether a migration has been blocked for {@link MAX_START_DELAY_MS}. */
@@ -47,13 +54,10 @@ export function isPastStartDeadline({ stallReason, history }: Migration, now: Da
  * otherwise it is `approvalTtlMs` after the request.
  */
 export function getApprovalDeadline(
-  {
-    requestedAt,
-    spec: { start },
-  }: { readonly requestedAt: string; readonly spec: Pick<RequestSpec, 'start'> },
+  request: { readonly requestedAt: string; readonly spec: Pick<RequestSpec, 'start'> },
   approvalTtlMs: number,
 ): Date {
-  return start.kind === 'at'
-    ? new Date(Date.parse(start.at) + MAX_START_DELAY_MS)
-    : new Date(Date.parse(requestedAt) + approvalTtlMs);
+  const { start } = request.spec;
+  if (start.kind === 'at') return new Date(Date.parse(start.at) + MAX_START_DELAY_MS);
+  return new Date(Date.parse(request.requestedAt) + approvalTtlMs);
 }

@@ -12,18 +12,33 @@ const GUESSED_CLUSTER_MS = 15 * 60_000;
 
 /** Returns the median duration of the successful migrations without their stalls; `undefined` if there are none. */
 function getMedianDurationMs(migrations: readonly Migration[]): number | undefined {
-  const durations = migrations
-    .filter(hasSucceeded)
-    .flatMap(({ history: { startedAt, endedAt, stalledMs } }) =>
-      startedAt && endedAt ? Date.parse(endedAt) - Date.parse(startedAt) - stalledMs : [],
-    );
-  return durations.sort((a, b) => a - b)[Math.floor(durations.length / 2)];
+  const durationsMs: number[] = [];
+  for (const { history } of migrations.filter(hasSucceeded)) {
+    // A migration that someone did in the consoles has no start.
+    const { startedAt, endedAt, stalledMs } = history;
+    if (startedAt && endedAt) durationsMs.push(Date.parse(endedAt) - Date.parse(startedAt) - stalledMs);
+  }
+
+  // Of two middle values, the longer one counts.
+  const middleIndex = Math.floor(durationsMs.length / 2);
+  return sortBy(durationsMs, (durationMs) => durationMs)[middleIndex];
 }
 
+/** A stretch of permitted hours in which migrations follow each other without a gap. */
 interface EstimatedNight {
   readonly startsAt: string;
   /** How many clusters are migrated that night. */
   clusters: number;
+}
+
+/** When the remaining migrations are expected to run. Times are ISO 8601. */
+export interface EstimatedSchedule {
+  readonly nights: readonly Readonly<EstimatedNight>[];
+  readonly endsAt: string;
+  /** The time that the migrations themselves take, without the gaps between nights. */
+  readonly durationMs: number;
+  /** No migration of the request has been timed yet. */
+  readonly isGuess: boolean;
 }
 
 /**
@@ -35,38 +50,47 @@ export function estimateSchedule(
   { spec, migrations, approvals, isApproved }: MigrationRequest,
   now: Date,
   calendar: Calendar,
-) {
+): EstimatedSchedule | undefined {
+  // A migration that is under way comes first, even if an earlier one still waits.
+  const remaining = sortBy(migrations.filter(isUnfinished), (migration) => (isInProgress(migration) ? 0 : 1));
+  if (remaining.length === 0) return undefined;
+
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
-  const remaining = migrations.filter(isUnfinished);
-  const nights: EstimatedNight[] = [];
   const medianMs = getMedianDurationMs(migrations);
+
+  // The migrations are laid out one after another. `end` is when all of them so far will have ended.
+  const nights: EstimatedNight[] = [];
   let end = now;
   let totalMs = 0;
-  for (const migration of sortBy(remaining, (other) => Number(!isInProgress(other)))) {
-    const since = end.toISOString();
-    const start =
-      getEffectiveStart(migration, now) ??
-      getNextStartTime({ spec, approvals: assumedApprovals, since }, end, calendar);
+  for (const migration of remaining) {
+    const start = isInProgress(migration)
+      ? getEffectiveStart(migration, now)
+      : getNextStartTime({ spec, approvals: assumedApprovals, since: end.toISOString() }, end, calendar);
     if (start === 'never') return undefined;
-    const night = nights.at(-1);
-    if (night === undefined || start > end) {
-      nights.push({ startsAt: start.toISOString(), clusters: migration.clusterSpecs.length });
-    } else night.clusters += migration.clusterSpecs.length;
-    const durationMs = medianMs ?? migration.clusters.length * GUESSED_CLUSTER_MS;
-    totalMs += durationMs;
+
+    // A migration that has to wait for the next permitted hours begins a new night.
+    const clusterCount = migration.clusters.length;
+    const currentNight = nights.at(-1);
+    if (currentNight === undefined || start > end) {
+      nights.push({ startsAt: start.toISOString(), clusters: clusterCount });
+    } else {
+      currentNight.clusters += clusterCount;
+    }
+
+    // A migration that takes longer than expected must not move the end into the past.
+    const durationMs = medianMs ?? clusterCount * GUESSED_CLUSTER_MS;
     end = maxDate(end, new Date(start.getTime() + durationMs));
+    totalMs += durationMs;
   }
-  return nights.length === 0
-    ? undefined
-    : { nights, endsAt: end.toISOString(), durationMs: totalMs, isGuess: medianMs === undefined };
+
+  return { nights, endsAt: end.toISOString(), durationMs: totalMs, isGuess: medianMs === undefined };
 }
 
 /**
- * Returns the start time shifted by earlier stalls, or `undefined` if the migration is not in progress. A
- * stalled migration counts as starting now, because it may need its full duration again.
+ * Returns the start of a migration in progress, shifted by its earlier stalls. A stalled migration counts as starting
+ * now, because it may need its full duration again.
  */
-function getEffectiveStart(migration: Migration, now: Date): Date | undefined {
-  const { startedAt, stalledMs } = migration.history;
-  if (!isInProgress(migration)) return undefined;
-  return migration.stallReason === undefined && startedAt ? new Date(Date.parse(startedAt) + stalledMs) : now;
+function getEffectiveStart({ stallReason, history }: Migration, now: Date): Date {
+  if (stallReason !== undefined || history.startedAt === undefined) return now;
+  return new Date(Date.parse(history.startedAt) + history.stalledMs);
 }

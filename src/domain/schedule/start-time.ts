@@ -5,6 +5,7 @@ import type { MigrationRequest } from '../request/request.ts';
 import { type Calendar, excludeFreezes, HOUR_MS, listOffPeakRanges, maxDate } from './calendar.ts';
 import { APPROVAL_VALIDITY_MS, MAX_START_DELAY_MS } from './deadlines.ts';
 
+/** A migration that keeps to the off-peak hours starts only if more than this is left of them. */
 const MIN_OFF_PEAK_REMAINING_MS = HOUR_MS / 2;
 
 /** Whether a time is within off-peak hours. Freezes are ignored, because such a time still means "at night". */
@@ -26,6 +27,7 @@ export function mayMissOffPeak(
   return offPeak.length > 0 && kind !== 'off-peak';
 }
 
+/** Whether a request's migrations start only in off-peak hours. Choosing a start time within them implies that. */
 function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
   return start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, new Date(start.at)));
 }
@@ -34,17 +36,21 @@ function keepsToOffPeak(start: StartPolicy, calendar: Calendar): boolean {
 export function getLatestStartTime(
   { spec }: Pick<MigrationRequest, 'spec'>,
   now: Date,
-  settings: Calendar,
+  configuredCalendar: Calendar,
 ): Date {
-  const calendar = { ...settings, ...spec.hours };
+  // The approved off-peak hours apply, even if the settings have changed since.
+  const calendar = { ...configuredCalendar, ...spec.hours };
   const isNightly = keepsToOffPeak(spec.start, calendar);
   const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
 
+  // The search reaches beyond the two hours by the time that must be left of a night, which is subtracted again below.
   const within = { from: now, to: new Date(now.getTime() + MAX_START_DELAY_MS + minRemainingMs) };
-  const [window = within] = isNightly
+  const [currentWindow = within] = isNightly
     ? listOffPeakRanges(calendar, within)
     : excludeFreezes(within, calendar.freeze);
-  return new Date(Math.min(window.to.getTime(), within.to.getTime()) - minRemainingMs);
+
+  const windowEndMs = Math.min(currentWindow.to.getTime(), within.to.getTime());
+  return new Date(windowEndMs - minRemainingMs);
 }
 
 interface StartConstraints {
@@ -62,41 +68,54 @@ interface StartConstraints {
  */
 export function getStartTime(constraints: StartConstraints, since: Date, now: Date): Date | 'never' {
   const { start, calendar, approvedAt } = constraints;
+
+  // A migration may start from the requested time until the approval expires, but never during a freeze. A nightly one
+  // must also keep to the off-peak hours.
   const requestedStart = start.kind === 'at' ? new Date(start.at) : approvedAt;
   const expiresAt = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
   const within = { from: maxDate(requestedStart, approvedAt), to: expiresAt };
-  // A migration that misses one off-peak window waits for the next.
   const isNightly = keepsToOffPeak(start, calendar);
   const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
   const windows = isNightly ? listOffPeakRanges(calendar, within) : excludeFreezes(within, calendar.freeze);
+
   for (const { from, to } of windows) {
+    // A window is of no use if too little of it is left when the migration's turn comes.
     const startTime = maxDate(from, since);
     if (to.getTime() - startTime.getTime() <= minRemainingMs) continue;
-    // Only the time in which the migration was allowed to start counts toward its delay.
-    const isMissed = Math.min(now.getTime(), to.getTime()) - startTime.getTime() > MAX_START_DELAY_MS;
+
+    // The start may be in the past, for example because Moveout was down. Only the time in which the migration was
+    // allowed to start counts toward its delay.
+    const delayMs = Math.min(now.getTime(), to.getTime()) - startTime.getTime();
+    const isMissed = delayMs > MAX_START_DELAY_MS;
     const isOver = to.getTime() - now.getTime() <= minRemainingMs;
+
+    // A nightly migration gets another chance, as if its turn came now: in this night, or else in the next.
     if (isNightly && (isMissed || isOver)) return getStartTime(constraints, now, now);
+
+    // Any other one is given up if it is too late. If a freeze has ended its window first, it waits for the next.
     if (isMissed) return 'never';
     if (!isOver) return startTime;
   }
   return 'never';
 }
 
-/**
- * Computes when a request's next migration may start, using the approved off-peak hours. See {@link
- * getStartTime}.
- */
+/** Computes when a request's next migration may start. The result is that of {@link getStartTime}. */
 export function getNextStartTime(
   { spec, approvals, since }: Pick<MigrationRequest, 'spec' | 'approvals' | 'since'>,
   now: Date,
-  calendar: Calendar,
+  configuredCalendar: Calendar,
 ): Date | 'never' {
   // After the clock was set back, stored times may be in the future. They must not delay the migration.
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
   const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
-  // An approval after the deadline does not start a migration.
-  const isLate =
-    spec.start.kind === 'at' && approvedAt.getTime() >= Date.parse(spec.start.at) + MAX_START_DELAY_MS;
-  const constraints = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
-  return isLate ? 'never' : getStartTime(constraints, clampToNow(since), now);
+
+  // An approval that comes too long after a fixed start time does not start a migration.
+  const { start } = spec;
+  const isApprovedTooLate =
+    start.kind === 'at' && approvedAt.getTime() >= Date.parse(start.at) + MAX_START_DELAY_MS;
+  if (isApprovedTooLate) return 'never';
+
+  // The approved off-peak hours apply even if the settings have changed since, but the freezes are the current ones.
+  const calendar = { ...configuredCalendar, ...spec.hours };
+  return getStartTime({ start, calendar, approvedAt }, clampToNow(since), now);
 }

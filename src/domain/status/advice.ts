@@ -6,12 +6,17 @@ import { type ClusterStatus, isUnmanaged, listMigrationClusters, type RequestSta
 /** How long an operator should wait for a problem to end by itself. The first reminder is due at the same time. */
 export const WAIT_LIMIT_MINUTES = 15;
 
+/** The actions that answer no stall, because they concern the request or a blocked migration. */
+const UNRELATED_TO_STALLS: readonly ActionKind[] = ['retry-blocked', 'pause', 'cancel', 'close-follow-ups'];
+
 /** Lists the available actions that answer a problem. The others concern the request, or another migration. */
 export function listProblemActions({ state, migrationIndex }: Problem, status: RequestStatus): ActionKind[] {
   const kinds = status.actions.map(({ kind }) => kind);
   if (state === 'blocked') return kinds.filter((kind) => kind === 'retry-blocked');
+
+  // Moveout is still working on a delayed migration, and the recovery buttons act only on the active one.
   if (state === 'delayed' || migrationIndex !== status.activeMigrationIndex) return [];
-  return kinds.filter((kind) => !['retry-blocked', 'pause', 'cancel', 'close-follow-ups'].includes(kind));
+  return kinds.filter((kind) => !UNRELATED_TO_STALLS.includes(kind));
 }
 
 /**
@@ -29,14 +34,15 @@ export function describeProblemClusters(
   { migrationIndex, code }: Problem,
   status: RequestStatus,
 ): ClusterStatus[] {
+  // An OCP that fell silent may have finished a takeover. While a move-out is still open, none has been sent.
   const { ocpsInDoubt = [], operation } = status.recovery ?? {};
-  const isInDoubt =
-    migrationIndex === status.activeMigrationIndex &&
-    operation?.kind !== 'move-out' &&
-    ocpsInDoubt.length > 0;
+  const isActive = migrationIndex === status.activeMigrationIndex;
+  const maySilentOcpHaveThem = isActive && operation?.kind !== 'move-out' && ocpsInDoubt.length > 0;
+
+  // Whoever moved a cluster out in a console may have taken it to an OCP that Moveout does not know.
+  const mayBeTakenOver = maySilentOcpHaveThem || code === 'moved-externally';
+
   return listMigrationClusters(status, migrationIndex).map((cluster) =>
-    (isInDoubt || code === 'moved-externally') && isUnmanaged(cluster)
-      ? { ...cluster, management: { kind: 'unknown' } }
-      : cluster,
+    mayBeTakenOver && isUnmanaged(cluster) ? { ...cluster, management: { kind: 'unknown' } } : cluster,
   );
 }

@@ -1,5 +1,6 @@
 /** Manual steps: advice for the time after a migration. Unlike a follow-up, a step is stated once and never closed. */
 
+import { uniq } from 'es-toolkit';
 import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName } from '../cluster/spec-hosts.ts';
@@ -19,47 +20,54 @@ export type ManualStep =
   /** Both OCPs list these hosts. After Take Over Anyway, the source's inventory is no longer read. */
   | { readonly kind: 'retain-hosts'; readonly hosts: readonly string[]; readonly isUncertain: boolean };
 
+/** Lists the advice that follows from a request's ended migrations: about neighbors, stale records and hosts. */
 export function listManualSteps({ spec, migrations, decisions }: MigrationRequest): ManualStep[] {
   const succeeded = migrations.filter(hasSucceeded);
-  const clusterSpecs = succeeded.flatMap((migration) => migration.clusterSpecs);
-  const neighbors = toSortedSet(
-    clusterSpecs
-      .flatMap(({ warnings }) => warnings)
-      .flatMap((warning) => (warning.code === 'shared-host' ? warning.neighbor : [])),
-  );
-  return [
-    ...(neighbors.length > 0 ? [{ kind: 'migrate-neighbors', neighbors } as const] : []),
-    ...migrations.flatMap(listStaleRecordSteps),
-    ...listHostSteps(succeeded, spec.target !== undefined, decisions),
-  ];
+  const steps: ManualStep[] = [];
+
+  // Only a cluster that has left the source for good is now apart from the other clusters on its hosts.
+  const neighbors = succeeded
+    .flatMap(({ clusterSpecs }) => clusterSpecs)
+    .flatMap(({ warnings }) => warnings)
+    .filter((warning) => warning.code === 'shared-host')
+    .flatMap(({ neighbor }) => neighbor);
+  if (neighbors.length > 0) steps.push({ kind: 'migrate-neighbors', neighbors: sortUniqueNames(neighbors) });
+
+  steps.push(...migrations.flatMap(listStaleRecordSteps));
+  steps.push(...listHostSteps(succeeded, spec.target !== undefined, decisions));
+  return steps;
 }
 
-/** For a migration that never started, such a record is the reason, which its result already names. */
+/** Names a stale record that a migration has left. One that kept it from starting is already named in its result. */
 function listStaleRecordSteps({ outcome, history }: Migration): ManualStep[] {
   const cause = history.reason?.cause;
   if (outcome === 'not-migrated' || cause?.code !== 'stale-record') return [];
   return [{ kind: 'stale-record', ocp: cause.ocp, cluster: cause.cluster }];
 }
 
-const toSortedSet = (names: readonly string[]) => [...new Set(names)].sort(naturalCollator.compare);
+function sortUniqueNames(names: readonly string[]): string[] {
+  return uniq(names).sort(naturalCollator.compare);
+}
 
+/** Says what to do with the hosts that the source still lists after the successful migrations, if there are any. */
 function listHostSteps(
   succeeded: readonly Migration[],
   hasTarget: boolean,
   decisions: readonly Decision[],
 ): ManualStep[] {
-  const hosts = toSortedSet(
-    succeeded.flatMap((migration) => [
-      ...migration.history.remainingHosts,
-      ...(hasTarget ? listRetainedHosts(migration) : listHostsOfUnknownUse(migration)),
-    ]),
-  );
+  // Remaining hosts were approved for deletion, but are still there. Retained ones were never to be deleted, so without
+  // a target, the advice to delete includes only those that were retained because Moveout could not check their use.
+  const remaining = succeeded.flatMap(({ history }) => history.remainingHosts);
+  const retained = succeeded.flatMap(hasTarget ? listRetainedHosts : listHostsOfUnknownUse);
+  const hosts = sortUniqueNames([...remaining, ...retained]);
   if (hosts.length === 0) return [];
   if (!hasTarget) return [{ kind: 'delete-hosts', hosts }];
-  const overridden = decisions.flatMap(({ action, clusters }) =>
-    action === 'take-over-anyway' ? clusters : [],
-  );
-  const isUncertain = succeeded.some(({ clusters }) => clusters.some((key) => overridden.includes(key)));
+
+  // After Take Over Anyway, Moveout no longer reads the source's inventory, so the hosts may be gone by now.
+  const overriddenKeys = decisions
+    .filter(({ action }) => action === 'take-over-anyway')
+    .flatMap(({ clusters }) => clusters);
+  const isUncertain = succeeded.some(({ clusters }) => clusters.some((key) => overriddenKeys.includes(key)));
   return [{ kind: 'retain-hosts', hosts, isUncertain }];
 }
 

@@ -16,22 +16,30 @@ const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
   operator: 5,
 };
 
+/** Lists every reason why a request is paused, the most serious first. Empty if it is not paused. */
 export function derivePauses(request: MigrationRequest): Pause[] {
-  // An upgrade can pause a request that still lacks an approval. That pause begins with the last one.
+  // An upgrade can pause a request that still lacks an approval. That pause counts only once it is approved.
   if (request.paused === undefined || !request.isApproved || hasEnded(request)) return [];
   const pauses = request.paused.map((cause) => toPause(cause, request));
   return sortBy(pauses, ({ reason }) => PAUSE_RANKS[reason]);
 }
 
+/** Works out the reason for a pause from the fields of its stored cause. */
 function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
   const { at: since, by, migration: migrationIndex, downSince } = cause;
   if (cause.isUnapproved) return { reason: 'unapproved-result', since };
   if (cause.hasManualFirstBackups) return { reason: 'manual-first-backups', since };
-  if (migrationIndex === undefined) {
-    return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
+
+  // The end of a migration pauses the request if it was the canary, or if it did not succeed.
+  if (migrationIndex !== undefined) {
+    const migration = migrations[migrationIndex];
+    const isCanary = migration !== undefined && hasSucceeded(migration);
+    return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
   }
-  const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
-  return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
+
+  // Downtime is the only other reason for which Moveout itself pauses a request.
+  if (by === 'moveout') return { reason: 'downtime', since, downSince };
+  return { reason: 'operator', since, by };
 }
 
 /** Whether a pause pages someone. One that a user asked for does not, and neither does one whose cause is gone. */

@@ -1,6 +1,8 @@
 /** The steps of a migration. A step counts as done only once its result was observed. */
 
+import { difference, uniq } from 'es-toolkit';
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getUniqueHostName } from '../cluster/spec-hosts.ts';
 import type { Task } from '../cluster/task.ts';
 import type { RequestSpec } from '../events/events.ts';
@@ -10,8 +12,8 @@ import {
   hasEndedByAbort,
   hasSucceeded,
   isEveryClusterIn,
+  isPending,
   listSpecsInSource,
-  mayHaveLeftSource,
   needsPreparation,
 } from '../migration/migration.ts';
 import { getClusterSpec } from '../request/request.ts';
@@ -44,85 +46,116 @@ export interface ProgressStep {
     | undefined;
 }
 
+/** A step and whether it is done, before one of the open steps is chosen as the current one. */
 type ProgressStepState = Pick<ProgressStep, 'kind' | 'hosts'> & { readonly isDone: boolean };
 
-/** Lists the steps of a migration. Empty if it has not started, or is blocked. */
+/** Lists the steps of a migration. Empty if it has not started, is blocked, or has ended as not migrated. */
 export function listProgressSteps(
   spec: RequestSpec,
   migration: Migration,
   { task }: MigrationObservation,
 ): ProgressStep[] {
   const { history, outcome, operation, stallReason } = migration;
-  const isWaiting = history.startedAt === undefined || stallReason !== undefined;
-  if (outcome === 'not-migrated' || (outcome === undefined && isWaiting && !mayHaveLeftSource(migration))) {
-    return [];
-  }
+  const isQueuedOrBlocked =
+    isPending(migration) && (history.startedAt === undefined || stallReason !== undefined);
+  if (isQueuedOrBlocked || outcome === 'not-migrated') return [];
+
   const results = listStepResults(spec, migration);
-  const open = outcome === undefined ? results.filter(({ isDone }) => !isDone) : [];
-  // A standby's hosts are deleted before its primary has moved out.
-  const current =
-    open.find(({ kind }) => kind === 'host-deletion' && migration.stallReason === 'hosts-not-deleted') ??
-    open[0];
-  const subtask = operation.kind === 'task' && task?.id === operation.id ? findSubtask(task) : undefined;
-  return results.map(({ isDone, ...step }) =>
-    step.kind === current?.kind
-      ? { ...step, state: 'current', subtask }
-      : { ...step, state: isDone ? 'done' : 'pending' },
-  );
+  const currentKind = findCurrentStepKind(migration, results);
+
+  // The observed task may still be that of an earlier operation.
+  const isOwnTask = operation.kind === 'task' && task?.id === operation.id;
+  const subtask = isOwnTask ? findSubtask(task) : undefined;
+
+  return results.map(({ isDone, ...step }) => {
+    if (step.kind === currentKind) return { ...step, state: 'current', subtask };
+    return { ...step, state: isDone ? 'done' : 'pending' };
+  });
 }
 
+/** Finds the step that Moveout is working on, which is normally the first open one. An ended migration has none. */
+function findCurrentStepKind(
+  { outcome, stallReason }: Migration,
+  results: readonly ProgressStepState[],
+): ProgressStep['kind'] | undefined {
+  if (outcome !== undefined) return undefined;
+  const openKinds = results.filter(({ isDone }) => !isDone).map(({ kind }) => kind);
+
+  // A standby's hosts are deleted before its primary has moved out, so that can stall while the move-out is open.
+  if (stallReason === 'hosts-not-deleted' && openKinds.includes('host-deletion')) return 'host-deletion';
+  return openKinds[0];
+}
+
+/** Lists the steps that apply to a migration, in order, and says which of them are done. */
 function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepState[] {
   const { destination, knownLocations, outcome, history } = migration;
   const results = listPreparationResults(spec, migration);
+
+  // A rollback replaces all further steps. An aborted move-out has the same outcome, but rolls nothing back.
   if (hasEndedByAbort(migration)) return results;
   if (destination === 'source' || outcome === 'rolled-back') {
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   }
+
+  // If an operator went on without the source, Moveout never learns what became of the steps there.
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
   if (destination === 'none') return results;
+
   const hasArrived = outcome === 'migrated' || isEveryClusterIn('target', knownLocations);
   results.push({ kind: 'takeover', isDone: hasArrived });
-  // Once the migration has ended, its checks tell what has become of the backups.
+
+  // The backups are a step only while Moveout sets them up. Afterward, the checks tell what has become of them.
   const hasBackups = migration.clusterSpecs.some(({ backups }) => backups.recreated.length > 0);
-  return hasArrived && hasBackups && outcome === undefined
-    ? [...results, { kind: 'backups', isDone: false }]
-    : results;
+  if (hasArrived && hasBackups && outcome === undefined) results.push({ kind: 'backups', isDone: false });
+
+  return results;
 }
 
-/** Lists the steps before the move-out, except those that will never happen because someone used a console. */
+/** Lists the steps before the move-out: the preflight checks, and the delivery of the credential files. */
 function listPreparationResults(
   { exportedInConsole }: RequestSpec,
   migration: Migration,
 ): ProgressStepState[] {
   const { startedAt, credentialFiles } = migration.history;
   const isPreparing = migration.outcome === undefined && needsPreparation(migration);
-  const lacksFile =
-    isPreparing && listSpecsInSource(migration).some((spec) => !(getClusterKey(spec) in credentialFiles));
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
+
+  // Every cluster that has yet to move out needs its own file, unless the requester exports them in the console.
   if (!exportedInConsole) {
-    results.push({ kind: 'credentials', isDone: Object.keys(credentialFiles).length > 0 && !lacksFile });
+    const hasAnyFile = Object.keys(credentialFiles).length > 0;
+    const hasFile = (clusterSpec: ClusterSpec) => getClusterKey(clusterSpec) in credentialFiles;
+    const isAwaitingFile = isPreparing && !listSpecsInSource(migration).every(hasFile);
+    results.push({ kind: 'credentials', isDone: hasAnyFile && !isAwaitingFile });
   }
-  return results.filter(({ isDone }) => isDone || isPreparing);
+
+  // Once the preparation is over, an open step will never happen, for example because someone used a console.
+  return isPreparing ? results : results.filter(({ isDone }) => isDone);
 }
 
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
-  const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history } = migration;
+  const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history, stallReason } = migration;
   const hasMovedOut = clusters.every(
     (key) => history.departed.includes(key) && knownLocations[key] !== 'source',
   );
+  const moveOut: ProgressStepState = { kind: 'move-out', isDone: hasMovedOut };
+
   // Someone has taken a cluster over in a console, and no event shows that it has left the source.
   if (hasSucceeded(migration) && !hasMovedOut) return [];
-  const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
-  const isTakingOver = operation.intent?.kind === 'takeover';
-  const isDone =
-    hasMovedOut &&
-    migration.stallReason !== 'hosts-not-deleted' &&
-    (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
-  const hosts = isDone ? listDeletedHostNames(migration) : undefined;
-  const hasHosts = (hosts ?? clusterSpecs.flatMap(listApprovedHosts)).length > 0;
-  const moveOut: ProgressStepState = { kind: 'move-out', isDone: hasMovedOut };
-  return hasHosts ? [moveOut, { kind: 'host-deletion', isDone, hosts }] : [moveOut];
+
+  // The host deletion is over once no cluster waits for it, or the migration has gone on to a later step.
+  const areHostsCleared = clusters.every(
+    (key) => key in hostDeletion.cleared || knownLocations[key] === 'target',
+  );
+  const hasGoneOn = hasSucceeded(migration) || operation.intent?.kind === 'takeover';
+  const isDone = hasMovedOut && stallReason !== 'hosts-not-deleted' && (areHostsCleared || hasGoneOn);
+
+  // It is left out if no host is to be deleted, or if it is over and none was seen deleted.
+  const deletedHosts = isDone ? listDeletedHostNames(migration) : undefined;
+  const affectedHosts = deletedHosts ?? clusterSpecs.flatMap(listApprovedHosts);
+  if (affectedHosts.length === 0) return [moveOut];
+
+  return [moveOut, { kind: 'host-deletion', isDone, hosts: deletedHosts }];
 }
 
 function listDeletedHostNames(migration: Migration): string[] {
@@ -130,10 +163,11 @@ function listDeletedHostNames(migration: Migration): string[] {
   const approvedHosts = clustersWithDeletedHosts.flatMap((key) =>
     listApprovedHosts(getClusterSpec(migration, key)),
   );
-  const names = new Set(approvedHosts.map((host) => getUniqueHostName(migration, host)));
-  return [...names].filter((name) => !remainingHosts.includes(name)).sort();
+  const approvedNames = uniq(approvedHosts.map((host) => getUniqueHostName(migration, host)));
+  return difference(approvedNames, remainingHosts).sort();
 }
 
+/** Finds the subtask to show for a task: the failed one, or else the running one. */
 function findSubtask({ subtasks }: Task): ProgressStep['subtask'] {
   const subtask =
     subtasks.find(({ status }) => status === 'FAILED') ?? subtasks.find(({ status }) => status === 'RUNNING');

@@ -33,9 +33,9 @@ export function listAwaitedProxies({ proxies, proxyWait }: RequestStatus): Proxy
 
 /** Lists the follow-ups other than the move-outs that Moveout is waiting for, which have their own message. */
 export function omitAwaitedMoveOuts({ followUps, proxyWait }: RequestStatus): FollowUp[] {
-  return followUps.filter(
-    ({ kind, proxy = '' }) => kind !== 'obproxy-requested' || !proxyWait?.proxies.includes(proxy),
-  );
+  const isAwaitedMoveOut = ({ kind, proxy }: FollowUp) =>
+    kind === 'obproxy-requested' && proxy !== undefined && proxyWait?.proxies.includes(proxy);
+  return followUps.filter((followUp) => !isAwaitedMoveOut(followUp));
 }
 
 /** Lists the unapproved results that concern a cluster. Only those pause a request. */
@@ -61,6 +61,7 @@ interface AwaitedClusters {
   readonly underWay: readonly string[];
 }
 
+/** Finds the clusters that must arrive in their new OCP before someone can take an OBProxy over. */
 export function findAwaitedClusters(proxy: ProxyStatus, { clusters }: RequestStatus): AwaitedClusters {
   const inSource = proxy.clustersInSource.filter((key) => !proxy.metadataClusters.includes(key));
   const underWay = clusters

@@ -31,51 +31,77 @@ type RecoveryContext = Pick<RequestSpec, 'source' | 'target'> & {
 /** Derives the recovery facts of the active migration; `undefined` if there is none. */
 export function deriveRecoveryStatus(
   request: MigrationRequest,
-  { migrations = [] }: RequestObservations,
+  { migrations: observations = [] }: RequestObservations,
 ): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
+
   const { operation, destination, history } = migration;
-  const facts = {
+  const observation = observations[request.migrations.indexOf(migration)];
+  const { possibleManagers, ocpsInDoubt } = findDoubts(request.spec, migration, observation);
+  const recovery: RecoveryStatus = {
     isReturning: destination === 'source',
-    ...findDoubts(request.spec, migration, migrations[request.migrations.indexOf(migration)]),
+    possibleManagers,
+    ocpsInDoubt,
     skippableSubtasks: listSkippableSubtasks(migration),
     undeletedHosts: history.stall?.hosts ?? [],
   };
-  if (operation.kind === 'none') return facts;
+  if (operation.kind === 'none') return recovery;
+
+  // The stored intent has the OCP's role, but users know it by its name.
   const { kind, ocp: role } = operation.intent;
   const taskId = operation.kind === 'task' ? operation.id : undefined;
-  return { ...facts, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
+  return { ...recovery, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
 }
 
+/**
+ * Finds the OCPs that may have a migration's clusters, and those of them that cannot be asked now.
+ *
+ * For example, sh falls silent while it takes `payments` over. It may have finished, so a rollback to hz could leave
+ * the cluster managed twice.
+ */
 function findDoubts(
   spec: RequestSpec,
   migration: Migration,
   { inconclusiveOcps = [] }: MigrationObservation = {},
 ): Pick<RecoveryStatus, 'possibleManagers' | 'ocpsInDoubt'> {
   const { operation, history, sightings = [], stallReason } = migration;
-  const stall = stallReason && describeLastStall(spec, migration, 0);
-  const open = operation.kind === 'none' ? [] : [operation.intent.ocp];
-  const possibleManagers = [
-    ...[...open, ...(history.unconfirmedTakeovers ?? [])].map((role) => getOcpName(spec, role)),
-    ...sightings.map(({ ocp }) => ocp),
-    ...(stall?.code === 'record-exists' && stall.failure?.cause?.code !== 'stale-record' ? [stall.ocp] : []),
-  ];
-  const isUnanswered = stallReason === 'unreachable' || stallReason === 'outcome-unknown';
-  const silentOcps = [...inconclusiveOcps, stall && isUnanswered && getProblemOcp(stall)];
-  return { possibleManagers, ocpsInDoubt: possibleManagers.filter((ocp) => silentOcps.includes(ocp)) };
+  // The migration's index is only copied into the problem, and is not needed here.
+  const stall = stallReason === undefined ? undefined : describeLastStall(spec, migration, 0);
+
+  // An OCP may have the clusters if Moveout has not seen the end of an operation there, or has seen it with them.
+  const roles = [...(history.unconfirmedTakeovers ?? [])];
+  if (operation.kind !== 'none') roles.unshift(operation.intent.ocp);
+  const possibleManagers = roles.map((role) => getOcpName(spec, role));
+  for (const sighting of sightings) possibleManagers.push(sighting.ocp);
+
+  // An OCP that says it already has the cluster may be right, unless its record is known to be stale.
+  if (stall?.code === 'record-exists' && stall.failure?.cause?.code !== 'stale-record') {
+    possibleManagers.push(stall.ocp);
+  }
+
+  // An OCP is silent if it gave no clear answer in the last observation, or if the stall is about its silence.
+  const isStalledOnSilence = stallReason === 'unreachable' || stallReason === 'outcome-unknown';
+  const silentOcpOfStall = stall !== undefined && isStalledOnSilence ? getProblemOcp(stall) : undefined;
+  const isSilent = (ocpName: string) => inconclusiveOcps.includes(ocpName) || ocpName === silentOcpOfStall;
+
+  return { possibleManagers, ocpsInDoubt: possibleManagers.filter(isSilent) };
 }
 
 /** Lists the OCPs that may have the clusters unseen, apart from the one that an action sends them to. */
 export function listRivalOcps(kind: ActionKind, { source, target, recovery }: RecoveryContext): string[] {
   if (!choosesDestination(kind)) return [];
   const destination = kind === 'roll-back' ? source : target;
-  return recovery?.ocpsInDoubt.filter((ocp) => ocp !== destination) ?? [];
+  return recovery?.ocpsInDoubt.filter((ocpName) => ocpName !== destination) ?? [];
 }
 
 /** Whether an action would now override a check, or leave a cluster without an OCP. */
 export function isOverride(kind: ActionKind, context: RecoveryContext): boolean {
   if (listRivalOcps(kind, context).length > 0) return true;
+
+  // Rolling forward is safe only if it turns a rollback around toward a target. During the move-out, it goes on
+  // without the source's confirmation, and without a target, it leaves the cluster unmanaged.
   if (kind === 'roll-forward') return context.target === undefined || !context.recovery?.isReturning;
+
   return kind === 'take-over-anyway' || kind === 'skip' || kind === 'resend';
 }

@@ -66,23 +66,25 @@ export function createStatusReport(
   statuses: readonly RequestStatus[],
   hasSkippedRecords: boolean,
 ): StatusReport {
+  const reported = statuses.filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0);
   return {
     hasSkippedRecords,
-    requests: statuses
-      .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
-      .map(toRequestReport),
-    followUps: statuses.flatMap(({ id, followUps, unapprovedResults }) =>
-      followUps.map((followUp) => ({
-        kind: followUp.kind,
-        cluster: followUp.cluster,
-        proxy: followUp.proxy,
-        request: id,
-        isAlerting: includesFollowUp(unapprovedResults, followUp),
-      })),
-    ),
+    requests: reported.map(toRequestReport),
+    followUps: statuses.flatMap(listFollowUpReports),
   };
 }
 
+function listFollowUpReports({ id, followUps, unapprovedResults }: RequestStatus): StatusReport['followUps'] {
+  return followUps.map((followUp) => ({
+    kind: followUp.kind,
+    cluster: followUp.cluster,
+    proxy: followUp.proxy,
+    request: id,
+    isAlerting: includesFollowUp(unapprovedResults, followUp),
+  }));
+}
+
+/** Copies the fields of a status that monitoring may see. */
 function toRequestReport(status: RequestStatus): RequestReport {
   const { id, phase, severity, requestedAt, startsAt, attentionSince, progress, estimate, problems } = status;
   return {
@@ -112,35 +114,52 @@ function toRequestReport(status: RequestStatus): RequestReport {
   };
 }
 
+/** Says where a cluster is by the role of its OCP, because a report holds no OCP names. */
 function toLocation({ management }: ClusterStatus, { source, target }: RequestStatus): ClusterLocation {
   if (management.kind === 'unknown') return 'unknown';
   if (management.kind === 'unmanaged') return 'none';
   if (management.kind === 'elsewhere') return 'other';
-  const [ocp, ...others] = management.ocps;
-  if (ocp === undefined) return 'unknown';
-  if (others.length > 0) return 'both';
-  if (ocp === source) return 'source';
-  return ocp === target ? 'target' : 'other';
+
+  const [ocpName, ...otherOcpNames] = management.ocps;
+  if (ocpName === undefined) return 'unknown';
+  if (otherOcpNames.length > 0) return 'both';
+  if (ocpName === source) return 'source';
+  return ocpName === target ? 'target' : 'other';
 }
 
+/** Why no OCP manages a cluster. */
+type UnmanagedReason =
+  /** The normal minutes between a move-out and its takeover. */
+  | 'migrating'
+  /** Its migration has a critical problem. */
+  | 'stalled'
+  /** The migration has ended, for example because it had no target. */
+  | 'awaiting-takeover';
+
 /** Counts the clusters that no OCP manages, by why that is so. */
-export function countUnmanagedClusters({ requests, followUps }: StatusReport) {
-  const counts = {
-    /** The normal minutes between a move-out and its takeover. */
-    migrating: 0,
-    stalled: 0,
-    /** The migration has ended, for example because it had no target. */
-    'awaiting-takeover': followUps.filter(({ kind }) => kind === 'unmanaged').length,
-  };
+export function countUnmanagedClusters({
+  requests,
+  followUps,
+}: StatusReport): Record<UnmanagedReason, number> {
+  // While a migration runs, its cluster's location tells whether that is unmanaged.
+  let migrating = 0;
+  let stalled = 0;
   for (const { clusters, problems } of requests) {
-    const critical = problems
+    const criticalKeys = problems
       .filter(({ severity }) => severity === 'critical')
       .flatMap((problem) => problem.clusters);
-    for (const { cluster, location, endedAt } of clusters) {
-      if (location === 'none' && endedAt === undefined) {
-        counts[critical.includes(cluster) ? 'stalled' : 'migrating'] += 1;
-      }
+    const unmanaged = clusters.filter(
+      ({ location, endedAt }) => location === 'none' && endedAt === undefined,
+    );
+
+    for (const { cluster: key } of unmanaged) {
+      if (criticalKeys.includes(key)) stalled += 1;
+      else migrating += 1;
     }
   }
-  return counts;
+
+  // Afterward, its follow-up does, because the report leaves out most ended requests.
+  const awaitingTakeover = followUps.filter(({ kind }) => kind === 'unmanaged').length;
+
+  return { migrating, stalled, 'awaiting-takeover': awaitingTakeover };
 }

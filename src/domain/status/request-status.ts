@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
@@ -32,6 +33,8 @@ import {
   type Estimate,
   findActiveStall,
   isUnmanaged,
+  listManagingOcps,
+  type ProxyStatus,
   type RequestPhase,
   type RequestStatus,
 } from './status.ts';
@@ -43,40 +46,48 @@ export function deriveRequestStatus(
   context: StatusContext,
 ): RequestStatus {
   const { id, spec, migrations, requestedAt, endedAt, approvals, closed } = request;
+
+  // The clusters come first, because the order of the problems and the final phase depend on where they are.
   const clusters = listClusterStatuses(request, observations);
   const problems = listProblems(request, observations, clusters, context.now);
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
+
+  // What is missing, and what the request waits for, decide how urgent it is.
   const followUps = listFollowUps(request);
   const unapprovedResults = listUnapprovedResults(request);
   const pauses = derivePauses(request);
   const [pause] = pauses;
-  const activeMigrationIndex = findActiveMigrationIndex(request);
-  const actions = getAvailableActions(
-    request,
-    observations.migrations?.[activeMigrationIndex ?? -1]?.locations,
-  );
-  const recovery = deriveRecoveryStatus(request, observations);
-  const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
-  // The last observation of an ended migration is never updated.
-  const isUnconfirmed = migrations.some(
-    ({ outcome }, index) => outcome === undefined && observations.migrations?.[index]?.isUnconfirmed,
-  );
   const attentionSince = findAttentionStart({ phase, pause, problems, unapprovedResults });
+  const severity = deriveSeverity({
+    phase,
+    clusters,
+    problems,
+    followUps,
+    unapprovedResults,
+    attentionSince,
+    endedAt,
+    target: spec.target,
+  });
+
+  // The recovery buttons act on the active migration, and depend on where its clusters were last seen.
+  const activeMigrationIndex = findActiveMigrationIndex(request);
+  const hasActiveMigration = activeMigrationIndex !== undefined;
+  const activeMigration = hasActiveMigration ? migrations[activeMigrationIndex] : undefined;
+  const activeObservation = hasActiveMigration ? observations.migrations?.[activeMigrationIndex] : undefined;
+  const actions = getAvailableActions(request, activeObservation?.locations);
+  const recovery = deriveRecoveryStatus(request, observations);
+
+  // Moveout never recommends an override. While an observation awaits confirmation, it would deny any action.
+  const safeActions = actions.filter((kind) => !isOverride(kind, { ...spec, recovery }));
+  const recommendedAction = hasUnconfirmedObservation(request, observations)
+    ? undefined
+    : recommendAction(safeActions, { problems, activeMigrationIndex, pause, clusters });
 
   return {
     id,
     phase,
-    severity: deriveSeverity({
-      phase,
-      clusters,
-      problems,
-      followUps,
-      unapprovedResults,
-      attentionSince,
-      endedAt,
-      target: spec.target,
-    }),
+    severity,
     source: spec.source,
     target: spec.target,
     requestedAt,
@@ -85,7 +96,7 @@ export function deriveRequestStatus(
     recovery,
     approval: phase === 'awaiting-approval' ? deriveApproval(request, context) : undefined,
     startsAt,
-    startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],
+    startedAt: findEarliestStart(request),
     endedAt,
     attentionSince,
     pause,
@@ -98,15 +109,11 @@ export function deriveRequestStatus(
     },
     estimate: deriveEstimate(request, context, problems),
     activeMigrationIndex,
-    isAwaitingAcceptance: migrations[activeMigrationIndex ?? -1]?.operation.kind === 'sent',
+    isAwaitingAcceptance: activeMigration?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
     requestableClusters: listRequestableClusters(spec, clusters),
-    proxies: (spec.proxies ?? []).map((proxy) => ({
-      ...proxy,
-      check: request.proxyChecks[proxy.name],
-      clustersInSource: listClustersInSource(request, proxy),
-    })),
+    proxies: listProxyStatuses(request),
     proxyWait: request.proxyWait,
     steps: migrations.map((migration, index) =>
       listProgressSteps(spec, migration, observations.migrations?.[index] ?? {}),
@@ -118,10 +125,29 @@ export function deriveRequestStatus(
     closedFollowUps: request.closedFollowUps,
     manualSteps: listManualSteps(request),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
-    recommendedAction: isUnconfirmed
-      ? undefined
-      : recommendAction(safeActions, { problems, activeMigrationIndex, pause, clusters }),
+    recommendedAction,
   };
+}
+
+/** Ended migrations do not count, because their last observation is never updated. */
+function hasUnconfirmedObservation(request: MigrationRequest, observations: RequestObservations): boolean {
+  return request.migrations.some(
+    ({ outcome }, index) => outcome === undefined && observations.migrations?.[index]?.isUnconfirmed,
+  );
+}
+
+function findEarliestStart({ migrations }: MigrationRequest): string | undefined {
+  const startTimes = migrations.map(({ history }) => history.startedAt).filter((time) => time !== undefined);
+  return startTimes.toSorted()[0];
+}
+
+function listProxyStatuses(request: MigrationRequest): ProxyStatus[] {
+  const { proxies = [] } = request.spec;
+  return proxies.map((proxy) => ({
+    ...proxy,
+    check: request.proxyChecks[proxy.name],
+    clustersInSource: listClustersInSource(request, proxy),
+  }));
 }
 
 /** Whether a cluster reached its approved destination. One that was handed off must have been seen there. */
@@ -130,7 +156,7 @@ export function isAtDestination(
   { target }: { readonly target?: string | undefined },
 ): boolean {
   if (phase === 'migrated' || phase === 'moved-out') return true;
-  return phase === 'handed-off' && 'ocps' in management && management.ocps.join() === target;
+  return phase === 'handed-off' && isEqual(listManagingOcps(management), [target]);
 }
 
 function deriveRequestPhase(
@@ -139,6 +165,8 @@ function deriveRequestPhase(
   startsAt: string | undefined,
 ): RequestPhase {
   if (hasEnded(request)) return deriveFinalPhase(request, clusters);
+
+  // If no migration can proceed, `next` says what the request is waiting for.
   const next = selectNextMigration(request);
   if (next === 'approval') return 'awaiting-approval';
   if (next === 'operator') return 'needs-attention';
@@ -151,42 +179,43 @@ function deriveFinalPhase(
   clusters: readonly ClusterStatus[],
 ): RequestPhase {
   if (clusters.every((cluster) => isAtDestination(cluster, spec))) return 'completed';
+
+  // A request counts as rejected, canceled or expired only if it has moved nothing.
   if (clusters.every(({ phase }) => phase === 'not-migrated')) return closed?.outcome ?? 'incomplete';
-  return clusters.every(({ phase }) => phase === 'not-migrated' || phase === 'rolled-back')
-    ? 'rolled-back'
-    : 'incomplete';
+
+  const areAllInSource = clusters.every(({ phase }) => phase === 'not-migrated' || phase === 'rolled-back');
+  return areAllInSource ? 'rolled-back' : 'incomplete';
 }
 
+/** Lists the problems of all migrations, the most urgent first. */
 function listProblems(
   request: MigrationRequest,
-  { migrations = [], hasInternalError }: RequestObservations,
+  { migrations: observations = [], hasInternalError }: RequestObservations,
   clusters: readonly ClusterStatus[],
   now: Date,
 ): Problem[] {
-  const activeIndex = findActiveMigrationIndex(request);
+  // After an internal error, the observations and their timers are no longer updated, so they are ignored.
+  const currentObservations = hasInternalError ? [] : observations;
   const problems = request.migrations.flatMap((migration, index) =>
-    // After an internal error, the timers behind the delays are no longer updated.
-    listMigrationProblems(
-      request.spec,
-      migration,
-      index,
-      (!hasInternalError && migrations[index]) || {},
-      now,
-    ),
+    listMigrationProblems(request.spec, migration, index, currentObservations[index] ?? {}, now),
   );
+
+  // An internal error concerns the whole request, but every problem must name a migration.
+  const activeIndex = findActiveMigrationIndex(request);
   if (hasInternalError) {
-    problems.push({
-      code: 'internal-error',
-      state: 'delayed',
-      migrationIndex: activeIndex ?? 0,
-    });
+    problems.push({ code: 'internal-error', state: 'delayed', migrationIndex: activeIndex ?? 0 });
   }
-  // At the same severity, a stall comes first, because it delays the whole request.
-  const rank = (problem: Problem) =>
-    2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
-  // Among equals, the headline and the reminders follow the buttons.
-  const activeFirst = sortBy(problems, ({ migrationIndex }) => Number(migrationIndex !== activeIndex));
-  return sortBy(sortBy(activeFirst, rank), (problem) => Number(!isEndangering(problem, { clusters })));
+
+  return sortBy(
+    problems,
+    // A problem that endangers a cluster comes before all others, even critical ones.
+    (problem) => (isEndangering(problem, { clusters }) ? 0 : 1),
+    (problem) => SEVERITY_RANK[getProblemSeverity(problem, { clusters })],
+    // At the same severity, a stall comes first, because it delays the whole request.
+    (problem) => (problem.state === 'stalled' ? 0 : 1),
+    // Among equals, the headline and the reminders should be about the migration that the buttons act on.
+    (problem) => (problem.migrationIndex === activeIndex ? 0 : 1),
+  );
 }
 
 function deriveApproval(
@@ -197,27 +226,35 @@ function deriveApproval(
   return { missing: countMissingApprovals(request), expiresAt: deadline.toISOString() };
 }
 
-/** For a request that awaits approval or is paused, this assumes that it is approved or resumed now. */
+/** Returns when the next migration starts; `undefined` if it is due now, will never start, or one is under way. */
 function findFutureStart(request: MigrationRequest, { now, calendar }: StatusContext): string | undefined {
   if (hasEnded(request) || findActiveMigrationIndex(request) !== undefined) return undefined;
 
+  // A request that awaits approval or is paused is treated as if it were approved or resumed now.
   const at = now.toISOString();
   const approvals = request.isApproved ? request.approvals : [{ user: request.spec.requester, at }];
   const since = request.isApproved && request.paused === undefined ? request.since : at;
+
   const start = getNextStartTime({ spec: request.spec, approvals, since }, now, calendar);
   return start !== 'never' && start > now ? start.toISOString() : undefined;
 }
 
+/** Returns since when a request has been unable to go on without an operator; `undefined` if it needs none. */
 function findAttentionStart(
   status: Pick<RequestStatus, 'phase' | 'pause' | 'problems' | 'unapprovedResults'>,
 ): string | undefined {
   const { phase, pause, problems } = status;
   if (phase === 'paused') return isPauseAlerting(status) ? pause?.since : undefined;
   if (phase !== 'needs-attention') return undefined;
+
   const stall = findStall(problems);
-  return (stall ?? problems.findLast(({ state }) => state === 'blocked'))?.since;
+  if (stall !== undefined) return stall.since;
+
+  // The other migrations go on while one is blocked, so the request needs attention only once the last is blocked too.
+  return problems.findLast(({ state }) => state === 'blocked')?.since;
 }
 
+/** Estimates when the remaining migrations will run; `undefined` if none remains, or one can never start. */
 function deriveEstimate(
   request: MigrationRequest,
   { now, calendar }: StatusContext,
@@ -225,39 +262,46 @@ function deriveEstimate(
 ): Estimate | undefined {
   const schedule = estimateSchedule(request, now, calendar);
   if (schedule === undefined) return undefined;
+
+  // No one knows how long a wait for a user or a problem lasts, so the schedule then gives only the earliest end.
+  const isWaiting = request.paused !== undefined || request.proxyWait !== undefined || problems.length > 0;
+
+  // The same applies to a wait that is still ahead: the request pauses after its canary, and after a rollback.
   const isRollingBack = request.migrations.some(
-    ({ outcome, destination }) => !outcome && destination === 'source',
+    ({ outcome, destination }) => outcome === undefined && destination === 'source',
   );
-  return {
-    ...schedule,
-    isLowerBound:
-      request.paused !== undefined ||
-      request.proxyWait !== undefined ||
-      isCanaryPending(request) ||
-      isRollingBack ||
-      problems.length > 0,
-  };
+  const willPause = isCanaryPending(request) || isRollingBack;
+
+  return { ...schedule, isLowerBound: isWaiting || willPause };
 }
 
+/** Chooses which of the `available` actions to recommend; `undefined` if a user has to judge, or only to wait. */
 function recommendAction(
   available: readonly ActionKind[],
   status: Pick<RequestStatus, 'problems' | 'activeMigrationIndex' | 'pause' | 'clusters'>,
 ): ActionKind | undefined {
-  const findAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
+  const findFirstAvailable = (kinds: readonly ActionKind[]) => kinds.find((kind) => available.includes(kind));
+  const { problems, pause, clusters } = status;
+
+  // For a stall, the table of problems says what to click. Retrying the backups must be able to fix one of them.
   const stall = findActiveStall(status);
-  if (
-    stall?.code === 'backups-failed' &&
-    !listBackupRemedies(stall.missingBackups).includes('retry-backups')
-  ) {
-    return undefined;
+  if (stall?.code === 'backups-failed') {
+    const canRetryHelp = listBackupRemedies(stall.missingBackups).includes('retry-backups');
+    if (!canRetryHelp) return undefined;
   }
-  if (stall !== undefined) return findAvailable(PROBLEMS[stall.code].recommended);
-  // Only a user can tell whether the request is still wanted, or whether a bad result will recur.
-  if (status.pause?.reason === 'downtime' || status.pause?.reason === 'unapproved-result') return undefined;
+  if (stall !== undefined) return findFirstAvailable(PROBLEMS[stall.code].recommended);
+
+  // Only a user can tell whether the request is still wanted after downtime, or whether a bad result will recur.
+  if (pause?.reason === 'downtime' || pause?.reason === 'unapproved-result') return undefined;
+
   // Resuming would look like the remedy for a cluster that still awaits its takeover.
-  if (status.pause !== undefined && status.clusters.some(isUnmanaged)) return undefined;
-  const needsRetry = status.problems.some(
+  if (pause !== undefined && clusters.some(isUnmanaged)) return undefined;
+
+  // Resume comes before the retry of a blocked migration, because nothing starts during a pause.
+  const needsRetry = problems.some(
     (problem) => problem.state === 'blocked' && !isRetriedAutomatically(problem),
   );
-  return findAvailable(needsRetry ? ['resume', 'retry-blocked'] : ['approve', 'resume']);
+  if (needsRetry) return findFirstAvailable(['resume', 'retry-blocked']);
+
+  return findFirstAvailable(['approve', 'resume']);
 }

@@ -24,14 +24,13 @@ export const SEVERITY_RANK: Readonly<Record<Severity, number>> = {
 
 /** Whether a problem has or may have left a cluster unmanaged, or managed twice. */
 export function isEndangering(problem: Problem, status: Pick<RequestStatus, 'clusters'>): boolean {
+  if (problem.code === 'managed-twice' || problem.code === 'no-progress') return true;
+
   const clusters = listMigrationClusters(status, problem.migrationIndex);
-  return (
-    problem.code === 'managed-twice' ||
-    problem.code === 'no-progress' ||
-    clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster)) ||
-    // Before a stall, the watchdog decides when an unknown location has lasted too long.
-    (problem.state === 'stalled' && clusters.some(isAtRisk))
-  );
+  if (clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster))) return true;
+
+  // An unknown location counts only in a stall. Before that, the watchdog decides when it has lasted too long.
+  return problem.state === 'stalled' && clusters.some(isAtRisk);
 }
 
 /** Returns how urgent a problem is. It is critical if someone must act now. */
@@ -40,6 +39,7 @@ export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus,
   // OCP finishes a move-out even while Moveout is unable to follow it with the takeover.
   const isUnattended = fault === 'moveout' && status.clusters.some(({ phase }) => phase === 'moving-out');
   if (isUrgent || isUnattended || isEndangering(problem, status)) return 'critical';
+
   return isBriefOutage(problem) || problem.code === 'slow-subtask' ? 'warning' : 'error';
 }
 
@@ -51,10 +51,10 @@ export function findMainProblem({
   phase,
   problems,
 }: Pick<RequestStatus, 'phase' | 'problems'>): Problem | undefined {
-  return (
-    problems.find(({ state }) => state !== 'blocked') ??
-    (phase === 'needs-attention' ? problems[0] : undefined)
-  );
+  const stallOrDelay = problems.find(({ state }) => state !== 'blocked');
+  if (stallOrDelay !== undefined) return stallOrDelay;
+
+  return phase === 'needs-attention' ? problems[0] : undefined;
 }
 
 /** Returns the main problem, unless a cluster's follow-up is more severe. */
@@ -98,22 +98,26 @@ export function getFollowUpSeverity(status: FollowUpStatus): Severity {
   return status.followUps.every(isRoutine) ? 'none' : 'warning';
 }
 
+/** Returns how urgent a request is, judging by its problems, its follow-ups and how it has ended. */
 export function deriveSeverity(
   status: FollowUpStatus & Pick<RequestStatus, 'phase' | 'clusters' | 'endedAt'>,
 ): Severity {
   const { phase, problems, followUps, endedAt } = status;
+
+  // A follow-up that pages outranks any problem. Otherwise, the problem that the request waits for decides.
   if (getFollowUpSeverity(status) === 'critical') return 'critical';
   const mainProblem = findMainProblem(status);
   if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
 
-  // An OBProxy that follows its clusters is meant to stay in the source until the request has ended.
+  // Any problem that is left is a blocked migration that does not hold up the others.
+  if (problems.length > 0) return 'warning';
+  if (listUrgentFollowUps(status).length > 0 || phase === 'incomplete') return 'warning';
+
+  // The other follow-ups count only while the request is paused or has ended, and only if they are not routine.
+  const hasEnded = endedAt !== undefined;
+  if (phase !== 'paused' && !hasEnded) return 'none';
   const dueFollowUps = followUps.filter(
-    ({ kind }) => endedAt !== undefined || kind !== 'obproxy-left-behind',
+    (followUp) => hasEnded || !getFollowUpRule(followUp, status).isExpectedUntilEnd,
   );
-  const hasWarning =
-    problems.length > 0 ||
-    listUrgentFollowUps(status).length > 0 ||
-    phase === 'incomplete' ||
-    ((phase === 'paused' || endedAt !== undefined) && !dueFollowUps.every(isRoutine));
-  return hasWarning ? 'warning' : 'none';
+  return dueFollowUps.every(isRoutine) ? 'none' : 'warning';
 }
