@@ -15,7 +15,7 @@
  * - A cluster counts as missing from a list after a minute, or after five if the list is empty (`EMPTY_OCP`).
  */
 import { describe, expect, it } from 'vitest';
-import { getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
+import { findLane, getTimeUntilWatch } from '../../../../src/domain/planner/turns.ts';
 import { PAYMENTS_CLUSTER } from '../../../support/domain/clusters.ts';
 import { EMPTY_OCP, UNREACHABLE_OCP } from '../../../support/domain/ocp-states.ts';
 import { buildClusterSpec, PAYMENTS, TWO_MIGRATIONS } from '../../../support/domain/requests.ts';
@@ -139,6 +139,16 @@ describe('a migration whose request is paused before its start', () => {
 });
 
 // The last argument has the memory of each migration that was observed, by its index.
+describe('a migration that is blocked', () => {
+  it('is in the blocked lane, so that its repeated checks do not hold up the active one', () => {
+    const { context } = runPlanner({
+      given: withEvents(JUST_APPROVED, { type: 'stalled', reason: 'blocked' }),
+    });
+
+    expect(findLane(context)).toBe('blocked');
+  });
+});
+
 describe('the lanes of a paused request with two waiting migrations', () => {
   /** Observes the first migration. Returns the context, whose memory says when that migration is due again. */
   const observeFirst = () => runPlanner({ given: { ...PAUSED_BEFORE_START, spec: TWO_MIGRATIONS } }).context;
