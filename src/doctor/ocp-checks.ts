@@ -10,7 +10,7 @@ import {
   runChecks,
 } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
-import { toVersionNumber } from '../ocp/client.ts';
+import { hasCapability, OCP_CAPABILITIES } from '../ocp/capabilities.ts';
 import { isTimeoutError } from '../ocp/errors.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
@@ -23,9 +23,6 @@ interface OcpCheckOptions {
   readonly config: Pick<Config, 'isPractice'>;
   readonly isLeader: boolean;
 }
-
-/** The OCP versions whose documentation Moveout follows. */
-const SUPPORTED_VERSIONS = { oldest: '4.3.3', newest: '4.5.1' };
 
 /** A backstop for a whole check. Each of its reads has the same limit as in a migration. */
 const READ_CHECK_TIMEOUT_MS = 5 * 60_000;
@@ -126,9 +123,9 @@ async function checkReads(ocp: OcpClient, hasSeveralOcps: boolean): Promise<Chec
 }
 
 function findVersionWarnings(version: string): string[] {
-  const { oldest, newest } = SUPPORTED_VERSIONS;
-  const versionNumber = toVersionNumber(version);
-  if (versionNumber >= toVersionNumber(oldest) && versionNumber <= toVersionNumber(newest)) return [];
+  if (hasCapability(version, 'isSupported')) return [];
+
+  const { oldest, newest } = OCP_CAPABILITIES.isSupported;
   return [`Moveout is written for OCP V${oldest} to V${newest}. Migrate a test cluster first.`];
 }
 

@@ -12,6 +12,7 @@ import { createCredentialApi } from './api/credentials.ts';
 import { createHostApi } from './api/hosts.ts';
 import { createTakeoverApi } from './api/takeover.ts';
 import { createTaskApi } from './api/tasks.ts';
+import { hasCapability } from './capabilities.ts';
 import type { OcpConnection } from './http/connection.ts';
 import { createOcpHttpClient, type OcpHttpClient, type OcpHttpOptions } from './http/http-client.ts';
 import { INFO_PATH } from './http/response.ts';
@@ -19,9 +20,6 @@ import { INFO_PATH } from './http/response.ts';
 const LIST_CACHE_MS = 2_000;
 /** The version is cached only briefly, because an OCP may be upgraded while Moveout runs. */
 const VERSION_CACHE_MS = 5 * 60_000;
-
-/** V4.3.5, the first version whose move-out accepts per-host options (OCP docs, "Move out a cluster"). */
-const MIN_MOVE_OUT_OPTIONS_VERSION = 4_003_005;
 
 /** An `OcpClient` together with a function that closes its connections. */
 export type OcpClientHandle = ReturnType<typeof createOcpClient>;
@@ -32,10 +30,8 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   const api = createOcpHttpClient(connection, options);
   const withCache = <T>(ttlMs: number, load: () => Promise<T>) =>
     cacheResult(ttlMs, load, () => monotonicClock.now().getTime());
-  const fetchCachedVersion = withCache(VERSION_CACHE_MS, async () =>
-    toVersionNumber(await fetchVersion(api)),
-  );
-  const hasMoveOutOptions = async () => (await fetchCachedVersion()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
+  const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
+  const hasMoveOutOptions = async () => hasCapability(await fetchCachedVersion(), 'hasMoveOutOptions');
   const lists = createListFetchers(api);
   const cacheLists = (ttlMs: number) => ({
     clusters: withCache(ttlMs, lists.clusters),
@@ -74,10 +70,4 @@ const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) 
 async function fetchVersion(api: OcpHttpClient): Promise<string> {
   const { buildVersion } = await api.get(INFO_PATH, apiInfoSchema);
   return buildVersion.replace(/^v|[^\d.].*$/gi, '');
-}
-
-/** Makes a version comparable: `4.3.5` becomes 4003005. */
-export function toVersionNumber(dottedVersion: string): number {
-  const [major = 0, minor = 0, patch = 0] = dottedVersion.split('.').map(Number);
-  return major * 1_000_000 + minor * 1_000 + patch;
 }
